@@ -9,6 +9,7 @@ import {
   getProblemCatalog,
   type InterviewStageId,
   type LearningResourceRef,
+  listAgendaQuestions,
   type Problem,
   type ProblemCatalog,
   type RubricPoint,
@@ -35,7 +36,6 @@ const MIN_CHECKS: Partial<Record<InterviewStageId, readonly [number, number]>> =
   failure: [2, 4],
   wrap: [1, 2],
 };
-const MIN_EXAMPLES = 6;
 /** This is the length of one Discord message. */
 const MAX_ANSWER_PAGE_LENGTH = 2000;
 
@@ -74,6 +74,7 @@ function findProblemErrors(problem: Problem, context: CheckContext): string[] {
   try {
     return [
       ...findRubricErrors(problem),
+      ...findAgendaErrors(problem),
       ...problem.rubric.points.flatMap((point) =>
         findPointErrors(point, problem, context).map((error) => `the point ${point.id} ${error}`),
       ),
@@ -137,12 +138,12 @@ function findRubricErrors({ rubric: { points } }: Problem): string[] {
     ...terms.flatMap((term, index) => (terms.indexOf(term) < index ? `it repeats the term ${term}` : [])),
     ...Object.entries(MIN_CHECKS).flatMap(([stage, [atLevel3, inAll]]) => [
       ...requireCount(
-        countPoints((one) => one.stage === stage),
+        countPoints((one) => one.stage === stage && !!one.check),
         inAll,
         `${stage} checks`,
       ),
       ...requireCount(
-        countPoints((one) => one.stage === stage && one.level === 3),
+        countPoints((one) => one.stage === stage && !!one.check && one.level === 3),
         atLevel3,
         `level 3 ${stage} checks`,
       ),
@@ -163,9 +164,27 @@ function findRubricErrors({ rubric: { points } }: Problem): string[] {
   ];
 }
 
+function findAgendaErrors(problem: Problem): string[] {
+  const questions = listAgendaQuestions(problem);
+  const pointIds = questions.flatMap(({ points }) => points.map(({ id }) => id));
+  return [
+    ...pointIds.map((id, index) => pointIds.indexOf(id) < index && `two questions listen for the point ${id}`),
+    ...questions.flatMap(({ id, points }) => [
+      points.some(({ weight }) => weight === 'misconception') && `the question ${id} listens for a misconception`,
+      !points.some(({ level }) => level === 3) && `the question ${id} needs a level 3 point`,
+      !points.some(({ hints }) => hints) && `the question ${id} needs a point with hints`,
+    ]),
+    ...problem.modelAnswer['Deep dives'].map(
+      ({ deepDiveId }) =>
+        deepDiveId !== undefined &&
+        !questions.some(({ id }) => id === deepDiveId) &&
+        `the deep dive ${deepDiveId} is not on the agenda`,
+    ),
+  ].filter((error) => error !== false);
+}
+
 function findPointErrors(point: RubricPoint, { factSheet }: Problem, context: CheckContext): string[] {
   return [
-    point.stage !== 'clarify' && point.examples.length < MIN_EXAMPLES && `needs ${MIN_EXAMPLES} examples`,
     !point.text.toLowerCase().includes(point.term.toLowerCase()) && `does not use its term, ${point.term}`,
     ...point.learn.map(
       (link) => !hasResource(link, context) && `links to the unknown ${link.kind} ${link.id}`,

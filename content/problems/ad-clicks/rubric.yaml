@@ -7,9 +7,6 @@ points:
     term: accuracy requirement
     text: Asks about the accuracy requirement for billing and for the dashboard.
     facts: [accuracy, consistency]
-    followUp:
-      - Who uses these numbers, and what would you ask about that?
-      - What would you like to know about the cost of a wrong number?
     hints:
       - The numbers have two uses.
       - One of them involves money.
@@ -23,9 +20,6 @@ points:
     term: click rate
     text: Asks about the click rate and how soon clicks must be visible.
     facts: [traffic, freshness, latency]
-    followUp:
-      - What would you ask about load and timing?
-      - Which numbers do you need before you design this?
     hints:
       - The evening is busier than the morning.
       - '"During the day" could mean seconds or hours.'
@@ -38,9 +32,6 @@ points:
     term: duplicate clicks
     text: Asks about fraudulent and duplicate clicks.
     facts: [fraud, duplicates]
-    followUp:
-      - Is there anything to ask about which clicks count?
-      - What would you like to know about the quality of the input?
     hints:
       - Some people profit from clicks.
       - Networks and impatient users repeat things.
@@ -53,9 +44,6 @@ points:
     term: late events
     text: Asks whether clicks can arrive as late events.
     facts: [late-clicks]
-    followUp:
-      - What would you ask about when clicks reach us?
-      - Someone taps an ad in the subway. What would you want to know?
     hints:
       - Each click has two times.
       - They can be hours apart.
@@ -67,13 +55,6 @@ points:
     weight: must
     term: shard count
     text: The peak of 50,000 clicks per second needs a shard count of at least 50, unless clicks are batched.
-    examples:
-      - 50K a second at 1,000 per shard is 50 shards.
-      - The record limit binds, since it's only 10 MB/s.
-      - I'd provision 60 to 80 partitions for the peak.
-      - Fifty Kinesis shards, or fewer with KPL aggregation.
-      - "Stream width: 50 plus headroom."
-      - Size for the evening, so five times the ten shards we'd need on average.
     estimates:
       - name: shards at the peak
         question: With one record per click and no headroom, how many stream shards does the peak need?
@@ -82,9 +63,6 @@ points:
         keywords: [shards, shard, partitions]
         calculation: 50,000 clicks per second ÷ 1,000 records per shard = 50 shards.
     learn: [lesson estimation, question kinesis-shard-count, run kinesis/shard-limits]
-    followUp:
-      - How much ingestion capacity do you need?
-      - How would you size the component that receives the clicks?
     hints:
       - There is a limit on records as well as bytes.
       - Use the peak, not the average.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: raw click storage
     text: Raw click storage is about 170 GB for nearly a billion clicks per day, so all of them can be kept.
-    examples:
-      - 10K times 86,400 is 864 million clicks a day.
-      - About a billion events at 200 bytes is 200 GB daily.
-      - Roughly 63 TB a year, which is cheap in S3.
-      - We can afford to keep every click.
-      - "Raw log: ~170 GB/day."
-      - Under 200 gigs per day before compression.
     estimates:
       - name: clicks per day
         question: How many clicks arrive on an average day?
@@ -117,9 +88,6 @@ points:
         unit: bytes
         keywords: [storage, raw, data, store]
         calculation: 864 million clicks × 200 bytes ≈ 170 GB per day.
-    followUp:
-      - Can you afford to keep every click?
-      - How much data piles up?
     hints:
       - Start with the clicks in a day.
       - Multiply by the size of one event.
@@ -131,18 +99,8 @@ points:
     weight: must
     term: click redirect
     text: The ad links to our endpoint with a unique impression id, and the click redirect follows once we have recorded the click.
-    examples:
-      - GET /click?impression=abc logs it and returns a 302.
-      - The ad points at our tracker, which forwards to the advertiser.
-      - Server-side redirect, so we never miss a click.
-      - Each rendered ad gets its own id in the link.
-      - The click URL carries a token minted when the ad was served.
-      - Record, then send a Location header with the landing page.
     alternatives:
       - An app opens the landing page directly and reports the click and its impression id from a durable retry queue.
-    followUp:
-      - How do you learn that someone clicked?
-      - What does the link in an ad look like?
     hints:
       - The link doesn't have to go straight to the advertiser.
       - Give each displayed ad an identity.
@@ -165,18 +123,8 @@ points:
     level: 4
     term: signed click token
     text: A signed click token means that nobody can forge clicks or change the destination.
-    examples:
-      - HMAC the impression id together with the ad id.
-      - Verify the signature before counting.
-      - Without signing, anyone could invent ids.
-      - The token has an expiration and can't be tampered with.
-      - Sign the landing URL so that we aren't an open redirect.
-      - The ad server issues a JWT that the click service validates.
     alternatives:
       - The click service looks up each id in a store of the impressions that were actually served.
-    followUp:
-      - What stops someone from calling your endpoint with made-up values?
-      - How do you know that a click came from an ad that you showed?
     hints:
       - Deduplication only catches ids that repeat.
       - Your own server created the link.
@@ -199,16 +147,6 @@ points:
     weight: must
     term: rollups
     text: Counts are stored per ad and minute, with coarser rollups, so that a query adds up only a few rows.
-    examples:
-      - The table is ad_id, minute, click_count.
-      - Pre-aggregate into an OLAP store like Druid or ClickHouse.
-      - Partition key is the ad, and the sort key is the time bucket.
-      - Roll minutes up into hours and days.
-      - Dashboards read summaries and never the raw events.
-      - One row for each ad per window.
-    followUp:
-      - An advertiser opens a chart of the last seven days. What do you read?
-      - How do you store the numbers that advertisers see?
     hints:
       - You don't want to read millions of clicks.
       - Do the addition ahead of time.
@@ -231,17 +169,7 @@ points:
     weight: should
     term: billing adjustments
     text: Fraudulent clicks are removed later through new billing adjustments, never by editing the original records.
-    examples:
-      - Append a negative correction for bot clicks.
-      - The raw log is immutable, and fraud verdicts go in a separate table.
-      - Billing subtracts the invalid clicks that were flagged later.
-      - Issue a credit on the next invoice.
-      - Treat it like a ledger with compensating entries.
-      - The batch job joins against the fraud list and excludes those ids.
     learn: [lesson event-sourcing]
-    followUp:
-      - In the evening you learn that a thousand of this morning's clicks came from a bot. What do you do?
-      - How do you change a number that an advertiser has already seen?
     hints:
       - Someone may ask why it changed.
       - Think about how an accountant fixes a mistake.
@@ -264,17 +192,7 @@ points:
     weight: must
     term: durable stream
     text: Each click is appended to a durable stream and answered at once, and counting happens afterward.
-    examples:
-      - The click service writes to Kafka and responds right away.
-      - Put events on Kinesis and aggregate asynchronously.
-      - Log first, count later.
-      - A replicated log buffers the spikes and decouples the consumers.
-      - Produce with acks=all before we answer.
-      - Ingestion only appends, with no database on the hot path.
     learn: [lesson kinesis, question ingest-ordered-events]
-    followUp:
-      - Someone clicks. What happens before they see the advertiser's page?
-      - What work do you do while the user waits?
     hints:
       - The user shouldn't wait for the counting.
       - But the click must not be lost.
@@ -297,18 +215,8 @@ points:
     weight: must
     term: batch billing
     text: A streaming path feeds the dashboard, and batch billing computes the bill from the raw clicks in S3.
-    examples:
-      - Flink for real-time counts, and Spark over the raw data for billing.
-      - Lambda architecture with a speed layer and a batch layer.
-      - Archive every event to S3 and recompute nightly.
-      - One consumer aggregates by minute while another writes to the data lake.
-      - The invoice comes from the raw log, not the live counters.
-      - A fast approximate path and a slow exact path.
     alternatives:
       - One exactly-once streaming pipeline serves both, and it replays the retained raw log to produce the final numbers.
-    followUp:
-      - The dashboard needs numbers now, and the bill needs them right. How do you serve both?
-      - Where do the dashboard and the invoice get their numbers?
     hints:
       - They don't have to use the same number.
       - One path can take its time and keep everything.
@@ -331,16 +239,6 @@ points:
     learn: [lesson stream-processing]
     term: stream processor
     text: A stream processor sums clicks in memory and writes one total per ad and window.
-    examples:
-      - Flink with one-minute tumbling windows keyed by ad.
-      - Consumers accumulate counts and flush every ten seconds.
-      - Spark Streaming micro-batches reduce the database writes.
-      - Aggregate before writing instead of updating per click.
-      - Kafka Streams does a windowed count.
-      - The database sees one upsert per ad per flush.
-    followUp:
-      - What turns individual clicks into numbers?
-      - How many writes does your database get, and why?
     hints:
       - The database doesn't need to see each click.
       - Add them up somewhere cheaper first.
@@ -363,17 +261,7 @@ points:
     weight: must
     term: click deduplication
     text: Click deduplication uses the id, and totals are written idempotently, so retries and replays never count twice.
-    examples:
-      - Drop any event whose impression id we've already seen.
-      - Delivery is at least once, so dedupe on the click id.
-      - Keep recent ids in Flink state with a TTL.
-      - Upsert the window's total so that a replay overwrites it.
-      - Billing counts distinct ids.
-      - Use an idempotency key per click.
     learn: [question exactly-once-consumer, run sqs/duplicate]
-    followUp:
-      - A phone sends a click, gets no response and sends it again. What does the advertiser pay?
-      - What happens when the same event is processed twice?
     hints:
       - The stream can repeat records too.
       - How can you tell that it is the same click?
@@ -396,17 +284,7 @@ points:
     weight: must
     term: event time
     text: Clicks are counted by event time, windows stay open for a grace period, and billing waits for late arrivals.
-    examples:
-      - Use watermarks to handle out-of-order events.
-      - Bucket by when the click happened, not when we got it.
-      - Allow five minutes of lateness and update the old window.
-      - Very late clicks get picked up by the batch job.
-      - Close the billing month 48 hours after it ends.
-      - Event time rather than processing time.
     learn: [lesson stream-processing, question late-events-by-the-hour]
-    followUp:
-      - A click from 12:01 arrives at 12:05. Which number changes?
-      - When is the count for a minute final?
     hints:
       - The click has its own time.
       - You have to decide how long to wait.
@@ -429,19 +307,9 @@ points:
     weight: must
     term: hot shard
     text: A viral ad would create a hot shard, so its key is split and the partial counts are added up.
-    examples:
-      - Salt the ad id with a random suffix and merge later.
-      - "Two-stage aggregation: local counts, then a global sum."
-      - Partition by impression id so that one ad spreads out.
-      - Break a celebrity ad into ten sub-keys.
-      - A Super Bowl ad would overload one partition, so fan it out.
-      - Append 0 to N to hot keys and strip it when summing.
     alternatives:
       - Partition the stream by impression id, and combine partial counts by ad in a second step.
     learn: [run kinesis/hot-shard, question kinesis-hot-key]
-    followUp:
-      - Suddenly everyone clicks the same ad. What happens?
-      - How does your design cope with very uneven traffic?
     hints:
       - Follow that one ad's clicks through the system.
       - Counts can be added up in parts.
@@ -464,17 +332,7 @@ points:
     weight: must
     term: checkpoint
     text: If counting stops, the stream retains the clicks, the job resumes from its checkpoint, and the dashboard shows how stale it is.
-    examples:
-      - Kafka keeps seven days, so we replay from the last offset.
-      - Flink restores its state from the checkpoint.
-      - Nothing is lost, and the numbers are only delayed.
-      - Show an "as of" time while we catch up.
-      - Events pile up in Kinesis until the consumers are back.
-      - Restart the aggregator and let it work through the backlog.
     learn: [lesson stream-processing, run kinesis/iterator-age, run event-sourcing/projection-crash]
-    followUp:
-      - Your counting is down for two hours. What is lost, and what do advertisers see?
-      - How do you recover when the aggregation crashes?
     hints:
       - The clicks were already recorded.
       - How long are they kept, and where do you resume?
@@ -497,16 +355,6 @@ points:
     weight: must
     term: reconciliation
     text: A daily reconciliation compares the streaming counts with the raw clicks, so we find a discrepancy before the customer does.
-    examples:
-      - Reconcile the real-time totals against the batch results every night.
-      - Alert if the two differ by more than half a percent.
-      - Recount from S3 and diff it with the OLAP table.
-      - An audit job checks that events in equal events counted.
-      - Batch numbers correct the dashboard, and big gaps get investigated.
-      - Cross-check both pipelines per advertiser.
-    followUp:
-      - The dashboard says 10,412 and the bill says 10,388. Who notices first?
-      - How do you know that your counts are right?
     hints:
       - You have two ways to get the same number.
       - Decide how large a difference is acceptable.
@@ -530,17 +378,7 @@ points:
     level: 4
     term: consumer lag
     text: Alarms cover consumer lag, rejected events and sudden changes in click volume.
-    examples:
-      - Page on iterator age.
-      - Unparseable events go to a DLQ that we alarm on.
-      - Watch how far behind the aggregator is.
-      - Alert on a drop in clicks by app version.
-      - Track the rate of schema validation failures.
-      - Monitor end-to-end freshness and the ingest rate.
     learn: [question kinesis-poison-record]
-    followUp:
-      - A new app version sends clicks in a format that you can't read. How do you find out?
-      - What do you watch in production?
     hints:
       - Nothing crashes.
       - Count what you discard.
@@ -563,17 +401,7 @@ points:
     level: 5
     term: parallel run
     text: In a parallel run, a new version of the counting logic works beside the old one and writes to its own table until the results are verified.
-    examples:
-      - Shadow the new job and compare outputs before cutting over.
-      - Backfill into a separate table, then switch the readers.
-      - Blue-green the pipeline with a second consumer group.
-      - Record which code version produced each invoice.
-      - Never reprocess into the live counts.
-      - Dual-run for a billing cycle and migrate advertisers gradually.
     learn: [run event-sourcing/replay]
-    followUp:
-      - How do you change the counting rules without risking the bills?
-      - How would you roll out a rewrite of the aggregation?
     hints:
       - The input can be read more than once.
       - Keep the old results until you trust the new ones.
@@ -596,16 +424,6 @@ points:
     level: 5
     term: multi-Region ingestion
     text: With multi-Region ingestion, each Region records its own clicks, and billing merges the logs and deduplicates across them.
-    examples:
-      - Ingest active-active, with a local stream in each Region.
-      - A retry can land in another Region, so dedupe globally in batch.
-      - Replicate the raw logs to one place for billing.
-      - Sum the regional counts for the dashboard.
-      - No cross-Region call on the click path.
-      - Don't close the month until every Region's log is complete.
-    followUp:
-      - How would you keep accepting clicks if a whole Region failed?
-      - What changes when you run on several continents?
     hints:
       - The click path can't wait for another continent.
       - A retry may not go to the same place.
@@ -628,16 +446,6 @@ points:
     weight: must
     term: dual pipelines
     text: Running dual pipelines adds complexity, in exchange for one fast answer and one exact answer.
-    examples:
-      - The trade-off is maintaining the same logic twice.
-      - We get speed and accuracy, but we pay in operational complexity.
-      - Dashboards are approximate so that they can be fresh.
-      - Kappa would be simpler, but I want an independent check on money.
-      - The two paths can disagree, and we have to explain that.
-      - I gave up simplicity to get both freshness and a correct bill.
-    followUp:
-      - What does your design cost you?
-      - What did you trade away, and why was it worth it?
     hints:
       - Count the places that contain counting logic.
       - Consider what happens when a rule changes.
@@ -661,16 +469,6 @@ points:
     level: 4
     term: deduplication state
     text: At ten times the load, the weak spots are hot ads and the size of the deduplication state.
-    examples:
-      - The dedup store is what breaks first.
-      - Skew from hot ads is my biggest worry.
-      - Remembering billions of ids makes checkpoints slow.
-      - The bottleneck at 10x would be the processor's state.
-      - Late data and fraud corrections are the weakest part.
-      - I'd shorten the live dedup window as we grow.
-    followUp:
-      - What breaks first with ten times the clicks?
-      - Which part of the design worries you most?
     hints:
       - Clicks aren't spread evenly.
       - What do you have to remember for each click?
@@ -692,13 +490,6 @@ points:
     weight: misconception
     term: database counters
     text: Incrementing database counters for each click scales, as long as you add shards.
-    examples:
-      - Just UPDATE ads SET clicks = clicks + 1.
-      - Shard by ad id, and the database handles any rate.
-      - An atomic increment per click in DynamoDB is enough.
-      - Write each click straight to the counter row.
-      - If it's slow, use a bigger database.
-      - Row increments are cheap, so we don't need a stream.
     learn: [question hot-row-ceiling]
     advice: Aggregate before writing, because a popular ad's row can take only so many updates.
     check:
@@ -718,13 +509,6 @@ points:
     weight: misconception
     term: exactly-once processing
     text: Turning on exactly-once processing in Kafka or Flink removes all duplicate clicks.
-    examples:
-      - Kafka has exactly-once, so duplicates aren't a concern.
-      - Flink checkpoints guarantee that each click is counted once.
-      - The idempotent producer takes care of double clicks.
-      - We don't need click ids with EOS enabled.
-      - The framework handles deduplication for us.
-      - Transactions in the stream make it exactly-once end to end.
     learn: [question exactly-once-claim]
     advice: Deduplicate by a business id, because a framework can't tell that two records describe the same click.
     check:
@@ -745,13 +529,6 @@ points:
     learn: [lesson probabilistic-data-structures]
     term: probabilistic structures
     text: Probabilistic structures such as Bloom filters and sketches are accurate enough for billing.
-    examples:
-      - Use a Bloom filter to dedupe the billable clicks.
-      - HyperLogLog gives us the unique clicks for the invoice.
-      - A count-min sketch is close enough to charge from.
-      - The errors average out, so the bill is fine.
-      - Sample 10% of the clicks and multiply.
-      - At this scale nobody counts exactly, even for money.
     advice: Count exact ids for the bill, because each advertiser is owed its own correct number.
     check:
       question: Billing drops any click whose id is already in a Bloom filter with a 1% false-positive rate. What is the effect?
@@ -764,17 +541,3 @@ points:
         - option: The bill is exact, but some lookups are slower
           why: That is true only if positives are confirmed in an exact store.
       explanation: A false positive makes a new click look like a duplicate.
-
-twists:
-  - Advertisers can now set a daily budget and must never be charged a click beyond it. What changes?
-  - A country requires its residents' click data to stay within its borders. How do you comply?
-  - An advertiser says that last month's bill is wrong. What can you show them?
-
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you gave a customer a number that turned out to be wrong.
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you insisted on fixing the last 1% of a problem.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time you argued for giving up revenue because it was the right thing to do.
-

@@ -9,9 +9,6 @@ points:
       - sizes
       - pickup-window
       - booking
-    followUp:
-      - What would you ask about the lockers themselves?
-      - What limits how many packages a site can take?
     hints:
       - Packages differ.
       - Some customers are slow.
@@ -26,9 +23,6 @@ points:
     facts:
       - connectivity
       - availability
-    followUp:
-      - What would you ask about the sites?
-      - What can you assume about the devices?
     hints:
       - Some lockers are in basements.
       - Think about the link to your servers.
@@ -39,16 +33,6 @@ points:
     weight: must
     term: request rate
     text: The average request rate is about 140 per second, which is small.
-    examples:
-      - 12M requests a day is 140 a second.
-      - About 140 QPS on average.
-      - ~140 rps, tiny
-      - One database easily takes 140 calls a second.
-      - 600k times 20 over 86,400 is roughly 139.
-      - The load is a bit over a hundred per second.
-    followUp:
-      - How busy is the backend?
-      - What load do the packages create?
     hints:
       - Find the requests per day.
       - A day has 86,400 seconds.
@@ -73,16 +57,6 @@ points:
     weight: should
     term: occupied compartments
     text: There are about 1.2 million occupied compartments on average, or 60% of the total.
-    examples:
-      - 600k a day for two days is 1.2M in use.
-      - Little's law gives 1.2 million full slots.
-      - ~1.2M occupied
-      - Lockers are about 60% full.
-      - Each site holds around 60 packages.
-      - At any moment 1.2 million packages are waiting.
-    followUp:
-      - How full are the lockers?
-      - How much physical space do you need?
     hints:
       - Use Little's law.
       - Multiply the arrivals by the stay.
@@ -104,16 +78,6 @@ points:
     weight: should
     term: yearly storage
     text: The yearly storage is about 440 GB.
-    examples:
-      - 1.2 GB a day is 440 GB a year.
-      - Under half a terabyte annually.
-      - ~440 GB/yr
-      - 219M records at 2 KB take 438 GB.
-      - We add 36 GB each month.
-      - A year of data is about 0.4 TB.
-    followUp:
-      - How much data do you keep?
-      - Would it fit in one database?
     hints:
       - Work out one day first.
       - Records last a year.
@@ -135,16 +99,6 @@ points:
     weight: must
     term: reserve, deposit and pickup calls
     text: The API has a site search and separate reserve, deposit and pickup calls.
-    examples:
-      - GET /sites, POST /reservations, POST /deposits.
-      - Checkout books, the driver drops off and the customer collects.
-      - search / reserve / deposit / pickup
-      - The kiosk reports each door event.
-      - reserve(site, size, date) returns a booking.
-      - Each actor has its own endpoints.
-    followUp:
-      - What does the API look like?
-      - Who calls your service, and for what?
     hints:
       - Follow one package.
       - Three parties are involved.
@@ -167,16 +121,6 @@ points:
     level: 4
     term: per-device credentials
     text: Kiosks use per-device credentials that are valid only for their own site.
-    examples:
-      - Each locker has its own certificate.
-      - Mutual TLS through IoT Core.
-      - device cert, scoped to site
-      - We can revoke one stolen kiosk.
-      - No shared API key on the hardware.
-      - A kiosk can only see its own packages.
-    followUp:
-      - How do you know which kiosk is calling?
-      - What if a kiosk is stolen?
     hints:
       - The hardware is in public.
       - Limit what one secret can do.
@@ -198,16 +142,6 @@ points:
     weight: must
     term: package state machine
     text: A package state machine tracks each reservation from booked through deposited to picked up or returned.
-    examples:
-      - Reserved, deposited, picked up, expired.
-      - Tables for sites, compartments and reservations, with a status.
-      - status enum + guarded transitions
-      - Each booking moves through fixed states.
-      - A slot is free, occupied or out of service.
-      - Only legal transitions are accepted.
-    followUp:
-      - What do you store about a package?
-      - How do you model its life?
     hints:
       - List what can happen to it.
       - Some steps can't follow others.
@@ -230,18 +164,8 @@ points:
     level: 4
     term: geospatial index
     text: A geospatial index finds nearby sites, which are then filtered by capacity.
-    examples:
-      - Use PostGIS for a radius search.
-      - Geohash the sites and check neighboring cells.
-      - geo lookup, then filter by size
-      - 20,000 locations fit in an in-memory tree.
-      - Redis GEOSEARCH returns the closest lockers.
-      - Sort sites by distance from the address.
     alternatives:
       - Scan the small list of sites in memory.
-    followUp:
-      - How does a customer find a locker?
-      - How do you store the locations?
     hints:
       - Sites rarely move.
       - Distance has two dimensions.
@@ -265,16 +189,6 @@ points:
     weight: must
     term: capacity reservation
     text: Checkout makes a capacity reservation by size and date, and the door is assigned at deposit.
-    examples:
-      - Book a size, not a specific door.
-      - Pick the compartment when the driver arrives.
-      - count per site/size/day
-      - Hold space for the expected delivery window.
-      - Late binding of slots.
-      - Don't leave a door empty while the package travels.
-    followUp:
-      - What do you set aside at checkout?
-      - When does a package get its door?
     hints:
       - Delivery is days away.
       - Doors of one size are interchangeable.
@@ -296,16 +210,6 @@ points:
     weight: must
     term: asynchronous notification
     text: A confirmed deposit triggers an asynchronous notification with the pickup code.
-    examples:
-      - Queue the text once the door closes.
-      - SNS sends the code after drop-off.
-      - deposit event -> queue -> SMS
-      - The driver doesn't wait for the email.
-      - A worker retries failed messages.
-      - Use an outbox for the ready notice.
-    followUp:
-      - How does the customer learn that it has arrived?
-      - What happens after the door closes?
     hints:
       - Messaging providers can be slow.
       - The driver has 30 more packages.
@@ -330,16 +234,6 @@ points:
     level: 4
     term: pickup deadline
     text: After the pickup deadline, the code is revoked and a driver removes the package.
-    examples:
-      - A job expires packages after three days.
-      - Create a return task and refund.
-      - timeout -> revoke code -> driver collects
-      - Remind them, then send it back.
-      - The slot frees up once the parcel is removed.
-      - Schedule a timer at deposit.
-    followUp:
-      - What if the customer never comes?
-      - How do you get a compartment back?
     hints:
       - A timer can't move a box.
       - Someone has to visit.
@@ -361,13 +255,6 @@ points:
     weight: misconception
     term: sharded database
     text: A nationwide locker network needs a sharded database to keep up.
-    examples:
-      - We need Cassandra for this scale.
-      - Shard by locker from day one.
-      - millions of doors, so NoSQL
-      - One Postgres can't handle the country.
-      - I'd partition across 50 nodes.
-      - Throughput is the main challenge.
     advice: Size the load before scaling out, because this problem is limited by doors and not servers.
     learn:
       - question shard-or-not
@@ -388,18 +275,8 @@ points:
     weight: must
     term: atomic space claim
     text: An atomic space claim keeps two packages from getting the same space.
-    examples:
-      - UPDATE the slot WHERE status is free.
-      - A conditional write takes the last space.
-      - SELECT FOR UPDATE SKIP LOCKED
-      - A unique index allows one active package per door.
-      - Only one of two racing bookings wins.
-      - Check and increment in one statement.
     alternatives:
       - Let the kiosk be the only writer of its door assignments.
-    followUp:
-      - Two customers want the last space. What happens?
-      - How do you avoid double booking?
     hints:
       - Both may see it as free.
       - Let the store decide.
@@ -423,16 +300,6 @@ points:
     weight: must
     term: best-fit allocation
     text: With best-fit allocation, a package gets the smallest compartment that fits, without taking space promised to others.
-    examples:
-      - Best fit by size.
-      - Try small, then medium, then large.
-      - smallest free slot first
-      - Keep big doors for big boxes.
-      - Upgrade a size only if there is a spare.
-      - Keep a free list for each size.
-    followUp:
-      - Which door does a package get?
-      - How do you choose among empty compartments?
     hints:
       - Sizes are not equally flexible.
       - Think about the next package.
@@ -454,16 +321,6 @@ points:
     weight: must
     term: single-use pickup code
     text: A random single-use pickup code is valid at one site, and failed attempts are rate limited.
-    examples:
-      - Generate six random digits that expire at pickup.
-      - Throttle wrong guesses at the keypad.
-      - OTP, scoped to the site
-      - Codes are unique among a locker's active packages.
-      - Back off after five bad tries.
-      - Use a secure random generator for the PIN.
-    followUp:
-      - How do you keep strangers out?
-      - What makes a code safe enough?
     hints:
       - A guess can match any package at the site.
       - Guessing takes time.
@@ -486,16 +343,6 @@ points:
     level: 4
     term: local code validation
     text: The kiosk uses local code validation, so pickups work without a connection.
-    examples:
-      - Sync code hashes to the locker in advance.
-      - The kiosk checks the PIN itself.
-      - offline-first, upload later
-      - A signed barcode can be verified on site.
-      - Cache active codes on the device.
-      - Doors open even if the cloud is down.
-    followUp:
-      - What happens when a site loses its connection?
-      - Does a pickup need your servers?
     hints:
       - The kiosk has a disk.
       - It needs to know about only its own packages.
@@ -517,13 +364,6 @@ points:
     weight: misconception
     term: hashed pickup codes
     text: Hashed pickup codes are safe on a stolen kiosk disk, even if the hash uses no secret key.
-    examples:
-      - We only store SHA-256, so nothing leaks.
-      - A hash can't be reversed.
-      - salted hash = safe
-      - The disk holds no real codes, so theft is harmless.
-      - Hashed PINs need no other protection.
-      - Treat it like a password and we're done.
     advice: Use a keyed hash with a hardware-protected key, because short codes are easy to enumerate.
     check:
       question: A thief copies a kiosk's disk, which has a salt and a salted SHA-256 hash for each six-digit code. At most, about how long does a laptop need to recover one code?
@@ -542,16 +382,6 @@ points:
     weight: must
     term: durable event log
     text: The kiosk keeps a durable event log and resends it until the server acknowledges it.
-    examples:
-      - Buffer door events on disk and replay.
-      - Number the events so the server can dedupe.
-      - store and forward
-      - Sync pickups when the link returns.
-      - The device retries until it gets an ack.
-      - A reboot must not lose a deposit.
-    followUp:
-      - How does the server learn what happened offline?
-      - What if an upload fails?
     hints:
       - The kiosk may also lose power.
       - An acknowledgment can be lost.
@@ -575,16 +405,6 @@ points:
     weight: must
     term: faulty door handling
     text: With faulty door handling, a jammed compartment is taken out of service, and packages go to another door or site.
-    examples:
-      - If it jams, open a different compartment.
-      - Take broken slots out of capacity.
-      - door fault -> disable + ticket
-      - Redirect to a nearby locker when full.
-      - The sensor tells us that it didn't open.
-      - Send a technician and tell the customer.
-    followUp:
-      - What if the hardware fails?
-      - What does a driver do when a door won't open?
     hints:
       - A command is not a result.
       - The door has a sensor.
@@ -607,16 +427,6 @@ points:
     level: 4
     term: kiosk heartbeats
     text: Missing kiosk heartbeats raise an alarm and stop new bookings at that site.
-    examples:
-      - Each locker pings every minute.
-      - Hide sites that have gone silent.
-      - last-seen alarm
-      - No errors doesn't mean healthy.
-      - Monitor the fleet for offline devices.
-      - Dispatch someone if it stays dark.
-    followUp:
-      - How do you know that a site is down?
-      - What do you monitor?
     hints:
       - A dead device reports nothing.
       - Quiet sites are normal at night.
@@ -641,16 +451,6 @@ points:
     level: 5
     term: staged firmware rollout
     text: A staged firmware rollout with automatic rollback protects the fleet.
-    examples:
-      - Update 1% of kiosks first.
-      - Use A/B partitions on the device.
-      - OTA in waves, watchdog revert
-      - A bad update would need 20,000 site visits.
-      - Canary the locker software.
-      - The device falls back if it can't phone home.
-    followUp:
-      - How do you update the kiosks?
-      - What could break every site at once?
     hints:
       - You can't easily reach the hardware.
       - An update can break the updater.
@@ -672,13 +472,6 @@ points:
     weight: misconception
     term: server-side locker state
     text: The server-side locker state always matches what is in each compartment.
-    examples:
-      - The cloud is the truth for every door.
-      - If the DB says occupied, it is.
-      - server wins on conflict
-      - Overwrite the kiosk's state on reconnect.
-      - We can refund as soon as our timer fires.
-      - The backend is never behind.
     advice: Wait for the kiosk's events, because it sees the doors and the server does not.
     check:
       question: A kiosk that allows offline pickups has been silent since Monday. On Wednesday, a package there passes its deadline and is still listed as deposited. What can the server conclude?
@@ -697,16 +490,6 @@ points:
     weight: must
     term: availability trade-off
     text: The availability trade-off lets kiosks act alone and accepts that the server lags behind.
-    examples:
-      - I chose offline pickup over instant revocation.
-      - The locker is autonomous and we sync later.
-      - AP at the kiosk, CP for bookings
-      - Customers get packages even when we're down.
-      - The price is a stale central view.
-      - Bookings need the server, but doors don't.
-    followUp:
-      - What is your main trade-off?
-      - What did you give up to keep doors working?
     hints:
       - Think about who decides.
       - Two parties can't agree while disconnected.
@@ -731,16 +514,6 @@ points:
     level: 5
     term: dwell time forecast
     text: A dwell time forecast lets a site accept more bookings at a measured risk of being full.
-    examples:
-      - Most people collect in a day, so overbook a little.
-      - Predict pickups to free capacity earlier.
-      - utilization vs. failed deliveries
-      - Manage yield like an airline.
-      - Reserving all three days wastes doors.
-      - Tune each site from its history.
-    followUp:
-      - How would you get more out of the same lockers?
-      - What limits the business?
     hints:
       - Doors cost more than servers.
       - Few customers use the whole window.
@@ -756,15 +529,3 @@ points:
         - option: "90"
           why: That needs 135 doors on average.
       explanation: At 45 a day, about 68 doors are in use, which leaves room for variation.
-
-twists:
-  - Customers can now drop off returns. What changes?
-  - Other carriers want to use the lockers. How do you share them?
-  - A site loses power for two days in December. What happens?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you designed for a customer who was having a bad day.
-  - name: Frugality
-    question: Tell me about a time you got more out of a resource instead of buying more.
-

@@ -7,9 +7,6 @@ points:
     term: latency target
     text: Asks about the latency target and the request volume.
     facts: [latency, traffic]
-    followUp:
-      - What would you like to know about performance?
-      - Which numbers do you need before you start?
     hints:
       - People type about five letters per second.
       - An answer for the previous letter is useless.
@@ -23,9 +20,6 @@ points:
     term: suggestion ranking
     text: Asks about suggestion ranking and whether it is personalized.
     facts: [ranking, personalization]
-    followUp:
-      - Thousands of searches start with "ip". What would you ask about that?
-      - What do you need to know to choose among the matches?
     hints:
       - Something has to be counted.
       - The answer may or may not depend on who is typing.
@@ -38,9 +32,6 @@ points:
     term: freshness requirement
     text: Asks about the freshness requirement for suggestions.
     facts: [freshness]
-    followUp:
-      - A product launches this morning. What would you ask about that?
-      - What would you like to know about how suggestions change?
     hints:
       - This decides whether a nightly job is enough.
       - Ordinary terms and breaking news may differ.
@@ -53,9 +44,6 @@ points:
     term: blocked terms
     text: Asks about typos and blocked terms.
     facts: [typos, blocked-terms]
-    followUp:
-      - Is every frequent search a good suggestion?
-      - What would you ask about the things that people actually type?
     hints:
       - People make mistakes, and some search for terrible things.
       - Someone will take a screenshot.
@@ -67,13 +55,6 @@ points:
     weight: must
     term: requests per second
     text: Five billion keystrokes per day are about 60,000 requests per second on average.
-    examples:
-      - 500M searches times 10 keystrokes is 5 billion requests a day.
-      - That's about 58K QPS.
-      - Roughly 60,000 lookups per second, double at peak.
-      - Each search makes ten calls, so 6K searches a second become 60K.
-      - "Read load: ~60k rps average."
-      - Five billion over 86,400 is just under sixty thousand a second.
     estimates:
       - name: average request rate
         question: How many suggestion requests arrive per second on average?
@@ -82,9 +63,6 @@ points:
         keywords: [requests, qps, rps, keystrokes, lookups]
         calculation: 500 million searches × 10 requests ÷ 86,400 seconds ≈ 58,000 per second.
     learn: [lesson estimation, question daily-users-to-rate]
-    followUp:
-      - How much traffic does this service get?
-      - What load do you design for?
     hints:
       - Count keystrokes, not searches.
       - A day has 86,400 seconds.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: index size
     text: The index size for all the suggestions is about 15 GB, which fits in one server's memory.
-    examples:
-      - 50M prefixes at 300 bytes is 15 GB.
-      - The whole index fits in RAM on one box.
-      - The trie is only a few gigabytes.
-      - About fifteen gigs, so no disk is needed.
-      - "Dataset: ~15 GB, tiny."
-      - Even with overhead, the prefix table is tens of GB.
     estimates:
       - name: size of the suggestions
         question: How much space does one copy of the suggestions for all prefixes take?
@@ -111,9 +82,6 @@ points:
         unit: bytes
         keywords: [memory, ram, index, trie, size, storage]
         calculation: 50 million prefixes × 300 bytes = 15 GB.
-    followUp:
-      - How large is everything that you could ever suggest?
-      - How much data does the service need at hand?
     hints:
       - Multiply the prefixes by the size of an answer.
       - Compare the result with one machine.
@@ -124,13 +92,6 @@ points:
     weight: should
     term: write rate
     text: The write rate is low, because only about 6,000 completed searches per second have to be counted.
-    examples:
-      - 500M a day is about 5,800 searches per second to log.
-      - The write side is only 6K events a second.
-      - The counting pipeline sees a tenth of the read traffic.
-      - About six thousand submitted queries per second go to Kafka.
-      - "Ingest: ~6k/s."
-      - We log around 6,000 finished searches each second.
     estimates:
       - name: search log rate
         question: How many completed searches are logged per second on average?
@@ -138,9 +99,6 @@ points:
         unit: per second
         keywords: [log, logged, completed, write, events]
         calculation: 500 million searches ÷ 86,400 seconds ≈ 5,800 per second.
-    followUp:
-      - How much data feeds the ranking?
-      - What is the load on the write side?
     hints:
       - Not every keystroke is a vote.
       - Count only the searches that are submitted.
@@ -151,16 +109,6 @@ points:
     weight: must
     term: cacheable GET
     text: A cacheable GET takes the normalized prefix and returns the ranked suggestions.
-    examples:
-      - GET /suggestions?prefix=iph returns ten strings.
-      - One read-only endpoint with the query text and a limit.
-      - suggest(prefix, k) gives back an ordered list.
-      - Keep the user id out of the URL so that responses are shareable.
-      - /autocomplete?q=ip with a Cache-Control header.
-      - The client sends what's typed so far and gets a JSON array.
-    followUp:
-      - What does the search box send, and what comes back?
-      - Describe the request for suggestions.
     hints:
       - Many people send exactly the same text.
       - Let HTTP infrastructure reuse the answer.
@@ -183,16 +131,6 @@ points:
     weight: should
     term: debouncing
     text: The client uses debouncing for keystrokes and discards responses that arrive out of order.
-    examples:
-      - Wait 50 ms after the last key before calling.
-      - Debounce on the frontend to cut the traffic.
-      - Cancel the previous request with AbortController.
-      - Ignore a response if the input has changed since.
-      - Echo the prefix so that the client can drop stale results.
-      - Don't fire on every letter when someone types fast.
-    followUp:
-      - I type five letters in a second. What does the client do?
-      - What happens in the browser when someone types quickly?
     hints:
       - Responses can overtake each other.
       - The client knows what is in the box right now.
@@ -215,18 +153,8 @@ points:
     weight: must
     term: precomputed suggestions
     text: Precomputed suggestions hold the top ten for every prefix, so a request is a single lookup.
-    examples:
-      - A trie with the top 10 stored at each node.
-      - Map each prefix to its best completions ahead of time.
-      - Key is the prefix, value is the ranked list.
-      - Cache top-k in the nodes so we never walk the subtree.
-      - Materialize the answers offline for O(1) reads.
-      - Redis hash from prefix to ten suggestions.
     alternatives:
       - A weighted finite-state transducer, such as Elasticsearch's completion suggester, finds the best completions without scanning the matches.
-    followUp:
-      - I've typed "ip". What data do you read to answer?
-      - How is the suggestion data organized?
     hints:
       - There is no time to search.
       - The answer for "ip" is the same for everyone all day.
@@ -248,18 +176,8 @@ points:
     weight: should
     term: search counts
     text: Search counts are kept per normalized query and day, separately from the serving data.
-    examples:
-      - A frequency table of query, date and count.
-      - Aggregate the logs into daily counts per search term.
-      - Sum the last 30 daily partitions to get a score.
-      - The source of truth is query to frequency, and the trie is derived.
-      - Lowercase and trim queries before counting them.
-      - Bucket counts by time so that old ones age out.
     alternatives:
       - Each query has one score that decays exponentially.
-    followUp:
-      - What do you store in order to know what is popular?
-      - What data is the ranking derived from?
     hints:
       - Last year's hit shouldn't stay on top forever.
       - Think about how old searches stop counting.
@@ -282,17 +200,7 @@ points:
     weight: must
     term: CDN caching
     text: Suggestions are served from memory, and browser and CDN caching keep the answers close to the customer.
-    examples:
-      - Keep the trie in RAM on the suggestion servers.
-      - Put a CDN in front for the popular prefixes.
-      - Serve out of Redis, with no disk on the read path.
-      - The browser caches results for a few minutes.
-      - CloudFront absorbs one- and two-letter queries.
-      - In-memory lookups plus edge caching keep us under 100 ms.
     learn: [lesson caching, question zipf-cache-size]
-    followUp:
-      - How does an answer reach the customer in time?
-      - Where does the time in a request go, and how do you cut it?
     hints:
       - Both disks and distance are slow.
       - Many people ask for the same few prefixes.
@@ -315,19 +223,9 @@ points:
     weight: must
     term: background pipeline
     text: Searches are logged and counted by a background pipeline that is separate from serving.
-    examples:
-      - Search logs go to S3, and a nightly Spark job builds the index.
-      - Send queries to Kafka and aggregate them asynchronously.
-      - A MapReduce job computes the frequencies offline.
-      - Split it into a data-gathering service and a query service.
-      - The read path never updates counts.
-      - Firehose collects searches, and a batch job ranks them.
     alternatives:
       - A stream processor maintains the counts and publishes the rankings periodically.
     learn: [lesson kinesis]
-    followUp:
-      - How do you find out which searches are the most popular?
-      - What happens after a customer submits a search?
     hints:
       - It doesn't happen while someone is typing.
       - Every search can be recorded for later.
@@ -350,13 +248,6 @@ points:
     weight: misconception
     term: LIKE query
     text: A LIKE query against the product table on every keystroke is good enough.
-    examples:
-      - Just run SELECT with LIKE 'ip%' for each keystroke.
-      - An index on the name column makes prefix queries fast enough.
-      - Query the products table, order by popularity and limit 10.
-      - Postgres can handle autocomplete directly.
-      - Hit MySQL on every letter and add read replicas.
-      - No special structure is needed, since SQL does prefix search.
     advice: Precompute the results, because an index finds the matches but doesn't rank them.
     check:
       question: A table has a B-tree index on text. You run WHERE text LIKE 'i%' ORDER BY popularity DESC LIMIT 10, and 400,000 rows match. How much work is it through that index?
@@ -376,19 +267,9 @@ points:
     weight: must
     term: full replication
     text: The data is small, so use full replication to every server, and shard by prefix only if it outgrows memory.
-    examples:
-      - Every node holds a full copy, so any node can answer.
-      - It's 15 GB, so add replicas instead of shards.
-      - Scale reads with identical servers behind a load balancer.
-      - If it gets too big, partition by prefix range.
-      - Hash the prefix across Redis shards, each with replicas.
-      - Split the ranges by traffic, since the letters are uneven.
     alternatives:
       - Shard by a hash of the prefix, and replicate or cache the hot prefixes.
     learn: [question shard-key-choice, question shard-or-not]
-    followUp:
-      - One machine can't handle the traffic. How do you use more?
-      - How is the data laid out across your servers?
     hints:
       - Is the problem the data size or the request rate?
       - If it fits in memory, why divide it?
@@ -411,19 +292,9 @@ points:
     weight: must
     term: atomic swap
     text: Each server loads the new version beside the old one and then makes an atomic swap.
-    examples:
-      - Build a new trie and flip the pointer.
-      - Publish an immutable snapshot to S3 that servers download.
-      - Blue-green the index so that readers never see half of it.
-      - Write under a new key version, then switch the alias.
-      - Keep the previous snapshot for rollback.
-      - Double-buffer the table and hot swap it.
     alternatives:
       - Start a new fleet with the new version, and shift the traffic to it.
     learn: [question s3-publish-many-files]
-    followUp:
-      - Tonight's rankings are ready. How do they get into the running servers?
-      - How do you update the data while serving traffic?
     hints:
       - Nobody should see a half-finished update.
       - There is enough memory for two copies.
@@ -446,16 +317,6 @@ points:
     weight: should
     term: trending searches
     text: Counts from the last hour are merged with the long-term ranking so that trending searches appear quickly.
-    examples:
-      - A Flink job keeps a small trending index that we merge at query time.
-      - Weight recent searches more heavily with exponential decay.
-      - Overlay the last hour's hot queries on the nightly build.
-      - Boost terms whose rate spikes above their baseline.
-      - Add a speed layer for breaking news.
-      - Blend a sliding window with the monthly counts.
-    followUp:
-      - Something happens, and everyone starts searching for it. When do you suggest it?
-      - How do sudden changes in interest reach your customers?
     hints:
       - One hour barely affects a month's totals.
       - A second, much smaller list could help.
@@ -478,16 +339,6 @@ points:
     level: 4
     term: minimum user count
     text: Popularity counts distinct users and requires a minimum user count, which resists manipulation and keeps private searches out.
-    examples:
-      - Count each user once per query per day.
-      - Filter bot traffic before aggregating.
-      - Only suggest queries that many different people have typed.
-      - A k-anonymity threshold keeps personal data out.
-      - Sellers will try to game it, so cap each account's contribution.
-      - Use HyperLogLog for unique searchers instead of raw hits.
-    followUp:
-      - What could go wrong when customers' input decides what others see?
-      - Who would want to influence your rankings, and how do you respond?
     hints:
       - One script can search a million times.
       - Count something that is more expensive to fake.
@@ -510,17 +361,7 @@ points:
     weight: must
     term: graceful degradation
     text: If autocomplete fails, graceful degradation lets customers search without suggestions.
-    examples:
-      - Search still works when suggestions are down.
-      - Fail silently and show an empty dropdown.
-      - It's a soft dependency with a short timeout.
-      - On error, fall back to recent searches on the device.
-      - Never block the search box on this call.
-      - Worst case, people type the whole query themselves.
     learn: [lesson circuit-breaker]
-    followUp:
-      - Your service is down. What does a customer experience?
-      - How does an outage of this feature affect the store?
     hints:
       - This feature is a convenience.
       - Nobody should have to wait for it.
@@ -543,17 +384,7 @@ points:
     weight: must
     term: Availability Zones
     text: Replicas run in several Availability Zones, and a new one loads its data before it takes traffic.
-    examples:
-      - Run copies in three AZs behind a load balancer.
-      - The readiness probe passes only once the trie is loaded.
-      - A replacement pulls the snapshot from S3 and warms up first.
-      - If a node dies, the others have the same data.
-      - Redis replicas in another zone take over.
-      - Don't route to a cold server.
     learn: [question static-stability-zones, question fast-failing-host]
-    followUp:
-      - A server dies, and another one starts. What happens?
-      - How do you keep serving when machines fail?
     hints:
       - The new server starts with nothing in memory.
       - Think about what "healthy" should mean.
@@ -576,16 +407,6 @@ points:
     weight: should
     term: blocklist
     text: A blocklist is applied at serving time, so an offensive suggestion is gone within minutes.
-    examples:
-      - Filter results against a denylist just before returning them.
-      - Push banned terms through config without rebuilding.
-      - We need a kill switch for individual suggestions.
-      - Block it on the servers and purge the CDN.
-      - A moderation layer sits in front of the trie.
-      - Hide it right away, and drop it from the next build.
-    followUp:
-      - An offensive suggestion is in the news. How quickly is it gone?
-      - How do you remove one suggestion in a hurry?
     hints:
       - You can't wait for a rebuild.
       - Check a short list last.
@@ -608,17 +429,7 @@ points:
     level: 5
     term: canary release
     text: Each new index is validated and starts with a canary release, because one bad build would otherwise break every replica.
-    examples:
-      - Treat data pushes like deployments, with a staged rollout.
-      - Sanity check the snapshot's size and top queries before publishing.
-      - Send it to one zone and watch the click-through rate.
-      - Roll back automatically if empty results jump.
-      - Diff against yesterday's index and refuse big changes.
-      - Replication doesn't help when every copy gets the same bad file.
     learn: [lesson observability, question config-is-a-deployment]
-    followUp:
-      - What single event could break all of your servers at once?
-      - How do you know that tonight's data is safe to serve?
     hints:
       - All the replicas have one thing in common.
       - Data can be as dangerous as code.
@@ -641,17 +452,7 @@ points:
     level: 4
     term: acceptance rate
     text: Monitoring covers the age of the index and the acceptance rate of suggestions, as well as latency.
-    examples:
-      - Track the click-through rate on suggestions.
-      - Alarm when the snapshot is more than a day old.
-      - Watch the share of empty responses.
-      - Measure p99 from the client, not only on the server.
-      - A stalled pipeline is silent, so monitor freshness.
-      - Dashboards for cache hit ratio, index age and how often people pick a result.
     learn: [question silent-alarm]
-    followUp:
-      - How do you know that the feature is working well?
-      - What would you put on the dashboard?
     hints:
       - It can be fast and still useless.
       - Some failures produce no errors.
@@ -674,16 +475,6 @@ points:
     weight: must
     term: freshness trade-off
     text: The freshness trade-off is that precomputing gives up freshness and memory for low latency.
-    examples:
-      - We accept stale suggestions in return for speed.
-      - I spend memory to avoid computing at read time.
-      - The trade-off is offline work for O(1) reads.
-      - Rankings lag by a day, which buys us the 100 ms.
-      - Each query is stored under many prefixes, but lookups are instant.
-      - I picked latency over real-time accuracy.
-    followUp:
-      - What did the low latency cost you?
-      - What did you give up in this design?
     hints:
       - Something is a day old.
       - Something is stored many times.
@@ -707,16 +498,6 @@ points:
     level: 4
     term: personalization
     text: The next steps are personalization and typo tolerance, added on top of the shared results.
-    examples:
-      - Next I'd add personalized re-ranking.
-      - With more time, fuzzy matching for typos.
-      - Blend in the user's recent searches on the device.
-      - Version two would handle misspellings with edit distance.
-      - Later, fetch 50 candidates and reorder them per customer.
-      - "Future work: spell correction and per-user history."
-    followUp:
-      - What would you add next?
-      - How would this evolve over the next year?
     hints:
       - Watch someone type on a phone.
       - Or consider what they searched for last week.
@@ -739,17 +520,7 @@ points:
     level: 5
     term: Regional deployment
     text: Each Regional deployment serves its own copy of the index for its locale, so no request depends on another Region.
-    examples:
-      - Build once and replicate the snapshot to every Region.
-      - One index per marketplace and language.
-      - Route users to the nearest Region with latency-based DNS.
-      - If the build Region is down, the others keep serving the last version.
-      - Serving is read-only, so active-active is easy.
-      - Ship artifacts across Regions instead of making cross-Region calls.
     learn: [question control-or-data-plane]
-    followUp:
-      - The store expands to three continents. How does your design change?
-      - How would you run this worldwide?
     hints:
       - Which parts have to be near the customer?
       - The serving data is read-only and can be rebuilt.
@@ -771,13 +542,6 @@ points:
     weight: misconception
     term: sharding by first letter
     text: Sharding by first letter spreads the load evenly.
-    examples:
-      - Use 26 shards, one per letter, for an even split.
-      - A to M on one server and N to Z on the other balances it.
-      - Each letter gets its own machine, so each takes 1/26.
-      - Partition alphabetically and there are no hot spots.
-      - The first character is a perfectly good shard key.
-      - Split the trie at the root for uniform load.
     learn: [lesson sharding, question hot-shard-share]
     advice: Check the distribution before you choose a shard key, because letters are far from equally popular.
     check:
@@ -797,13 +561,6 @@ points:
     weight: misconception
     term: real-time updates
     text: The suggestions need real-time updates on every search, or they will be wrong.
-    examples:
-      - Each search increments the trie right away.
-      - We need strong consistency so that rankings are accurate.
-      - Update the top-k on every query in real time.
-      - Write through to all replicas whenever someone searches.
-      - Counts must be exact, so lock the node and bump it.
-      - Batch updates would give users incorrect suggestions.
     advice: Update rankings in batches, because a single search almost never changes a top ten.
     check:
       question: The top ten searches for "ip" each have millions of hits this month. You switch from updating on every search to updating hourly. What do customers notice on an ordinary day?
@@ -822,13 +579,6 @@ points:
     weight: misconception
     term: query cache
     text: A query cache in front of a slow query is enough to meet the latency target.
-    examples:
-      - Just put Redis in front of the database and we're under 100 ms.
-      - With a 90% hit rate, p99 is fine.
-      - Misses are rare, so their latency doesn't matter.
-      - Cache-aside solves the latency problem.
-      - The average is low, so we meet the SLO.
-      - Most prefixes are cached, so the backend can be slow.
     learn: [question p99-meaning]
     advice: Make the miss path fast too, because misses determine the p99.
     check:
@@ -842,17 +592,3 @@ points:
         - option: About 150 ms
           why: No request takes that long. Each is either a hit or a miss.
       explanation: The slowest 10% of requests are all misses, and that includes the 99th percentile.
-
-twists:
-  - The store launches in Japan, where customers type through an input method editor. What changes?
-  - A seller pays a thousand people to search for their brand. How do you respond?
-  - Suggestions must now show product images and current prices. How does your design change?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time a small improvement in latency mattered to your customers.
-  - name: Bias for Action
-    question: Tell me about a time you tried something before you had all the information you wanted.
-  - name: Are Right, A Lot
-    question: Tell me about a time an experiment proved you wrong.
-

@@ -7,9 +7,6 @@ points:
     term: time windows
     text: Asks which time windows and categories the lists cover.
     facts: [windows, categories]
-    followUp:
-      - Best sellers of what, and since when? What would you ask?
-      - What do you need to know before you can count anything?
     hints:
       - '"Best" needs a period.'
       - Different shoppers browse different parts of the store.
@@ -23,9 +20,6 @@ points:
     term: freshness and accuracy
     text: Asks about the freshness and accuracy that the lists need.
     facts: [freshness, accuracy, consistency]
-    followUp:
-      - What would you ask about the quality of the lists?
-      - How good does a list have to be?
     hints:
       - Nobody is paid according to this list.
       - Anything that may be a little old can be prepared in advance.
@@ -38,9 +32,6 @@ points:
     term: returns and canceled orders
     text: Asks whether returns and canceled orders count.
     facts: [returns]
-    followUp:
-      - Someone orders a thousand books and sends them back. What would you ask?
-      - Is anything unclear about what counts as a sale?
     hints:
       - Authors have tried this.
       - What is ordered isn't always kept.
@@ -52,13 +43,6 @@ points:
     weight: must
     term: shard count
     text: 20,000 purchases per second are only 2 MB per second, but the record rate needs a shard count of at least 20.
-    examples:
-      - 20K events at 100 bytes is 2 MB/s.
-      - At 1,000 records per shard we need 20 shards.
-      - Bytes would need two shards, but records need twenty.
-      - I'd provision 30 or 40 partitions for headroom.
-      - "Ingest: 2 MB a second, which is small."
-      - The record count is the limit, so twenty Kinesis shards at minimum.
     estimates:
       - name: peak ingest bandwidth
         question: How many bytes of purchase events arrive per second at the peak?
@@ -73,9 +57,6 @@ points:
         keywords: [shards, shard, partitions]
         calculation: 20,000 purchases per second ÷ 1,000 records per shard = 20 shards.
     learn: [lesson estimation, question kinesis-shard-count, run kinesis/shard-limits]
-    followUp:
-      - How much capacity do the incoming purchases need?
-      - How would you size the write side?
     hints:
       - There is a limit on records and one on bytes.
       - Work out both, and take the larger.
@@ -88,13 +69,6 @@ points:
     learn: [lesson estimation]
     term: list size
     text: The total list size is about 50 MB, so the lists fit in memory and are read far more often than they change.
-    examples:
-      - 20,000 lists of 100 entries at 25 bytes is 50 MB.
-      - The results are tiny and fit in RAM.
-      - Two million entries, so tens of megabytes.
-      - Each list is 2.5 KB, and one cache node holds them all.
-      - "Output: ~50 MB, read-heavy."
-      - Every API server could keep all the lists locally.
     estimates:
       - name: size of all lists
         question: How much space does one copy of all the finished lists take?
@@ -102,9 +76,6 @@ points:
         unit: bytes
         keywords: [lists, memory, cache, results, ram]
         calculation: 10,000 categories × 2 windows × 100 products × 25 bytes = 50 MB.
-    followUp:
-      - How large is the data that shoppers actually look at?
-      - How much do you have to serve from?
     hints:
       - Count the lists, then their entries.
       - Compare that with one machine's memory.
@@ -115,16 +86,6 @@ points:
     weight: must
     term: cacheable GET
     text: A cacheable GET takes a category and one of the fixed windows and returns the ranked products with a timestamp.
-    examples:
-      - GET /categories/{id}/best-sellers?window=1h returns the top 100.
-      - getTopK(category, window, k).
-      - The window is an enum of hour or day.
-      - The response has product ids, ranks and an as-of time.
-      - One read endpoint with the category as a parameter.
-      - No pagination is needed for a hundred items.
-    followUp:
-      - How does the storefront ask for a list?
-      - What are the parameters and the response of your read API?
     hints:
       - Offer only what the requirements need.
       - Identical requests can share an answer.
@@ -147,19 +108,9 @@ points:
     level: 4
     term: outbox
     text: The order service publishes purchase events with unique ids through an outbox, so checkout never waits for the ranking.
-    examples:
-      - Use a transactional outbox to emit OrderPlaced.
-      - Tail the order database with CDC.
-      - The event has the order line id, product, category, quantity and time.
-      - Checkout shouldn't call us synchronously.
-      - DynamoDB Streams on the orders table gives us the purchases.
-      - Avoid a dual write by committing the event with the order.
     alternatives:
       - Change data capture on the order table produces the events.
     learn: [question outbox-dual-write]
-    followUp:
-      - How do purchases get from checkout to you?
-      - What is your contract with the order service?
     hints:
       - Your outage must not stop a sale.
       - Two separate writes can fail separately.
@@ -182,18 +133,8 @@ points:
     weight: must
     term: time buckets
     text: Counts are kept per product in one-minute time buckets, and the last hour is the sum of 60 of them.
-    examples:
-      - A ring buffer of 60 minute counters for each product.
-      - "Sliding window: add the newest minute and subtract the oldest."
-      - Key the counts by product and minute.
-      - Use tumbling one-minute windows and sum them for the hour.
-      - A hopping window of one hour that advances every minute.
-      - Old buckets expire, so sales age out.
     alternatives:
       - A second consumer reads the stream an hour behind and subtracts each purchase.
-    followUp:
-      - How does a purchase stop counting toward the last hour?
-      - What do you store in order to rank a rolling period?
     hints:
       - You don't have to remember each purchase.
       - Keep many small sums.
@@ -216,18 +157,8 @@ points:
     weight: must
     term: precomputed lists
     text: Precomputed lists are stored by category and window, so a page view is one read.
-    examples:
-      - Write the top 100 to Redis under category and window.
-      - The API just fetches a ready-made list.
-      - Materialize the rankings every few seconds.
-      - One DynamoDB item per list.
-      - A sorted set per category, read with ZREVRANGE.
-      - No sorting happens at request time.
     alternatives:
       - A Redis sorted set per category and window is kept in order as the counts change.
-    followUp:
-      - What happens when a shopper opens the page?
-      - What does the read path look up?
     hints:
       - It happens 50,000 times per second, with the same result.
       - Nothing should be calculated at that moment.
@@ -250,17 +181,7 @@ points:
     weight: must
     term: event stream
     text: Purchases go into an event stream and are counted as they arrive, so the order database is never queried repeatedly.
-    examples:
-      - Order events go to Kafka, and Flink counts them.
-      - Consume purchases from Kinesis and update the counts incrementally.
-      - A stream processor keeps running totals in memory.
-      - Count each sale once instead of rescanning orders.
-      - Workers subscribe to the purchase topic.
-      - Event-driven aggregation, decoupled from checkout.
     learn: [lesson kinesis, question ingest-ordered-events]
-    followUp:
-      - Who does the counting, and when?
-      - How does a purchase end up affecting a list?
     hints:
       - Querying every minute reads the same rows again and again.
       - Handle each purchase once.
@@ -284,18 +205,8 @@ points:
     learn: [lesson cdn]
     term: CDN
     text: Everyone sees the same lists, so a CDN or cache with a short TTL answers most reads.
-    examples:
-      - Put CloudFront in front with a 20-second TTL.
-      - The response is identical for all users, so cache it at the edge.
-      - API servers keep lists in local memory for a few seconds.
-      - "Cache-Control: public, max-age=15."
-      - Most of the 50K reads never reach the origin.
-      - An HTTP cache absorbs the popular categories.
     alternatives:
       - Each API server keeps all the lists in its own memory and refreshes them every few seconds.
-    followUp:
-      - Everyone sees the same list. What can you do with that?
-      - How do you handle the read traffic cheaply?
     hints:
       - Not every view has to reach your servers.
       - You have some staleness to spend.
@@ -317,18 +228,8 @@ points:
     weight: should
     term: min-heap
     text: A min-heap of size K picks each category's top products without sorting all of them.
-    examples:
-      - Keep a heap of 100 and evict the smallest.
-      - A priority queue gives top-k in n log k.
-      - Compare each count with the root of the min-heap.
-      - No need for a full sort, just select the best hundred.
-      - Rebuild the heap from the counts on each tick.
-      - Use quickselect over the category's totals.
     alternatives:
       - An ordered structure, such as a skip list or sorted set, holds all of a category's counts.
-    followUp:
-      - Given all the counts, how do you pick the best hundred?
-      - What does the ranking step cost?
     hints:
       - You don't care about the order of the rest.
       - Track the weakest product that still qualifies.
@@ -351,13 +252,6 @@ points:
     weight: misconception
     term: on-demand aggregation
     text: On-demand aggregation with GROUP BY and ORDER BY on the orders whenever someone opens the page is good enough.
-    examples:
-      - SELECT product, COUNT(*) FROM orders GROUP BY product ORDER BY 2 DESC LIMIT 100.
-      - Just query the order table on each page load.
-      - With an index on time, the aggregate query is fast.
-      - Sort the products by sales at request time.
-      - Read replicas can run the ranking query for every view.
-      - LIMIT 100 keeps the query cheap.
     advice: Precompute the lists, because ranking on read aggregates every order in the window.
     check:
       question: A category had 2 million orders in the last day, and orders are indexed by category and time. A page runs GROUP BY product ORDER BY COUNT(*) DESC LIMIT 100. What does it read?
@@ -377,19 +271,9 @@ points:
     weight: must
     term: partitioning by product
     text: The stream uses partitioning by product, so each worker has complete counts, and their local top lists are merged.
-    examples:
-      - Shard by product id, then merge each shard's top 100.
-      - keyBy product so that one task owns its count.
-      - Each worker keeps a local heap, and an aggregator combines them.
-      - A k-way merge of the partial lists gives the global ranking.
-      - "Two stages: count per item, then rank per category."
-      - The global top-k is within the union of the local ones.
     alternatives:
       - Workers pre-aggregate any purchases and send all the partial counts to one owner per category.
     learn: [question shard-key-choice]
-    followUp:
-      - Thirty workers are counting. How do you get one list?
-      - How do you divide the counting among machines?
     hints:
       - Can one product be counted in two places?
       - The overall winners are among each worker's winners.
@@ -412,19 +296,9 @@ points:
     weight: must
     term: hot key
     text: A launch makes one product a hot key, so that key is split and its parts are summed before ranking.
-    examples:
-      - Salt the product id across many partitions and add them up.
-      - Add a random suffix for hot items.
-      - Pre-aggregate on the producer so that a hit sends one count per second.
-      - A new iPhone would melt one shard, so spread it.
-      - Use a combiner before the shuffle to handle skew.
-      - Break the popular key into sub-keys, and merge them in a second stage.
     alternatives:
       - Producers add up each product's sales for a second and send one record with the sum.
     learn: [question kinesis-hot-key, run kinesis/hot-shard]
-    followUp:
-      - A new phone launches and gets half of all purchases. Where does it hurt?
-      - How do you cope with one product that outsells everything else?
     hints:
       - More shards don't divide a key.
       - A sum can be computed in parts.
@@ -447,19 +321,9 @@ points:
     weight: should
     term: atomic checkpoint
     text: In an atomic checkpoint, a worker saves its stream position together with its counts, so replayed purchases aren't counted twice.
-    examples:
-      - Checkpoint offsets and state atomically.
-      - Flink snapshots give exactly-once counts.
-      - Delivery is at least once, so dedupe on the order id.
-      - Store the sequence number in the same transaction as the totals.
-      - Make the bucket writes idempotent so that a replay is harmless.
-      - On restart, roll the counts back to match the offset.
     alternatives:
       - Purchases are deduplicated by id, or bucket totals are overwritten idempotently.
     learn: [lesson stream-processing, question exactly-once-consumer, run event-sourcing/projection-crash]
-    followUp:
-      - A worker dies, and its replacement rereads the last minute. What happens to the counts?
-      - How do you keep a repeated event from inflating a rank?
     hints:
       - Streams deliver at least once.
       - Where you were and what you had must match.
@@ -484,18 +348,8 @@ points:
     level: 4
     term: count-min sketch
     text: With far more products, a count-min sketch and a heap of candidates approximate the top K in fixed memory.
-    examples:
-      - Use count-min sketch plus a heap for heavy hitters.
-      - Space-Saving keeps only a few thousand counters.
-      - Trade exactness for bounded memory with a sketch.
-      - Misra-Gries would drop the long tail.
-      - Hash into a small counter matrix and take the minimum.
-      - Exact counts fit today, but at 100x I'd go probabilistic.
     alternatives:
       - A heavy-hitters algorithm such as Space-Saving tracks a fixed number of candidates.
-    followUp:
-      - What if a hundred times as many products were selling?
-      - What would you do if the counts no longer fit in memory?
     hints:
       - Most products sell almost nothing.
       - Some structures give up precision on the small counts.
@@ -518,17 +372,7 @@ points:
     weight: must
     term: stale list
     text: If counting stops, shoppers keep seeing the last published list, because a stale list is better than none.
-    examples:
-      - Serve the last known good ranking.
-      - The read path doesn't depend on the pipeline.
-      - Don't expire the lists, only overwrite them.
-      - Show when it was last updated.
-      - Use stale-if-error at the CDN.
-      - If Flink is down, the rankings just freeze.
     learn: [question explain-eventual-to-product]
-    followUp:
-      - The workers stop for ten minutes. What does a shopper see?
-      - How does a counting outage affect the page?
     hints:
       - Serving and counting are separate.
       - A list can say how old it is.
@@ -551,17 +395,7 @@ points:
     weight: must
     term: consumer lag
     text: Another worker resumes from the last checkpoint, and an alarm watches consumer lag.
-    examples:
-      - A replacement takes over the shard from its checkpoint.
-      - Alarm on iterator age.
-      - Restore the snapshot and replay from that offset.
-      - Page if we're more than a minute behind the stream.
-      - The consumer group rebalances when a worker dies.
-      - Monitor the age of the last processed event.
     learn: [run kinesis/worker-crash-lease, run kinesis/iterator-age]
-    followUp:
-      - How do you notice that the lists are late, and how do they catch up?
-      - What happens when a counting machine dies?
     hints:
       - The stream keeps what hasn't been read.
       - Measure how old the last processed record is.
@@ -585,17 +419,7 @@ points:
     level: 4
     term: recomputation
     text: Recomputation of the counts from the stored orders can fix a bug or remove returns.
-    examples:
-      - A nightly batch job recounts and subtracts the returns.
-      - Replay the events into fresh state, then switch over.
-      - The orders are the source of truth, so we can rebuild.
-      - Backfill from S3 after a bad deploy.
-      - Reconcile the streaming counts with an exact Spark job.
-      - Run the fixed job beside the live one and swap.
     learn: [run event-sourcing/replay]
-    followUp:
-      - Your counting has had a bug since yesterday. How do you get correct lists?
-      - How do you repair counts that are already wrong?
     hints:
       - The purchases still exist.
       - Count again beside the running job.
@@ -618,16 +442,6 @@ points:
     level: 5
     term: rank manipulation
     text: Limits per buyer resist rank manipulation, and operators can suppress a product at serving time.
-    examples:
-      - Cap how many units one customer contributes.
-      - Sellers will buy their own product to get the badge.
-      - Count distinct buyers rather than raw units.
-      - Feed fraud signals into the ranking.
-      - We need a denylist to pull an item from the lists immediately.
-      - Publish ranks but not counts, so that it's harder to game.
-    followUp:
-      - Who benefits from these lists, and what will they try?
-      - How do you keep the lists trustworthy?
     hints:
       - A high rank is worth money.
       - Limit what any one party can contribute.
@@ -650,16 +464,6 @@ points:
     level: 5
     term: shared rollups
     text: New windows and dimensions are built from shared rollups at a coarser freshness, so that cost doesn't multiply.
-    examples:
-      - A monthly list can come from daily rollups in batch.
-      - Every new dimension multiplies the streaming state.
-      - Publish the minute aggregates so that other teams can build on them.
-      - Only pay for real time where the ranking moves quickly.
-      - Use coarser buckets for longer periods.
-      - Ad hoc slices belong in an OLAP store, not in this job.
-    followUp:
-      - Other teams want lists by week, month, brand and country. How do you respond?
-      - How does this system grow without its cost exploding?
     hints:
       - Count the state that each request would add.
       - A monthly list barely changes in a minute.
@@ -682,16 +486,6 @@ points:
     weight: must
     term: accuracy trade-off
     text: The accuracy trade-off is that the design gives up exact ranks in return for fresh, cheap lists.
-    examples:
-      - I traded accuracy for freshness.
-      - Ranks can be slightly off until the nightly correction.
-      - Eventual consistency is fine for a best-seller page.
-      - We accept 30 seconds of staleness to make reads cheap.
-      - Fast and approximate by day, exact at night.
-      - The trade-off is precision against latency and cost.
-    followUp:
-      - "Fresh, exact and cheap: which did you give up?"
-      - What did you trade away in this design?
     hints:
       - Think about what the nightly correction has to fix.
       - Who would notice a wrong rank?
@@ -715,16 +509,6 @@ points:
     level: 4
     term: data skew
     text: The weak spot is data skew, because a few products and categories get most of the sales.
-    examples:
-      - Hot partitions break first at 10x.
-      - My biggest worry is Prime Day, when everyone buys the same deal.
-      - The bottleneck is the worker that owns the top product.
-      - One giant category could overload its merge step.
-      - Average load is fine, but the distribution is not.
-      - The weakest part is detecting hot keys in time.
-    followUp:
-      - What breaks first with ten times the sales?
-      - Which part of this design worries you most?
     hints:
       - Sales aren't spread evenly.
       - Think about a day when everyone buys the same thing.
@@ -746,13 +530,6 @@ points:
     weight: misconception
     term: merging local top lists
     text: Merging local top lists gives the exact answer, however the purchases are distributed.
-    examples:
-      - Round-robin the events, and merge each server's top 100.
-      - Any worker can count any sale, and we just combine the heaps.
-      - The global winner is always in some node's top-k.
-      - Add up the 24 hourly top lists to get the daily one.
-      - Partitioning doesn't matter for the merge.
-      - We only need to keep the top 100 from each minute.
     advice: Complete each product's count before you cut a list, because a steady seller can miss every partial list.
     check:
       question: Purchases go to three workers at random. Each counts 9 sales of product X and 10 of a different product that the other two never see. Each reports only its top product. What does the merge say?
@@ -771,13 +548,6 @@ points:
     weight: misconception
     term: top-K pruning
     text: Top-K pruning, or keeping counts for only the top 100 products, is enough.
-    examples:
-      - We just store a heap of 100 and forget the rest.
-      - There's no need to count products that aren't on the list.
-      - Memory is O(k), since we only track the winners.
-      - Trim the sorted set to 100 after each update.
-      - Evict anything that falls out of the top hundred.
-      - The heap alone gives exact results on a stream.
     advice: Keep counts for products outside the list, because they can't climb onto it otherwise.
     check:
       question: After every sale, you increment the product in a sorted set and trim the set to its top 100. The 100th has 500 sales. A new product now sells 5,000 units, one at a time. What is its rank?
@@ -796,13 +566,6 @@ points:
     weight: misconception
     term: atomic counter
     text: An atomic counter per product in the database can absorb every sale.
-    examples:
-      - Do an ADD on the product's DynamoDB item for each purchase.
-      - On-demand mode scales to any write rate.
-      - Just increment a sales column per order.
-      - The database is sharded, so counters aren't a problem.
-      - Atomic updates mean that there's no contention.
-      - No aggregation is needed before the write.
     learn: [question hot-row-ceiling, run dynamodb/hot-partition]
     advice: Aggregate before writing, because best sellers are hot keys by definition.
     check:
@@ -816,17 +579,3 @@ points:
         - option: It is throttled only until the table scales
           why: More table capacity doesn't raise the limit for one item.
       explanation: An item lives in one partition, which accepts about 1,000 write units per second.
-
-twists:
-  - Marketing wants a list of the fastest-rising products. What do you need that you don't have yet?
-  - An author buys their own book a thousand times. How do your lists defend themselves?
-  - The lists must now differ by country. What changes?
-
-principles:
-  - name: Invent and Simplify
-    question: Tell me about a time you replaced something complicated with something simple.
-  - name: Customer Obsession
-    question: Tell me about a time a metric looked right but wasn't helping customers.
-  - name: Deliver Results
-    question: Tell me about a time you shipped something good enough instead of waiting for something perfect.
-

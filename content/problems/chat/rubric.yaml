@@ -7,9 +7,6 @@ points:
     term: group chats
     text: Asks whether there are group chats as well as one-to-one chats, and how large a group can be.
     facts: [groups]
-    followUp:
-      - What would you like to know about the conversations?
-      - Who talks to whom in this product?
     hints:
       - Two people are the easy case.
       - Think about how many people one message can reach.
@@ -23,9 +20,6 @@ points:
     term: offline users
     text: Asks what happens to messages for offline users and how long messages are kept.
     facts: [offline, retention]
-    followUp:
-      - Is there anything you want to know about the life of a message after it is sent?
-      - What would you ask about recipients and their messages over time?
     hints:
       - A letter waits for you, and a phone call doesn't.
       - Someone's phone is switched off for two days.
@@ -38,9 +32,6 @@ points:
     term: multiple devices
     text: Asks about multiple devices per user and whether everyone must see the same order.
     facts: [devices, ordering, consistency]
-    followUp:
-      - What would you ask about what each person sees?
-      - Is there anything about the user's view of a conversation that you want to pin down?
     hints:
       - I read on my phone and reply on my laptop.
       - An answer shouldn't appear above its question.
@@ -53,9 +44,6 @@ points:
     term: expected scale
     text: Asks about the expected scale in users, messages and concurrent connections.
     facts: [users, traffic]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you size anything?
     hints:
       - Two different numbers drive the fleet size.
       - An idle user who is online costs something too.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: messages per second
     text: Two billion messages a day average about 23,000 messages per second, with higher peaks such as New Year's Eve.
-    examples:
-      - 50M users times 40 is 2 billion messages a day, about 23K a second.
-      - Average write QPS is roughly 23,000, and I'd double it for the peak.
-      - 2B / 86,400 ≈ 23k msg/s.
-      - Call a day 100,000 seconds, so we ingest around 20 thousand messages a second.
-      - We handle two billion sends daily, with spikes on holidays.
-      - "Throughput: 23K TPS on average, 50K at peak."
     estimates:
       - name: average message rate
         question: How many messages are sent per second on average?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [messages, message, msg, qps, tps, writes, average]
         calculation: 50 million users × 40 messages ÷ 86,400 seconds ≈ 23,000 per second.
-    followUp:
-      - How much traffic does the system take in?
-      - What rate do you have to design for?
     hints:
       - Start from the users and what each one sends.
       - Divide the daily total by 86,400.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: open connections
     text: Ten million open connections at 100,000 per server need about 100 servers, plus headroom.
-    examples:
-      - 10M concurrent sockets at 100K per box means 100 gateway servers.
-      - We need about a hundred chat servers just to hold the connections.
-      - If one host keeps 50,000 WebSockets open, that's 200 hosts.
-      - "The edge fleet is sized by concurrent users rather than QPS: roughly 100 nodes."
-      - 10 million online / 100k each = 100 machines, 160 with spare capacity.
-      - Each socket takes memory, so ten million of them need on the order of 100 instances.
     estimates:
       - name: number of connection servers
         question: How many servers does it take to hold all the open connections, before any headroom?
@@ -111,9 +82,6 @@ points:
         unit: count
         keywords: [servers, gateways, hosts, machines, instances, nodes]
         calculation: 10 million connections ÷ 100,000 per server = 100 servers.
-    followUp:
-      - How many machines face the users?
-      - What determines the size of your front-end fleet?
     hints:
       - Everyone who is online stays in touch with a server.
       - Divide the users online by what one server can hold.
@@ -125,13 +93,6 @@ points:
     weight: should
     term: storage
     text: At 200 bytes per message, storage grows by about 400 GB per day.
-    examples:
-      - 2 billion times 200 bytes is 400 GB a day.
-      - That's about 150 TB of history a year before replication.
-      - At 100 bytes each we add 200 gigs daily.
-      - "Disk: 0.4 TB/day, 1.2 TB with three replicas."
-      - Messages are tiny, but they add up to hundreds of gigabytes every day.
-      - Five years of chat history is roughly 730 terabytes.
     estimates:
       - name: storage per day
         question: How much storage do new messages take per day, before replication?
@@ -139,9 +100,6 @@ points:
         unit: bytes
         keywords: [storage, disk, data, store, history]
         calculation: 2 billion messages × 200 bytes = 400 GB per day.
-    followUp:
-      - How much data do you accumulate?
-      - How quickly do your disks fill up?
     hints:
       - A single message is small.
       - Multiply the daily messages by their size.
@@ -153,18 +111,8 @@ points:
     weight: must
     term: client-generated message ID
     text: A client-generated message ID is reused on a retry, so the server stores the message once.
-    examples:
-      - The app attaches a UUID to each send, and the server ignores one it has already stored.
-      - sendMessage takes an idempotency key.
-      - If the ack is lost, the phone resends with the same client_msg_id and gets the original result.
-      - Dedupe on sender plus client-side ID.
-      - Retries are safe because the insert is conditional on an ID that the device chose.
-      - At-least-once sends with deduplication by message identifier, so nobody sees it twice.
     alternatives:
       - Each device numbers its own sends, and the server drops any number that it has already accepted.
-    followUp:
-      - A phone sends a message and loses its connection before any reply. What happens next?
-      - How does your send call behave on a flaky network?
     hints:
       - The phone can't tell whether the message arrived.
       - The server needs a way to recognize the second attempt.
@@ -188,18 +136,8 @@ points:
     weight: should
     term: catch-up sync
     text: After a gap or a reconnect, a device sends its last sequence number and gets every message after it in a catch-up sync.
-    examples:
-      - On reconnect the client calls sync with the last seq it has, and we return the rest.
-      - GET /conversations/{id}/messages?after=812.
-      - Each device keeps a cursor and pulls whatever it missed.
-      - If 815 arrives after 813, the app notices the hole and fetches 814.
-      - The phone reports its high-water mark and the server replays everything newer.
-      - Delta sync from the last acked message when the user comes back online.
     alternatives:
       - Each device has a durable inbox, and entries stay there until that device acknowledges them.
-    followUp:
-      - How does a device find out that it missed something?
-      - What calls does an app make after a few hours without a network?
     hints:
       - Message 815 arrives right after 813.
       - The device knows how far it got.
@@ -222,18 +160,8 @@ points:
     weight: must
     term: partition key
     text: Messages have the conversation ID as their partition key and are sorted by sequence number, so catching up is one range read.
-    examples:
-      - Cassandra table with chat_id as the partition key and the message sequence as the clustering column.
-      - "DynamoDB: PK conversationId, SK seq."
-      - Shard by conversation so a chat's history sits together in order.
-      - Primary key (channel_id, message_id), which makes the last 50 messages one range scan.
-      - I'd use a wide-column store with a row per thread and messages sorted inside it.
-      - All messages of one chat live on the same shard, ordered, for cheap paging.
     alternatives:
       - A sharded relational table with a clustered index on the conversation and the sequence number.
-    followUp:
-      - How do you lay out the stored messages?
-      - What are the keys of your main table, and why?
     hints:
       - Start from the most common query.
       - What is read together should be stored together.
@@ -257,16 +185,6 @@ points:
     level: 4
     term: read cursor
     text: Receipts and unread counts come from one read cursor per member and conversation, rather than a status row per message.
-    examples:
-      - The membership row stores last_read_seq.
-      - Unread count is the latest sequence minus the user's read position.
-      - "Receipts are a watermark: reading 900 implies everything before it."
-      - I keep delivered_up_to and read_up_to per participant instead of flags on each message.
-      - One pointer per user per chat drives the blue ticks.
-      - Read state is a single number that only moves forward, shared by the user's devices.
-    followUp:
-      - How do you record what each person has seen?
-      - Where do unread counts come from?
     hints:
       - A row per message per member adds up in a large group.
       - People read a conversation in order.
@@ -290,19 +208,9 @@ points:
     learn: [lesson real-time-delivery]
     term: WebSocket
     text: Each device holds a WebSocket to a gateway, and a session registry records which gateway has which device.
-    examples:
-      - Clients keep a persistent connection to a chat server, and Redis maps user to server.
-      - We look up which gateway Bob is attached to and forward the message there.
-      - WebSockets terminate on a stateful edge fleet, with a session service that tracks who is where.
-      - Each connection server subscribes to a pub/sub channel for its users.
-      - The app opens a long-lived bidirectional socket so the server can push.
-      - MQTT over one TCP connection per device, with a routing table from device to broker.
     alternatives:
       - Server-sent events or long polling for delivery, with HTTP for sending.
       - Consistent hashing assigns each user to a known gateway, so no registry is needed.
-    followUp:
-      - How does a message reach a recipient who is using the app right now?
-      - Walk me through the path from one user's screen to another's.
     hints:
       - A server can't open a connection to a phone.
       - Once the phone has connected, you need to find that connection again.
@@ -325,18 +233,8 @@ points:
     weight: must
     term: durable storage
     text: A message reaches durable storage before it is acknowledged to the sender or delivered.
-    examples:
-      - Persist first, then ack the sender, then push to the recipient.
-      - The single tick appears only after the quorum write succeeds.
-      - We commit to the database before forwarding, so a crash can't lose it.
-      - The chat service replies once Kafka has it with acks=all.
-      - Write, acknowledge, deliver, in that order.
-      - The sender gets a confirmation when the message is safely on replicated disk.
     alternatives:
       - Append to a replicated log, acknowledge, and write to the history store from that log.
-    followUp:
-      - What exactly does the sender's check mark promise?
-      - At what point do you tell the sender that the message was sent?
     hints:
       - The phone stops retrying when it sees the check mark.
       - Imagine that the server dies right afterward.
@@ -360,16 +258,6 @@ points:
     weight: should
     term: push notification
     text: An offline user gets a push notification and fetches the messages when the app reconnects.
-    examples:
-      - If there's no live connection we notify through APNs or FCM, and the app pulls on open.
-      - Offline recipients get a mobile push while the message waits in the database.
-      - The push only wakes the app, which then syncs.
-      - No socket, so enqueue a job for the notification service.
-      - Apple and Google's push services alert the phone, and it downloads pending messages later.
-      - For a backgrounded app I send an alert and deliver the content when it comes back.
-    followUp:
-      - What happens when the recipient's app is closed?
-      - How does someone whose phone is in their pocket get a message?
     hints:
       - You can't reach the phone, but its operating system's vendor can.
       - The alert doesn't have to carry the message.
@@ -392,13 +280,6 @@ points:
     weight: misconception
     term: polling
     text: Polling the server every few seconds is a good enough way to receive messages.
-    examples:
-      - The client just polls for new messages every two seconds.
-      - Each app calls GET /messages on a timer, which scales fine because it's stateless.
-      - Short polling is cheaper than keeping connections open.
-      - Phones ask the server every few seconds whether anything is new.
-      - I'd skip sockets and refresh the inbox once a second.
-      - Polling is effectively real time, and empty responses cost nothing.
     advice: Push over a persistent connection, because polling load grows with the users online rather than with the messages.
     learn: [question polling-or-push]
     check:
@@ -419,19 +300,9 @@ points:
     weight: must
     term: sequence number
     text: The server gives each message a sequence number within its conversation and never orders by device clocks.
-    examples:
-      - One owner per chat increments a counter, and everyone sorts by it.
-      - Order comes from a server-assigned, monotonically increasing ID per conversation.
-      - Client clocks drift, so the backend decides the order.
-      - Key the Kafka topic by conversation and use the partition's order.
-      - Atomic per-chat seq; no global ordering needed.
-      - Whatever reaches the conversation's sequencer first gets the lower number.
     alternatives:
       - A conditional write that claims the conversation's next number.
       - A log partition per conversation that defines the order.
-    followUp:
-      - Two people write at the same moment. What does each member see?
-      - How do all members end up with the same view of a conversation?
     hints:
       - It matters less which is first than that everyone agrees.
       - Something in the middle can count.
@@ -455,18 +326,8 @@ points:
     weight: should
     term: fan-out
     text: A group message is stored once, and the fan-out sends only a small notice to each member.
-    examples:
-      - Write the message once under the group ID, then notify the 500 members.
-      - Members get a pointer rather than their own stored copy.
-      - A worker expands the member list asynchronously and pings whoever is online.
-      - For big groups, readers pull from the shared conversation log.
-      - One row per group message, and each inbox gets just a reference.
-      - Group delivery publishes a lightweight event to every participant's gateway.
     alternatives:
       - A copy in each member's inbox, written asynchronously, which is affordable because groups are capped at 500.
-    followUp:
-      - Someone writes to 500 people. What does the system do?
-      - How does the cost of a message change in a large conversation?
     hints:
       - The text is the same for everyone.
       - Separate what you store from whom you tell.
@@ -488,13 +349,6 @@ points:
     weight: misconception
     term: client timestamps
     text: Sorting by client timestamps puts messages in the right order.
-    examples:
-      - We order messages by the time on the sender's phone.
-      - Phones sync with NTP, so their timestamps are accurate enough to sort by.
-      - Just use created_at from the client as the sort key.
-      - UTC timestamps guarantee the correct order.
-      - With millisecond precision, device time gives a total order.
-      - Each app stamps the message, and receivers sort on that.
     advice: Let the server order messages, because device clocks are skewed and users can change them.
     learn: [question lww-fast-clock]
     check:
@@ -514,13 +368,6 @@ points:
     weight: misconception
     term: exactly-once delivery
     text: A WebSocket guarantees exactly-once delivery, so the application needs no acknowledgments.
-    examples:
-      - WebSockets run over TCP, so delivery is guaranteed.
-      - Once we write to the socket, we mark it delivered.
-      - TCP retransmits, so no app-level acks are needed.
-      - A persistent connection can't lose or duplicate messages.
-      - If send() succeeds, the phone has the message.
-      - The socket gives us exactly-once delivery for free.
     advice: Have devices acknowledge messages, because TCP guarantees nothing about data in flight when a connection breaks.
     learn: [question exactly-once-claim]
     check:
@@ -541,16 +388,6 @@ points:
     level: 5
     term: home Region
     text: Across Regions, each conversation has a home Region that orders its messages, while users connect to the nearest gateway.
-    examples:
-      - Pin each chat to one region for writes and replicate it to the others.
-      - Users attach to the closest edge, and sends are forwarded to the conversation's owner region.
-      - Single writer per conversation even when we go global.
-      - A transatlantic group pays one cross-region hop to reach its sequencer.
-      - On regional failover, ownership of the chat moves with a new epoch.
-      - I'd home conversations near most of their members instead of going multi-master.
-    followUp:
-      - You launch on a second continent. What changes?
-      - How does a group with members in Europe and the US work?
     hints:
       - Two places that both count will produce the same number.
       - The connection and the ordering don't have to be in the same place.
@@ -574,16 +411,6 @@ points:
     weight: must
     term: backoff and jitter
     text: When a gateway fails, its 100,000 clients reconnect with backoff and jitter, and the servers limit the rate of new connections.
-    examples:
-      - Clients wait a random delay before reconnecting to avoid a thundering herd.
-      - Exponential backoff with jitter, plus admission control on handshakes.
-      - A dead chat server means 100K phones come back at once, so we spread them out.
-      - Rate limit logins so a reconnect storm doesn't take down auth.
-      - The apps retry against another gateway at randomized, growing intervals.
-      - Stagger the reconnects, and keep spare capacity for the TLS handshakes.
-    followUp:
-      - One of the servers that users connect to dies. What happens next?
-      - What does the rest of the fleet see a second after a front-end server crashes?
     hints:
       - All its users notice at the same moment.
       - They shouldn't all come back at the same moment.
@@ -607,16 +434,6 @@ points:
     weight: must
     term: source of truth
     text: A stale session registry loses nothing, because the message store is the source of truth and devices catch up from it.
-    examples:
-      - If the routing entry is wrong, the push fails but the message is still in the database.
-      - The user-to-gateway map is only a hint.
-      - Losing Redis delays delivery until clients re-register and sync.
-      - Pub/sub is at most once, and that's fine because we can recover from storage.
-      - Registry entries expire without heartbeats, and a misrouted message is picked up on the next pull.
-      - Live delivery is best effort, and correctness comes from the stored log.
-    followUp:
-      - Your system thinks that Ana is connected to a certain server, and she isn't. Where is her message?
-      - What happens when your routing information is out of date?
     hints:
       - There are two ways for a message to reach her.
       - In the second, she asks for it.
@@ -640,16 +457,6 @@ points:
     weight: should
     term: canary accounts
     text: Synthetic canary accounts message each other continuously, and an alarm watches the end-to-end delivery time.
-    examples:
-      - Test accounts send each other messages all day, and we time them.
-      - I'd alarm on p99 send-to-receive latency.
-      - Synthetic probes in each zone verify that a message really arrives.
-      - Bots chat in pairs through the public endpoint and page us when it stalls.
-      - The key metric is end-to-end delivery delay rather than server errors.
-      - Run a heartbeat conversation through production and measure it.
-    followUp:
-      - How do you know right now that messages are arriving?
-      - What would page you if delivery silently stopped?
     hints:
       - Sends can succeed while nothing is delivered.
       - You can create traffic of your own.
@@ -673,16 +480,6 @@ points:
     level: 4
     term: connection draining
     text: Gateways are deployed a few at a time with gradual connection draining, and they hold little logic so that they rarely change.
-    examples:
-      - Before a deploy, the host stops accepting sockets and asks clients to move over several minutes.
-      - Rolling restarts of the socket tier in small batches.
-      - Keep the gateway thin so business logic ships without dropping connections.
-      - Send a go-away frame to a few hundred clients a second, then restart.
-      - Drain one box, watch the reconnect rate, then continue.
-      - Long-lived connections never finish by themselves, so releases need active migration.
-    followUp:
-      - How do you release new code to the servers that users connect to?
-      - What does a routine deployment look like to people who are online?
     hints:
       - A restart looks like a crash to 100,000 users.
       - These connections don't end by themselves.
@@ -705,16 +502,6 @@ points:
     level: 5
     term: blast radius
     text: Conversations are divided among independent cells, which limits the blast radius of a bad deployment or an abusive group.
-    examples:
-      - Split the backend into cells, each with its own store and delivery pipeline.
-      - A poison message should take out 5% of chats, not all of them.
-      - Cell-based architecture with a thin router keyed by conversation.
-      - Roll out one cell at a time so a bug hits a small slice of users.
-      - Zones don't protect against bad code, so I'd run isolated stacks.
-      - Shuffle shard conversations to contain noisy groups.
-    followUp:
-      - How do you keep one bad change from affecting every user?
-      - What is the largest outage that a single bug can cause?
     hints:
       - Replicas in other zones run the same code on the same data.
       - Think of several complete, smaller copies of the backend.
@@ -738,16 +525,6 @@ points:
     weight: must
     term: durability trade-off
     text: The central durability trade-off is to store first and deliver second, which adds a write to each message's latency and lets delivery be best effort.
-    examples:
-      - The whole design rests on persisting before delivering.
-      - I traded a few milliseconds for never losing an acknowledged message.
-      - We pick durability over latency on the send path.
-      - "The weak spot is the message store: if it's down, nobody can send."
-      - In summary, the log is the product and the sockets are an optimization.
-      - The price of guaranteed history is a replicated write on every send.
-    followUp:
-      - Which one decision holds your design together, and what does it cost?
-      - If you had to summarize the design in one rule, what would it be?
     hints:
       - Think about what remains when every connection is gone.
       - The check mark depends on it.
@@ -771,16 +548,6 @@ points:
     level: 4
     term: end-to-end encryption
     text: With end-to-end encryption, the server handles only ciphertext, so search and history for new devices move to the clients.
-    examples:
-      - With E2EE we lose server-side search.
-      - The Signal protocol would need a public key directory and per-device sessions.
-      - If we can't read messages, a new phone has to get history from an old one.
-      - Next I'd encrypt on the device, which makes moderation and multi-device harder.
-      - The backend would relay opaque blobs, and groups would use sender keys.
-      - Ordering still works on ciphertext, but backups need a user-held key.
-    followUp:
-      - Suppose that your servers may no longer read the messages. What changes?
-      - Which parts of your design depend on seeing the text?
     hints:
       - List what the server does with the content itself.
       - Think about search and about a new phone.
@@ -796,17 +563,3 @@ points:
         - option: Discarding a message that was sent twice
           why: Deduplication uses the message ID.
       explanation: Old ciphertext wasn't encrypted for the new device, so history must come from another device or an encrypted backup.
-
-twists:
-  - We add broadcast channels with a million readers each. What changes?
-  - People want to unsend a message that has already been delivered. How would you do that?
-  - A country's network is cut off for a day and then comes back all at once. What happens?
-
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you had access to customer data and decided not to use it.
-  - name: Dive Deep
-    question: Tell me about a time a message or an order went missing. How did you find the cause?
-  - name: Think Big
-    question: Tell me about a time you built something small in a way that let it grow much larger.
-

@@ -7,9 +7,6 @@ points:
     term: downstream services
     text: Asks which downstream services take part in an order and what they guarantee.
     facts: [dependencies, payment-service]
-    followUp:
-      - Who else has a say in an order?
-      - What would you ask about the systems around yours?
     hints:
       - An item has to exist, be paid for and be sent.
       - You may not own any of those steps.
@@ -23,9 +20,6 @@ points:
     term: overselling
     text: Asks what must never happen, such as overselling or charging for goods that never ship.
     facts: [invariants, priorities, consistency]
-    followUp:
-      - Which mistakes would you want to rule out?
-      - What do you need to know about correctness?
     hints:
       - One book is left, and two people want it.
       - Think of money without goods, and goods without money.
@@ -38,9 +32,6 @@ points:
     term: confirmation latency
     text: Asks about the confirmation latency, and whether a failure may be reported later.
     facts: [confirmation, latency]
-    followUp:
-      - What would you ask about the thank-you page?
-      - What do you need to know about the customer's wait?
     hints:
       - The package doesn't have to be packed yet.
       - Stores sometimes send bad news by email.
@@ -53,9 +44,6 @@ points:
     term: peak traffic
     text: Asks about the order volume and the peak traffic during a sale.
     facts: [traffic, hot-items]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - A store has a few days that are unlike the others.
       - Ask how those compare with a normal day.
@@ -67,13 +55,6 @@ points:
     weight: must
     term: orders per second
     text: There are about 120 orders per second on average, and 1,200 during a sale.
-    examples:
-      - 10M a day over 86,400 is about 116 a second.
-      - On Prime Day that's 10x, so roughly 1,200 TPS.
-      - Around a hundred orders each second normally, and a thousand at peak.
-      - Avg ~120/s, sale ~1.2k/s.
-      - I'll size for twelve hundred checkouts a second.
-      - Ten million daily orders is only about 100 QPS.
     estimates:
       - name: average order rate
         question: How many orders per second are there on average?
@@ -87,9 +68,6 @@ points:
         unit: per second
         keywords: [peak, sale, prime]
         calculation: 120 per second × 10 = 1,200 per second.
-    followUp:
-      - How many orders per second do you expect?
-      - What are the rates on a normal day and during a sale?
     hints:
       - A day has 86,400 seconds.
       - Then apply the sale's multiple.
@@ -104,13 +82,6 @@ points:
     weight: must
     term: Little's law
     text: By Little's law, a two-second payment keeps about 2,400 orders in flight during a sale.
-    examples:
-      - 1,200 a second times 2 seconds is 2,400 concurrent payments.
-      - We'd have a couple thousand threads blocked on payment.
-      - Concurrency is rate times latency, so about 2.4k.
-      - Roughly 2,300 orders are waiting at any given moment.
-      - Each order calls three services, and the slow one keeps thousands of connections open.
-      - "In flight at peak: ~2,400."
     estimates:
       - name: orders waiting for payment
         question: During a sale, how many orders are waiting for a payment call at any moment?
@@ -118,9 +89,6 @@ points:
         unit: count
         keywords: [concurrent, flight, waiting, threads, concurrency]
         calculation: About 1,200 per second × 2 s ≈ 2,400 orders.
-    followUp:
-      - How many orders are in progress at once during a sale?
-      - What does the payment service's latency mean for your capacity?
     hints:
       - Consider how many start each second and how long each stays.
       - Multiply the two.
@@ -135,18 +103,8 @@ points:
     weight: must
     term: idempotency key
     text: The place-order request carries an idempotency key, so a double click or a reload creates one order.
-    examples:
-      - POST /orders with an Idempotency-Key header returns the order ID.
-      - The review page gets a checkout token, and submitting it twice gives the same order.
-      - The client generates the order's UUID, so resubmits collide.
-      - A unique index on the checkout session ID stops duplicate orders.
-      - If the user clicks twice, we return the existing order.
-      - Create-order is safe for the browser to retry, thanks to a request ID.
     alternatives:
       - Create a draft order first, and place it with a PUT to its ID.
-    followUp:
-      - What does the request to place an order look like?
-      - A customer's connection drops just after the click, and they click again. What happens?
     hints:
       - The first request may have worked.
       - The server needs a way to recognize the second.
@@ -170,18 +128,8 @@ points:
     weight: must
     term: order snapshot
     text: An order snapshot stores the items, prices and address, which the server computed at checkout.
-    examples:
-      - order_items has the SKU, quantity and unit price at the time of purchase.
-      - Copy the price into the order instead of joining to the catalog.
-      - Orders table plus line items, with the shipping address denormalized.
-      - Later catalog changes mustn't alter what the customer agreed to pay.
-      - We freeze the cart's contents and total when the order is created.
-      - Each line records what it cost then, as calculated on the server.
     alternatives:
       - Reference immutable versions of the price and the address.
-    followUp:
-      - What do you store for an order?
-      - Which tables and fields do you need?
     hints:
       - Products and addresses change.
       - An invoice must look the same next year.
@@ -206,16 +154,6 @@ points:
     weight: should
     term: cart storage
     text: Cart storage is separate and favors availability, because a slightly stale cart is better than none.
-    examples:
-      - Carts live in DynamoDB keyed by user, and eventual consistency is fine.
-      - Add to cart should never fail, so we merge conflicting versions.
-      - The basket is AP, while orders are CP.
-      - Keep the cart in its own key-value store, apart from the order database.
-      - We revalidate the cart at checkout, so it can be a little out of date.
-      - Redis with persistence for carts, since nobody has paid yet.
-    followUp:
-      - Does the cart follow the same rules as the order?
-      - How do you store what a customer has picked before they buy?
     hints:
       - Nobody has paid for a cart.
       - Compare an outdated cart with an error page.
@@ -239,16 +177,6 @@ points:
     weight: should
     term: pending status
     text: The API returns an order ID with a pending status, and a separate endpoint or notification reports the outcome.
-    examples:
-      - Respond 202 with the order ID, and the client polls GET /orders/{id}.
-      - There's a status endpoint showing pending, confirmed, shipped or canceled.
-      - We email or push the final result.
-      - The response says "received", not "paid".
-      - GET /orders lists the customer's orders and where each one stands.
-      - The app subscribes to order updates over SSE.
-    followUp:
-      - How does a customer find out what became of an order?
-      - What does your API return, and what can the client do with it?
     hints:
       - The result isn't known when you respond.
       - The client needs something to ask about later.
@@ -273,18 +201,8 @@ points:
     weight: must
     term: asynchronous processing
     text: With asynchronous processing, the order is saved as pending and acknowledged, and the remaining steps run in the background.
-    examples:
-      - Persist the order, return thank you, and process it asynchronously.
-      - The order service writes to the database and publishes OrderCreated to a queue.
-      - Payment and shipping happen off the request path.
-      - All we do synchronously is durably record the order.
-      - Accept first, then workers pick it up from SQS.
-      - The customer doesn't wait for the charge, only for the insert.
     alternatives:
       - Reserve inventory synchronously under a short timeout, and do the rest in the background.
-    followUp:
-      - What has happened by the time the customer reads "Thank you"?
-      - Which work is on the request path?
     hints:
       - Do as little as possible, but nothing that can be lost.
       - It is enough to record the customer's intent.
@@ -309,18 +227,8 @@ points:
     weight: must
     term: saga
     text: A saga reserves inventory, takes the payment and ships, with a compensating action for each step that can be undone.
-    examples:
-      - Reserve stock, then charge, and release the stock if the card is declined.
-      - An orchestrator runs the steps and compensates in reverse on failure.
-      - Step Functions coordinates inventory, payment and fulfillment with rollback steps.
-      - Each service commits locally, and we undo earlier steps if a later one fails.
-      - "Choreography: PaymentFailed triggers the inventory release."
-      - If shipping rejects the order, void the authorization and put the units back.
     alternatives:
       - Try-confirm-cancel, with reservations that expire unless they are confirmed.
-    followUp:
-      - In what order do you call the other services, and what if one refuses?
-      - How do you keep three teams' systems in agreement about an order?
     hints:
       - No transaction spans the three.
       - For each step, think of what would undo it.
@@ -346,20 +254,10 @@ points:
     weight: must
     term: conditional update
     text: Stock is decremented with a conditional update that succeeds only if enough is left.
-    examples:
-      - UPDATE inventory SET qty = qty - 1 WHERE sku = ? AND qty > 0.
-      - A DynamoDB condition expression keeps the count from going negative.
-      - Optimistic locking with a version on the stock row.
-      - Check and decrement atomically, so only one buyer gets the last unit.
-      - If zero rows are affected, it's sold out.
-      - Let the database refuse the reservation when there isn't enough.
     alternatives:
       - SELECT FOR UPDATE in a short transaction.
       - A single writer per SKU that processes reservations in order.
       - An atomic Lua script, backed by durable reservations.
-    followUp:
-      - One book is left, and two orders arrive in the same millisecond. Who gets it?
-      - How exactly does the stock count change?
     hints:
       - Reading and then writing leaves a gap.
       - The database can refuse for you.
@@ -385,13 +283,6 @@ points:
     weight: misconception
     term: distributed transaction
     text: Use one distributed transaction across all the services, or call them one after another while the customer waits.
-    examples:
-      - Two-phase commit across inventory, payment and shipping keeps it all consistent.
-      - Wrap the three calls in one transaction and roll back on error.
-      - XA gives us atomicity over all the microservices with no downside.
-      - The order service synchronously calls stock, then payment, then shipping, and then responds.
-      - The user just waits until every service has confirmed.
-      - I'd use 2PC so that checkout stays available and atomic.
     advice: Use local transactions and compensations, because a global one holds locks across teams and fails whenever any of them does.
     learn:
       - run two-phase-commit/coordinator-crash
@@ -414,16 +305,6 @@ points:
     weight: must
     term: idempotent steps
     text: The workflow has idempotent steps, each with a key for the order and step that makes a repeat harmless.
-    examples:
-      - Use orderId plus the step name as the dedupe key for each downstream call.
-      - Retrying the charge with the same key doesn't bill twice.
-      - Messages are at least once, so consumers record what they've processed.
-      - Inventory ignores a second reservation for the same order.
-      - Each service stores the request ID with its result and replays it.
-      - A redelivered event must not create a second shipment.
-    followUp:
-      - You request a payment, hear nothing and ask again. What does the customer pay?
-      - What happens when a step runs twice?
     hints:
       - The first attempt may have worked.
       - The other service needs to recognize the repeat.
@@ -449,18 +330,8 @@ points:
     weight: must
     term: durable workflow state
     text: Each order has durable workflow state, so another worker resumes it after a crash.
-    examples:
-      - The orchestrator saves its state after every step.
-      - Temporal or Step Functions keeps the workflow's history and picks up where it left off.
-      - We update the order's status and write the next command to an outbox in one commit.
-      - If the coordinator dies, a new one reads the saga log and continues.
-      - Nothing lives only in memory, and the message isn't acked until the step is recorded.
-      - Workers are stateless, since the current step is in the database.
     alternatives:
       - Choreography in which each service commits its change and its event together.
-    followUp:
-      - The card is charged, and then the server dies. Who ships the package?
-      - How does an order survive a crash halfway through?
     hints:
       - Whatever was only in memory is gone.
       - Record each step before you take the next.
@@ -486,16 +357,6 @@ points:
     weight: should
     term: irreversible step
     text: The irreversible step, shipping, comes last.
-    examples:
-      - You can't un-ship a package, so that goes at the end.
-      - Do the compensatable steps first and the pivot after them.
-      - We only release to the warehouse once stock and payment are secured.
-      - Order the steps by how easy they are to undo.
-      - Fulfillment is the point of no return.
-      - A hold is cheap to cancel and a truck isn't, so dispatch is final.
-    followUp:
-      - Why are your steps in that order?
-      - What would go wrong if you ran all the steps at once?
     hints:
       - Not every step has a way back.
       - That one should wait for the others to agree.
@@ -521,16 +382,6 @@ points:
     level: 4
     term: reserved inventory
     text: Other orders can see a half-finished one, so its units are marked as reserved inventory and nobody counts on them.
-    examples:
-      - Sagas have no isolation, so I use a semantic lock.
-      - Track available and reserved quantities separately.
-      - Units sit in a held state with an expiry until payment clears.
-      - Other shoppers see on-hand minus reservations.
-      - An in-between status tells everyone that this stock isn't sold yet.
-      - To avoid dirty reads, reports count only confirmed allocations.
-    followUp:
-      - For two seconds, an item is taken but not paid for. What do others see?
-      - How do concurrent orders interact with one that may still be undone?
     hints:
       - Each step is visible as soon as it commits.
       - There is a state between available and sold.
@@ -555,13 +406,6 @@ points:
     weight: misconception
     term: saga isolation
     text: Saga isolation and automatic rollback match those of a database transaction.
-    examples:
-      - The saga makes the whole checkout ACID.
-      - Nobody sees any changes until the saga completes.
-      - If a step fails, everything rolls back as if it never happened.
-      - Sagas give strong consistency across microservices.
-      - Compensations always succeed, so there's no partial state.
-      - The orchestrator commits all the services atomically at the end.
     advice: Plan for visible intermediate states, because each step of a saga commits on its own.
     learn:
       - question saga-missing-isolation
@@ -582,13 +426,6 @@ points:
     weight: misconception
     term: dual write
     text: A dual write, saving the order and then publishing an event, is reliable enough by itself.
-    examples:
-      - We commit the order and then send to Kafka, so both always happen.
-      - Put the publish call inside the @Transactional method and it's atomic.
-      - Kafka is durable, so the event can't get lost after the insert.
-      - Just write to the database and SQS back to back.
-      - A try/catch with a retry around the publish covers every failure.
-      - No outbox is needed, since the broker is highly available.
     advice: Use an outbox or change data capture, because a process can die between two writes.
     learn:
       - question outbox-dual-write
@@ -610,16 +447,6 @@ points:
     weight: must
     term: circuit breaker
     text: When payment is down, orders are still accepted and wait, and a circuit breaker keeps the failure from spreading.
-    examples:
-      - Orders pile up in the queue and get charged when payment recovers.
-      - Trip the breaker and retry later with backoff.
-      - The store stays open, and orders just remain pending longer.
-      - Timeouts and a bulkhead stop payment from eating all our threads.
-      - We keep taking orders during a payment outage and drain the backlog afterward.
-      - Pause the consumers instead of hammering a dead dependency.
-    followUp:
-      - The payment service is down for 20 minutes during a sale. Does the store close?
-      - What happens when one of the other teams has an outage?
     hints:
       - An order that is waiting is still an order.
       - Don't let every thread wait for one service.
@@ -645,16 +472,6 @@ points:
     weight: must
     term: stuck orders
     text: Stuck orders are detected by their age and driven to completion by a job or a person.
-    examples:
-      - A sweeper finds orders that have been pending too long and retries or cancels them.
-      - Poison messages go to a dead-letter queue with an alarm and a runbook.
-      - Reconcile orders against payments and shipments every hour.
-      - Alert on the oldest order in each state.
-      - If compensation keeps failing, open a ticket for an operator.
-      - Every order has a deadline to reach a terminal state.
-    followUp:
-      - One order in a million stops halfway. Who finds it, and when?
-      - How do you know that every order eventually finishes?
     hints:
       - It shouldn't be the customer, a week later.
       - Decide how old an unfinished order may be.
@@ -680,16 +497,6 @@ points:
     level: 4
     term: graceful degradation
     text: During a sale, graceful degradation turns off optional features so that ordering continues.
-    examples:
-      - Use feature flags to drop recommendations and reviews under load.
-      - Shed low-priority traffic first and protect place-order.
-      - Show a generic delivery estimate if that service is struggling.
-      - Checkout gets priority over order history and analytics.
-      - We have kill switches for everything that isn't needed to buy.
-      - Brown out the extras on Black Friday.
-    followUp:
-      - The sale is on, and everything is overloaded. What do you give up first?
-      - How do you protect revenue when you run out of capacity?
     hints:
       - The store lives on one button.
       - Much of the page isn't needed for buying.
@@ -714,16 +521,6 @@ points:
     level: 5
     term: independent cells
     text: Customers are split across independent cells that are deployed one at a time, which limits the blast radius of a bad change.
-    examples:
-      - Cell-based architecture, with each cell owning a slice of the customers.
-      - A poison order or a bad deploy takes out only one partition of the stack.
-      - Roll out in waves, one cell first, with automatic rollback.
-      - Run ten isolated copies of the order pipeline behind a thin router.
-      - Shard the queues, workers and databases together so that failures stay contained.
-      - Multi-AZ doesn't protect us from our own bugs, so I want fault isolation boundaries.
-    followUp:
-      - How do you keep one bad deployment from stopping every order?
-      - What limits the damage of a failure that redundancy doesn't cover?
     hints:
       - Replicas all run the same code on the same data.
       - Not every customer has to share one stack.
@@ -749,16 +546,6 @@ points:
     weight: must
     term: eventual consistency
     text: "States the price of eventual consistency: for a while, nobody knows whether an accepted order will succeed."
-    examples:
-      - The trade-off is that we may thank someone and then cancel by email.
-      - I gave up immediate certainty for availability and speed.
-      - An accepted order isn't a confirmed order.
-      - Async processing means more states and more complexity than one transaction.
-      - Customers occasionally learn later that the item ran out.
-      - We trade atomicity for a checkout that stays up.
-    followUp:
-      - What can you no longer promise because you respond within a second?
-      - What did you give up in this design?
     hints:
       - "\"Thank you\" doesn't mean \"it's on its way\"."
       - Sometimes an email has to follow.
@@ -783,16 +570,6 @@ points:
     weight: should
     term: first bottleneck
     text: Names the first bottleneck in a sale, such as one popular item's stock row or the payment service.
-    examples:
-      - A hot SKU serializes every order on one row.
-      - The weakest link is payment, which we don't own.
-      - Inventory contention on a doorbuster breaks first.
-      - For a flash deal, I'd split the stock count into buckets.
-      - The order database is a single point of failure.
-      - My biggest worry is one product that everybody wants.
-    followUp:
-      - What breaks first during a sale?
-      - Which part of this design is the weakest?
     hints:
       - Orders aren't spread evenly.
       - Think of one item that everybody wants, or a service that you don't own.
@@ -817,16 +594,6 @@ points:
     level: 5
     term: workflow version
     text: Each order records its workflow version, so that steps and event schemas can change while older orders are in flight.
-    examples:
-      - In-flight orders finish on the definition that they started with.
-      - Version the saga, and keep the old handlers until they drain.
-      - Event schemas stay backward compatible, with consumers deployed first.
-      - Adding a fraud step mustn't break orders that are halfway through.
-      - Use a schema registry and contract tests between the teams.
-      - Expand and contract, so a rollback can still read the new states.
-    followUp:
-      - How do you add a step next year, with a million orders in progress?
-      - How do four teams change this flow without breaking each other?
     hints:
       - Orders outlive deployments.
       - An order has to know which rules it started under.
@@ -844,14 +611,3 @@ points:
         - option: Switch a few workers to the new definition, then the rest
           why: One order could alternate between two definitions.
       explanation: Saved progress has meaning only under the definition that produced it.
-twists:
-  - An order has three items from two warehouses, and one item is missing. What happens?
-  - Customers may now edit an order for ten minutes after placing it. What changes?
-  - A wrong price was live for an hour, and 40,000 people ordered. What do you do?
-principles:
-  - name: Ownership
-    question: Tell me about a time you took on a problem that fell between two teams.
-  - name: Deliver Results
-    question: Tell me about a time you were responsible for a day that had to go well.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time you disagreed about where a service boundary belonged.

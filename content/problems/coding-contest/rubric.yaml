@@ -6,9 +6,6 @@ points:
     text: Asks about the submitted code, including its limits and whether it can be trusted.
     learn: [lesson interview-method]
     facts: [untrusted-code, run-time, security]
-    followUp:
-      - What would you ask about the programs that people send?
-      - What do you need to know before you run anything?
     hints:
       - Anyone can sign up.
       - Not every program ends.
@@ -20,9 +17,6 @@ points:
     term: scoring rules
     text: Asks about the scoring rules, including repeated and last-second submissions.
     facts: [scoring, resubmission, deadline]
-    followUp:
-      - What would you ask about who wins?
-      - Which of the contest's rules affect your design?
     hints:
       - People try more than once.
       - Some code is still waiting when the time is up.
@@ -34,9 +28,6 @@ points:
     term: peak load
     text: Asks about the peak load, and whether it is known in advance.
     facts: [traffic, users, schedule]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers would shape your design?
     hints:
       - A weekly average says very little.
       - Everyone has the same deadline.
@@ -48,13 +39,6 @@ points:
     term: cores
     text: Testing keeps about 2,000 cores busy at the peak.
     learn: [lesson estimation]
-    examples:
-      - 1,000 a second times 2 seconds is 2,000 cores.
-      - By Little's law, two thousand submissions run at once.
-      - We need about 2k concurrent sandboxes.
-      - Roughly 63 machines with 32 cores each, plus headroom.
-      - "Compute: 2,000 CPU-seconds per second."
-      - A couple of thousand workers for the final rush.
     estimates:
       - name: busy cores
         question: How many cores are busy running submissions at the peak?
@@ -62,9 +46,6 @@ points:
         unit: count
         keywords: [cores, cpus, workers, sandboxes, concurrent]
         calculation: 1,000 per second × 2 s = 2,000 cores.
-    followUp:
-      - How much compute do you need?
-      - How many programs are running at once?
     hints:
       - Each occupies a core for a while.
       - Multiply the rate by the duration.
@@ -76,13 +57,6 @@ points:
     term: leaderboard reads
     text: There are about 20,000 leaderboard reads per second.
     learn: [lesson estimation]
-    examples:
-      - 100k users polling every 5 seconds is 20k QPS.
-      - Twenty thousand standings requests a second.
-      - "Leaderboard: ~20k/s."
-      - Ranking views outnumber submissions twenty to one.
-      - Refreshes come to 1.2 million a minute.
-      - About 20,000 reads per second, all for the same page.
     estimates:
       - name: leaderboard read rate
         question: How many leaderboard requests per second are there at the peak?
@@ -90,9 +64,6 @@ points:
         unit: per second
         keywords: [leaderboard, reads, polling, refresh]
         calculation: 100,000 ÷ 5 s = 20,000 per second.
-    followUp:
-      - What is the read load?
-      - How often are the standings requested?
     hints:
       - Every open page refreshes.
       - Divide the people by the interval.
@@ -104,13 +75,6 @@ points:
     term: code storage
     text: The code storage is only about 5 GB per contest.
     learn: [lesson estimation]
-    examples:
-      - A million submissions at 5 KB is 5 GB.
-      - About 260 GB of source a year.
-      - Five gigs per contest, which is tiny.
-      - Storage fits in one database.
-      - "Disk: ~5 GB a week."
-      - A year of code is about a quarter of a terabyte.
     estimates:
       - name: storage per contest
         question: How much code is stored per contest, before replication?
@@ -118,9 +82,6 @@ points:
         unit: bytes
         keywords: [storage, code, data, disk]
         calculation: 1 million × 5 KB = 5 GB.
-    followUp:
-      - How much data do you keep?
-      - Is storage a concern?
     hints:
       - Programs are short.
       - Multiply their size by their number.
@@ -132,16 +93,6 @@ points:
     term: asynchronous submission
     text: An asynchronous submission returns an ID at once, and the browser asks for the verdict later.
     learn: [lesson api-design]
-    examples:
-      - POST /submissions returns 202 with a submission ID.
-      - The client polls for the result every second.
-      - Reply pending, and run the tests in the background.
-      - GET /submissions/{id} gives the status.
-      - Don't hold the request open while the code runs.
-      - Acknowledge first, and push the verdict over SSE.
-    followUp:
-      - What does the browser get back when someone submits?
-      - How does a contestant learn the result?
     hints:
       - The tests take seconds.
       - Receiving and finishing are different events.
@@ -163,16 +114,6 @@ points:
     weight: should
     term: receipt time
     text: The server records a receipt time, which decides whether a submission counts.
-    examples:
-      - Stamp the submission when the API receives it.
-      - Use the submit time, not the time when judging finishes.
-      - Never trust a timestamp from the client.
-      - Code that is queued before the deadline still counts.
-      - The server sets submitted_at.
-      - Tie-breaks use the arrival time, so queue delay doesn't matter.
-    followUp:
-      - Someone submits with one second left. Does it count?
-      - Which time do you store with a submission?
     hints:
       - There are several moments to choose from.
       - A contestant shouldn't pay for your backlog.
@@ -195,16 +136,6 @@ points:
     term: solved task
     text: A solved task is recorded once for each contest, user and task, and the score follows from those rows.
     learn: [lesson data-modeling]
-    examples:
-      - A unique key on (contest, user, problem).
-      - The score is the count of distinct problems solved.
-      - Only the first accepted solution adds a point.
-      - Insert into solves, and increment only if the row is new.
-      - Keep each user's best result per task.
-      - Recompute the total from the passing submissions, grouped by problem.
-    followUp:
-      - What do you store when a submission passes?
-      - Where does a contestant's score come from?
     hints:
       - Someone can pass twice.
       - What is it that earns a point?
@@ -228,16 +159,6 @@ points:
     term: immutable versions
     text: Tests are stored as immutable versions, and each verdict names the version that produced it.
     learn: [lesson s3]
-    examples:
-      - Keep versioned test bundles in S3.
-      - Workers cache test cases by content hash.
-      - Record the test set version with the result.
-      - A fixed test is a new version, which triggers a rejudge.
-      - Never overwrite test data in place.
-      - Pin the tests and the compiler image for each run.
-    followUp:
-      - Where do the tests live, and how do they change?
-      - A test is wrong. Which verdicts are affected?
     hints:
       - Workers keep copies.
       - You need to know which copy was used.
@@ -260,16 +181,6 @@ points:
     term: job queue
     text: A job queue feeds a separate fleet of workers, which take work as they have room.
     learn: [lesson sqs]
-    examples:
-      - Put submissions on SQS, and let runners pull them.
-      - A queue buffers the spike between the API and the judges.
-      - Workers scale independently of the web servers.
-      - Each free core takes the next job.
-      - Decouple execution with a message broker.
-      - Runners claim pending rows with SKIP LOCKED.
-    followUp:
-      - How does code get to a machine that runs it?
-      - What happens when more code arrives than you can run?
     hints:
       - The API shouldn't run it.
       - Work needs somewhere to wait.
@@ -292,18 +203,8 @@ points:
     term: sorted set
     text: The leaderboard is a sorted set that follows the durable scores, with its first page cached.
     learn: [lesson caching]
-    examples:
-      - Keep the ranking in a Redis ZSET.
-      - ZADD the new total, and read the top 50 with ZREVRANGE.
-      - Precompute the standings instead of aggregating on each request.
-      - Cache the top of the leaderboard for a second.
-      - The database is the truth, and Redis is a ranked view.
-      - Update the ranking incrementally after each accepted solution.
     alternatives:
       - Sort the totals every few seconds, and serve that snapshot from a CDN.
-    followUp:
-      - How do you serve the standings?
-      - What happens when everyone refreshes the leaderboard?
     hints:
       - They all want the same answer.
       - It can be a little old.
@@ -325,13 +226,6 @@ points:
     weight: misconception
     term: Reactive autoscaling
     text: Reactive autoscaling is enough for the rush in a contest.
-    examples:
-      - Autoscaling will handle the spike.
-      - Scale on CPU when the contest starts.
-      - We add machines once the queue grows, so nobody waits.
-      - There's no need to provision ahead.
-      - Kubernetes scales instantly.
-      - Start from zero workers and let the fleet grow on demand.
     advice: Provision for a scheduled peak beforehand, because machines arrive minutes after the alarm.
     check:
       question: Submissions triple for the last two minutes of a contest, overloading the workers. The scaling alarm takes one minute to fire, and new machines take three more to be ready. What do those machines achieve?
@@ -352,16 +246,6 @@ points:
     term: per-user limit
     text: A per-user limit on unfinished submissions keeps one person from delaying the rest.
     learn: [lesson rate-limiting]
-    examples:
-      - Allow each contestant two running jobs at a time.
-      - Rate limit submissions by account.
-      - Use fair queuing across users.
-      - Return 429 to someone who spams submit.
-      - Cap in-flight work per person.
-      - Give contest jobs priority over rejudges, and throttle heavy submitters.
-    followUp:
-      - Someone submits from a script in a loop. What do the others see?
-      - How do you share the workers fairly?
     hints:
       - A queue serves whoever fills it.
       - Some submissions cost much more than others.
@@ -383,16 +267,6 @@ points:
     weight: must
     term: sandbox
     text: Each submission runs in a fresh sandbox with no network, credentials or expected answers.
-    examples:
-      - Run the code in a Firecracker microVM.
-      - Use gVisor with networking disabled.
-      - A throwaway container with seccomp, no root and a read-only file system.
-      - Isolate untrusted code, and destroy the environment afterward.
-      - Compile and execute inside a jail.
-      - Compare the output outside the sandbox.
-    followUp:
-      - A submission is hostile. What can it reach?
-      - Where exactly does the code run?
     hints:
       - It can make any system call.
       - Think about what is in there with it.
@@ -414,16 +288,6 @@ points:
     weight: must
     term: Resource limits
     text: Resource limits on CPU time, elapsed time, memory, processes and output are enforced from outside.
-    examples:
-      - Use cgroups to cap CPU and memory.
-      - Kill the run after a timeout.
-      - Limit PIDs to stop a fork bomb.
-      - A watchdog enforces wall-clock time as well as CPU time.
-      - Truncate stdout and set a disk quota.
-      - An infinite loop gets Time Limit Exceeded.
-    followUp:
-      - A program never ends. What happens?
-      - How could one submission exhaust a worker?
     hints:
       - List what a program can use up.
       - It can also do nothing for a very long time.
@@ -445,13 +309,6 @@ points:
     weight: misconception
     term: default container
     text: A default container isolates hostile code as well as a virtual machine does.
-    examples:
-      - Docker makes it completely safe.
-      - Each container has its own kernel.
-      - Code can't escape from a container.
-      - Containers are just lightweight VMs with the same isolation.
-      - A plain docker run is all the security we need.
-      - No hardening is needed, since it's in a pod.
     advice: Say what a container shares with its host, and add a boundary for hostile code.
     check:
       question: A submission exploits a Linux kernel bug through an ordinary, permitted system call, and gains control of that kernel. In which setup does it still need another exploit to reach the host?
@@ -471,16 +328,6 @@ points:
     level: 4
     term: fair timing
     text: For fair timing, each run gets its own core on the same kind of machine.
-    examples:
-      - Pin each sandbox to a dedicated core.
-      - Use one instance type for all the judges.
-      - Noisy neighbors cause false time limit verdicts.
-      - Measure CPU time and don't oversubscribe.
-      - Rerun results that are close to the limit.
-      - Avoid burstable instances and shared hyperthreads.
-    followUp:
-      - The same code passes once and times out once. Why?
-      - How do you make a time limit mean the same for everyone?
     hints:
       - A program isn't alone on its machine.
       - Machines differ too.
@@ -503,16 +350,6 @@ points:
     level: 4
     term: final standings
     text: The final standings are computed from the durable record, once every timely submission has a verdict.
-    examples:
-      - Wait for pending submissions before declaring winners.
-      - The live board is provisional.
-      - Recompute the final ranking from the database.
-      - Finalize only when nothing from before the deadline is unjudged.
-      - Snapshot the results after the backlog and rejudges finish.
-      - Don't award prizes from the cache.
-    followUp:
-      - The clock reaches zero. Who has won?
-      - When can you publish the results?
     hints:
       - Some code is still waiting.
       - Some may be stuck.
@@ -535,16 +372,6 @@ points:
     term: redelivery
     text: A job is acknowledged after its verdict is saved, so redelivery covers a worker's crash.
     learn: [lesson sqs]
-    examples:
-      - The visibility timeout returns the job to the queue.
-      - Delete the message only after writing the result.
-      - Another runner retries when the lease expires.
-      - At-least-once execution with an idempotent result write.
-      - Workers heartbeat, and stuck submissions are requeued.
-      - After three crashes, the job goes to a dead-letter queue.
-    followUp:
-      - A worker dies in the middle of a run. What happens?
-      - How do you make sure that every submission gets a verdict?
     hints:
       - Taking a job isn't finishing it.
       - Someone else must be able to take it again.
@@ -567,13 +394,6 @@ points:
     term: durable queue
     text: A durable queue ensures that every saved submission is tested.
     learn: [lesson timeout-retry]
-    examples:
-      - Save to the database and then enqueue, and nothing can be lost.
-      - SQS is durable, so every submission gets run.
-      - Exactly-once delivery means that no job goes missing.
-      - We don't need an outbox or a sweeper.
-      - Kafka guarantees that the row and the message stay in sync.
-      - Once the row is inserted, the queue takes care of it.
     advice: Close the gap between the database and the queue, because a queue protects only what it has received.
     check:
       question: An API saves a submission and then sends a job. It crashes between the two. The browser retries, and the API finds the row and replies with success. Which mechanism gets the code tested?
@@ -593,16 +413,6 @@ points:
     term: leaderboard rebuild
     text: A leaderboard rebuild restores a lost ranking from the database.
     learn: [lesson caching]
-    examples:
-      - If Redis dies, reload the sorted set from the totals.
-      - The ranking is derived data, so we can recompute it.
-      - Serve the last snapshot while the board is rebuilt.
-      - Replay the accepted submissions to restore the scores.
-      - Periodically reconcile the cache with the database.
-      - Losing the leaderboard loses no results.
-    followUp:
-      - The store that holds the ranking fails. What is lost?
-      - How do you recover the standings during a contest?
     hints:
       - The verdicts are somewhere else.
       - There are only 100,000 totals.
@@ -626,16 +436,6 @@ points:
     term: blast radius
     text: Workers have minimal privileges, which limits the blast radius of a sandbox escape.
     learn: [lesson cells]
-    examples:
-      - Run the judges in a separate AWS account.
-      - Workers have no database credentials.
-      - A token lets a runner report only its own job.
-      - Assume an escape, and recycle hosts often.
-      - Record which host produced each verdict, so that we can rerun them.
-      - Defense in depth, with an isolated VPC and least privilege.
-    followUp:
-      - Someone escapes from the sandbox. What do they have?
-      - How would you recover from a compromised worker?
     hints:
       - They have whatever the worker has.
       - You need to know which results to distrust.
@@ -658,16 +458,6 @@ points:
     term: time to a verdict
     text: Alarms cover the time to a verdict, and known solutions check that verdicts are right.
     learn: [lesson observability]
-    examples:
-      - Alert on the age of the oldest pending submission.
-      - Track p99 from submit to result.
-      - Submit canary solutions in every language.
-      - Monitor queue lag and worker utilization.
-      - Compare the timeout rate between hosts.
-      - Load test by replaying last week's contest.
-    followUp:
-      - How do you know that a contest is going well?
-      - What would you be paged for?
     hints:
       - A verdict can be late.
       - It can also be quick and wrong.
@@ -691,16 +481,6 @@ points:
     term: Scheduled capacity
     text: Scheduled capacity pays for the peak only around contests, with a policy for when it falls short.
     learn: [lesson estimation]
-    examples:
-      - Rent the fleet for three hours a week.
-      - Pre-warm workers from the number of registrations, and scale down afterward.
-      - Reserve capacity for the contest, and use spot for rejudges.
-      - Idle headroom for a few hours is cheaper than a ruined contest.
-      - Agree beforehand on when a round is extended or unrated.
-      - Compute dominates the bill, so don't run it all week.
-    followUp:
-      - Finance asks you to cut the bill. Where do you look?
-      - What do you trade between cost and fairness?
     hints:
       - A week has 168 hours.
       - Few of them have a contest.
@@ -716,14 +496,3 @@ points:
         - option: Moving it to spare capacity at an 80% discount
           why: That leaves 20% of the bill, and adds interruptions.
       explanation: Six hours' worth out of 168 is under 4%, so the schedule matters more than the rate.
-twists:
-  - A test turns out to be wrong halfway through the contest. What do you do?
-  - The leaderboard must freeze for the last 15 minutes, while people still see their own verdicts. What changes?
-  - A million people enter, and you can get only twice the machines. What do you give up?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you delayed a result because you could not yet trust it.
-  - name: Frugality
-    question: Tell me about a time you handled a large peak without paying for it all year.
-  - name: Ownership
-    question: Tell me about a security risk that you found and saw through to a fix.

@@ -6,9 +6,6 @@ points:
     text: Asks about the match guarantee, and how soon people must hear.
     learn: [lesson interview-method]
     facts: [match-timing, consistency, priorities]
-    followUp:
-      - What would you ask about the moment when two people like each other?
-      - Which guarantees do you need to pin down?
     hints:
       - One result matters more than all the others.
       - It could be late, or it could be missing.
@@ -20,9 +17,6 @@ points:
     term: deck rules
     text: Asks about the deck rules, such as filters and whether a profile may repeat.
     facts: [preferences, repeats, ranking]
-    followUp:
-      - What would you ask about the profiles that someone sees?
-      - What do you need to know before choosing candidates?
     hints:
       - Not everyone is a candidate.
       - Some were already shown yesterday.
@@ -34,9 +28,6 @@ points:
     term: swipe volume
     text: Asks about the swipe volume and the heaviest users.
     facts: [traffic, users, heavy-users]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers would shape your design?
     hints:
       - One action is far more common than the rest.
       - Some people do it all day.
@@ -48,13 +39,6 @@ points:
     term: swipes per second
     text: The peak is about 17,000 swipes per second.
     learn: [lesson estimation]
-    examples:
-      - 500M a day is about 5,800 swipes a second.
-      - Three times that is 17k writes per second.
-      - Average ~6k/s, peak ~18k/s.
-      - Call it 20,000 swipe TPS in the evening.
-      - Ten million users times fifty swipes is roughly six thousand a second.
-      - It's write-heavy, at close to twenty thousand QPS.
     estimates:
       - name: peak swipe rate
         question: How many swipes per second are there at the peak?
@@ -62,9 +46,6 @@ points:
         unit: per second
         keywords: [swipes, writes, tps]
         calculation: 500 million ÷ 86,400 s × 3 ≈ 17,000 per second.
-    followUp:
-      - How many writes do you design for?
-      - How quickly do swipes arrive?
     hints:
       - A day has 86,400 seconds.
       - Then account for the evening.
@@ -76,13 +57,6 @@ points:
     term: deck requests
     text: There are only about 870 deck requests per second at the peak.
     learn: [lesson estimation]
-    examples:
-      - One deck per 20 swipes is about 870 a second.
-      - Under a thousand feed loads per second.
-      - "Decks: ~300/s average, ~900/s peak."
-      - 25 million stacks of profiles a day.
-      - The search tier sees roughly 1k QPS.
-      - Batching by twenty cuts recommendation queries to several hundred a second.
     estimates:
       - name: peak deck rate
         question: How many decks per second are requested at the peak?
@@ -90,9 +64,6 @@ points:
         unit: per second
         keywords: [deck, decks, feed, searches]
         calculation: 17,400 per second ÷ 20 = 870 per second.
-    followUp:
-      - How often do you have to find candidates?
-      - What is the read load?
     hints:
       - Profiles come in batches.
       - Start from the swipe rate.
@@ -104,13 +75,6 @@ points:
     term: swipe storage
     text: The swipe storage comes to about 18 TB for a year.
     learn: [lesson estimation]
-    examples:
-      - 500M times 100 bytes is 50 GB a day.
-      - About 18 TB of swipes per year.
-      - Roughly twenty terabytes before replication.
-      - 180 billion rows a year, so it has to be partitioned.
-      - "Disk: ~1.5 TB a month."
-      - Fifty gigs of swipe history daily.
     estimates:
       - name: storage per year
         question: How much storage does a year of swipes take, before replication?
@@ -118,9 +82,6 @@ points:
         unit: bytes
         keywords: [storage, year, data, disk]
         calculation: 500 million × 365 × 100 bytes ≈ 18 TB.
-    followUp:
-      - How much data do you keep?
-      - Which table grows fastest, and how fast?
     hints:
       - Passes are stored too.
       - Multiply by the retention period.
@@ -132,16 +93,6 @@ points:
     term: idempotent swipe
     text: An idempotent swipe is identified by the signed-in user and the target.
     learn: [lesson api-design]
-    examples:
-      - PUT /swipes/{targetId} with like or pass.
-      - The swiper comes from the auth token, and the target from the path.
-      - Retrying a swipe writes the same row.
-      - The two user IDs are a natural idempotency key.
-      - POST /swipe, deduplicated on swiper and swipee.
-      - The phone can safely resend queued swipes.
-    followUp:
-      - What does the phone send for a swipe?
-      - A swipe gets no reply. What happens next?
     hints:
       - The phone will send it again.
       - One person decides on another only once.
@@ -164,16 +115,6 @@ points:
     term: prefetching
     text: The deck comes in batches, and prefetching hides the wait for the next one.
     learn: [lesson api-design]
-    examples:
-      - GET /deck returns 20 profiles at a time.
-      - The app loads more when five cards are left.
-      - Prefetch the next batch and its photos.
-      - Return a stack of candidates, not one per request.
-      - The feed endpoint needs no offset, just the next unseen batch.
-      - Buffer profiles on the phone so that swiping feels instant.
-    followUp:
-      - How does the phone get profiles to show?
-      - What happens when someone reaches the last card?
     hints:
       - A swipe takes about a second.
       - The phone knows when it is running low.
@@ -196,18 +137,8 @@ points:
     term: partition key
     text: Swipes have the swiper as their partition key and the target as their sort key.
     learn: [lesson data-modeling]
-    examples:
-      - Key swipes by (swiper_id, target_id).
-      - Cassandra, partitioned by the user who swiped.
-      - A DynamoDB table with PK user and SK target.
-      - Shard the swipe history by user ID.
-      - The reverse like is a point lookup on the composite key.
-      - All of one person's swipes live in one partition.
     alternatives:
       - Keep one row for each pair, with a copy of the history by user.
-    followUp:
-      - How do you store swipes?
-      - Which queries must the swipe table answer?
     hints:
       - One query is about a user's history.
       - The other is about exactly two people.
@@ -230,16 +161,6 @@ points:
     term: match list
     text: Each user has a match list, whose entries have keys that come from the two users.
     learn: [lesson data-modeling]
-    examples:
-      - Write a match row for each of the two people.
-      - The match ID is the sorted pair of user IDs.
-      - A matches table keyed by (user, other user).
-      - Denormalize matches under both users.
-      - A unique constraint on the pair prevents duplicate matches.
-      - Store the match in both directions, so that listing is one query.
-    followUp:
-      - How do you show someone their matches?
-      - What do you write when two people match?
     hints:
       - Both people will ask.
       - Two workers may find the same match.
@@ -262,16 +183,6 @@ points:
     term: geospatial index
     text: A geospatial index finds nearby candidates who fit the filters, and only those are ranked.
     learn: [lesson geospatial]
-    examples:
-      - Elasticsearch with a geo-distance query plus age and gender filters.
-      - Look up the user's geohash and its neighbors.
-      - Index profiles by S2 or H3 cell.
-      - PostGIS finds people within the radius.
-      - Retrieve a few hundred nearby candidates, and then score them.
-      - A quadtree narrows the search by location.
-    followUp:
-      - How do you find people to show?
-      - What happens when someone asks for a deck?
     hints:
       - You can't score 50 million profiles.
       - One filter removes nearly all of them.
@@ -293,19 +204,9 @@ points:
     weight: must
     term: match detection
     text: For match detection, save the like first, and then look for the opposite one.
-    examples:
-      - Write the swipe, then check whether the other person already liked back.
-      - On a right swipe, look up the reverse swipe.
-      - A worker consumes likes and checks for a mutual one.
-      - Insert first and read second, so one side sees the other.
-      - If the inverse like exists after our commit, create a match.
-      - Check for reciprocity once the like is stored.
     alternatives:
       - Put both likes in one row for the pair, and update it atomically.
       - Send both users' swipes to one ordered partition, keyed by the pair.
-    followUp:
-      - How do you find out that two people like each other?
-      - What happens after a like arrives?
     hints:
       - There is a read and a write.
       - Try both orders with two people at once.
@@ -328,13 +229,6 @@ points:
     term: ordinary transaction
     text: An ordinary transaction around the like and the lookup prevents a missed match.
     learn: [lesson isolation]
-    examples:
-      - Put the insert and the check in one transaction, and there's no race.
-      - Postgres is ACID, so simultaneous likes are fine.
-      - BEGIN and COMMIT make the two swipes take turns.
-      - Read committed is enough to catch mutual likes in a transaction.
-      - Snapshot isolation prevents missed matches.
-      - A SQL database handles concurrent swipes automatically.
     advice: Check what two transactions would conflict on, because writes to different rows don't wait for each other.
     check:
       question: At repeatable read in PostgreSQL, two transactions each insert one of a pair's likes as its own row, and then look for the other. Both look before either commits. What is the result?
@@ -355,16 +249,6 @@ points:
     term: cached deck
     text: A cached deck holds only candidate IDs, which are checked again when they are served.
     learn: [lesson caching]
-    examples:
-      - Precompute candidate lists for active users.
-      - Cache the feed, and refill it in the background.
-      - Throw away the stack when the location or filters change.
-      - Store IDs and hydrate the profiles at read time.
-      - Drop hidden or deleted accounts when serving the deck.
-      - Give the precomputed queue a short TTL.
-    followUp:
-      - What work can you reuse between one person's decks?
-      - What can change between choosing a candidate and showing them?
     hints:
       - A search finds more than one batch.
       - People move, and people leave.
@@ -387,18 +271,8 @@ points:
     term: strongly consistent read
     text: The lookup of the opposite like needs a strongly consistent read.
     learn: [lesson dynamodb]
-    examples:
-      - Use ConsistentRead for the reverse swipe.
-      - Read from the primary, since a replica could miss the like.
-      - Write and read swipes at QUORUM.
-      - Replication lag could make both sides miss the match.
-      - Don't use a GSI to detect matches.
-      - Matching needs strong consistency, though the feed doesn't.
     alternatives:
       - Use one atomic update of the pair's row, which returns both likes.
-    followUp:
-      - Both likes are saved within a millisecond. Can the match be missed?
-      - What does matching require of your store?
     hints:
       - The data has several copies.
       - Which one answers?
@@ -421,16 +295,6 @@ points:
     term: seen filter
     text: A seen filter removes the candidates on whom the user has already swiped.
     learn: [lesson probabilistic-data-structures]
-    examples:
-      - Check the candidates against the swipe history.
-      - Keep a Bloom filter of swiped profiles for each user.
-      - Exclude IDs that are in the user's seen set.
-      - Batch-get the swipes for these candidates and drop the hits.
-      - The phone remembers recent swipes and skips repeats.
-      - Filter out people already liked or passed on.
-    followUp:
-      - How do you keep a profile from coming back?
-      - Someone has swiped 100,000 times. How do you build their deck?
     hints:
       - The search index doesn't know their history.
       - You need an answer only for the candidates.
@@ -453,13 +317,6 @@ points:
     term: Bloom filter
     text: A Bloom filter of likes is accurate enough to declare a match.
     learn: [lesson probabilistic-data-structures]
-    examples:
-      - If the Bloom filter says that she liked him, it's a match.
-      - Bloom filters have no false positives.
-      - We can replace the likes table with a Bloom filter.
-      - A hit in the filter proves the like exists.
-      - One percent error is fine for creating matches.
-      - There's no need to confirm a filter hit in the database.
     advice: Use an approximate answer only where its error is harmless, and confirm a match against the record.
     check:
       question: Of 10,000 likes, 400 are really mutual. A service declares a match whenever a Bloom filter with a 1% false positive rate reports the opposite like. About what share of its matches are false?
@@ -480,16 +337,6 @@ points:
     term: location privacy
     text: For location privacy, positions are made coarse before any distance is computed.
     learn: [lesson geospatial]
-    examples:
-      - Snap locations to a grid.
-      - Never send coordinates to other clients.
-      - Exact distances allow trilateration.
-      - Store only a coarse cell for each user.
-      - Fuzz the position so that nobody can be tracked.
-      - Compute the distance between cell centers.
-    followUp:
-      - What could a stalker learn from your API?
-      - What does a card reveal about where someone is?
     hints:
       - A caller can claim to be anywhere.
       - Three distances determine a point.
@@ -513,16 +360,6 @@ points:
     term: geographic shards
     text: The index uses geographic shards that are balanced by load and not by area.
     learn: [lesson sharding]
-    examples:
-      - Shard the search index by region.
-      - Dense cities get smaller cells.
-      - Group neighboring cells into shards with equal numbers of users.
-      - Geosharding lets a query hit only one or two shards.
-      - Add replicas for hot metro areas.
-      - Split New York, and merge the rural areas.
-    followUp:
-      - The profile index outgrows one node. How do you divide it?
-      - How does your search cope with both cities and countryside?
     hints:
       - Searches are local.
       - People aren't spread evenly.
@@ -545,16 +382,6 @@ points:
     term: change stream
     text: A change stream or an outbox retries a match until both lists and the announcement are done.
     learn: [lesson timeout-retry]
-    examples:
-      - Drive matching from DynamoDB Streams, so that a crash is retried.
-      - Use a transactional outbox for the match event.
-      - Every step of creating a match is idempotent.
-      - Acknowledge the message only after both rows and the push.
-      - CDC on the swipes table feeds the matcher.
-      - At-least-once processing repairs a half-written match.
-    followUp:
-      - A server dies while creating a match. What do the two people see?
-      - What guarantees that a saved like is acted on?
     hints:
       - There are several writes.
       - The phone may never retry.
@@ -577,13 +404,6 @@ points:
     term: push notification
     text: A push notification is enough to make sure that someone learns of a match.
     learn: [lesson real-time-delivery]
-    examples:
-      - APNs guarantees delivery.
-      - The push is how the match gets to the phone, so no sync is needed.
-      - Once FCM accepts it, the user has it.
-      - The app builds its match list from notifications.
-      - Offline phones get every push later.
-      - We send the push and don't need to store the match.
     advice: Treat a push as a hint, and have the app read the stored list.
     check:
       question: Bob's phone is off for a week, during which he gets three matches. The push provider accepted all three notifications. What ensures that he sees every match?
@@ -603,16 +423,6 @@ points:
     term: graceful degradation
     text: With graceful degradation, decks get simpler when ranking or search fails, and swipes still work.
     learn: [lesson circuit-breaker]
-    examples:
-      - If the ranker is down, sort by recent activity.
-      - Serve cached decks while search is unavailable.
-      - Put a timeout and a circuit breaker on the model.
-      - Swiping doesn't depend on the recommendation service.
-      - Fall back to unranked nearby profiles.
-      - Isolate the feed from the swipe path with bulkheads.
-    followUp:
-      - The ranking model stops answering. What do people see?
-      - Which failures can the app hide?
     hints:
       - Some steps only improve the result.
       - Others keep a promise.
@@ -635,18 +445,8 @@ points:
     level: 5
     term: single authority
     text: With several Regions, each pair needs a single authority that sees both likes.
-    examples:
-      - Route both swipes of a pair to one home Region.
-      - Asynchronous cross-Region replication can miss a match.
-      - Read the opposite like from its owner's Region.
-      - Travelers keep their home Region for swipes.
-      - After a failover, replay recent likes through the matcher.
-      - Hash the pair to choose where its match is decided.
     alternatives:
       - Check for a match again whenever a replicated like arrives.
-    followUp:
-      - You add a second Region, and people travel. What can go wrong?
-      - Does your matching still work across continents?
     hints:
       - A consistent read is often only local.
       - Each side may see just its own like.
@@ -669,16 +469,6 @@ points:
     term: missed matches
     text: An audit looks for missed matches, alongside alarms on matching lag and empty decks.
     learn: [lesson observability]
-    examples:
-      - Reconcile mutual likes against the matches table.
-      - Alert on the matcher's consumer lag.
-      - Two canary accounts like each other every minute.
-      - Track the rate of empty decks by city.
-      - Monitor the time from the second like to the notification.
-      - Watch matches per thousand likes, and the swipe p99.
-    followUp:
-      - How do you know that matching works?
-      - What would you measure in production?
     hints:
       - Nobody can report a like that they never saw.
       - The swipes say what should exist.
@@ -701,16 +491,6 @@ points:
     level: 5
     term: account deletion
     text: An account deletion hides the profile at once, and then reaches every derived copy.
-    examples:
-      - Tombstone the user, and then purge the index, caches and matches.
-      - GDPR erasure has to cover all the derived stores.
-      - A deletion workflow tracks each copy of personal data.
-      - Replay deletions after restoring a backup.
-      - Late events must not resurrect a deleted profile.
-      - Keep as little sensitive data as possible, and verify that it's erased.
-    followUp:
-      - Someone leaves for good. What happens to their data?
-      - What does having so many copies of a profile cost you?
     hints:
       - List where the profile has been copied.
       - Some copies are still being written.
@@ -726,14 +506,3 @@ points:
         - option: Removing his row from the live profile database
           why: The snapshot still has it.
       explanation: Absence can't win against an older write, but a tombstone can.
-twists:
-  - Subscribers can now see everyone who has liked them. What do you add?
-  - People want to undo their last swipe. What if it made a match?
-  - A festival brings 200,000 users to one field. What happens to their decks?
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you changed a design to protect personal data.
-  - name: Dive Deep
-    question: Tell me about a failure that no customer reported. How did you find it?
-  - name: Invent and Simplify
-    question: Tell me about a time you solved a problem by removing a component.

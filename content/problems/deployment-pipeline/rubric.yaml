@@ -5,9 +5,6 @@ points:
     term: fleet size
     text: Asks about the fleet size, the Regions and the number of releases.
     facts: [users, traffic, geography, data-size]
-    followUp:
-      - What would you like to know about the scale?
-      - What do you need to know about where the code goes?
     hints:
       - Ten hosts and ten thousand need different designs.
       - They may not all be in one place.
@@ -20,9 +17,6 @@ points:
     term: rollback time
     text: Asks how far a bad release may spread and what rollback time is required.
     facts: [rollback, blast-radius, bad-releases]
-    followUp:
-      - What would you ask about releases that go wrong?
-      - Which guarantees would you like to confirm?
     hints:
       - Tests do not catch everything.
       - Both the reach and the duration of the damage matter.
@@ -34,9 +28,6 @@ points:
     term: kinds of change
     text: Asks what is being deployed and which kinds of change are in scope.
     facts: [workloads, configuration, builds]
-    followUp:
-      - What would you ask about the things that you deploy?
-      - Is there anything about the services that would shape your design?
     hints:
       - Some of them store data.
       - Not every change is code.
@@ -48,9 +39,6 @@ points:
     term: health signals
     text: Asks which health signals exist to judge a release.
     facts: [health-signals]
-    followUp:
-      - Nobody watches these deployments. What would you ask about that?
-      - What do you need from the teams that own the services?
     hints:
       - Something must decide whether to continue.
       - A process can be running and still be wrong.
@@ -61,13 +49,6 @@ points:
     weight: should
     term: concurrent builds
     text: There are about 140 concurrent builds in the busiest hour.
-    examples:
-      - 5,000 a day at 10 minutes each is 35 builders on average and 140 at peak.
-      - About 0.23 builds per second times 600 seconds.
-      - We need roughly 150 build workers.
-      - Little's law gives ~140 in flight.
-      - 833 builds in the peak hour, six per machine.
-      - A pool of a couple hundred runners covers it.
     estimates:
       - name: concurrent builds at the peak
         question: How many builds are running at once in the busiest hour?
@@ -75,9 +56,6 @@ points:
         unit: count
         keywords: [build, builder, worker, runner, concurrent]
         calculation: 5,000 ÷ 86,400 seconds × 4 × 600 seconds ≈ 140 builds.
-    followUp:
-      - How many build machines do you need?
-      - How much is being built at the busiest moment?
     hints:
       - You know how often builds start and how long they take.
       - Multiply the peak rate by the duration.
@@ -89,13 +67,6 @@ points:
     weight: must
     term: transfer volume
     text: The transfer volume for the largest service is about 5 TB per release.
-    examples:
-      - 500 MB to 10,000 hosts is 5 TB.
-      - The biggest rollout moves five terabytes.
-      - At 10 Gbps, 5 TB takes over an hour from one server.
-      - 10k x 0.5 GB = 5,000 GB
-      - Downloads add up to 40 terabits for the large fleet.
-      - Fan-out of the binary is about 5 TB each time.
     estimates:
       - name: bytes per release of the largest service
         question: How much data do the hosts of the largest service download for one release?
@@ -103,9 +74,6 @@ points:
         unit: bytes
         keywords: [download, transfer, package, artifact, rollout, distribute]
         calculation: 10,000 hosts × 500 MB = 5 TB.
-    followUp:
-      - How much data does a release move?
-      - What does the network see when the largest service deploys?
     hints:
       - Every host needs its own copy.
       - Multiply the hosts by the size of the package.
@@ -116,13 +84,6 @@ points:
     weight: must
     term: check-in rate
     text: The check-in rate is about 10,000 per second, which is far more than the rate of releases.
-    examples:
-      - 100k hosts every 10 seconds is 10k requests per second.
-      - Agents generate about 10,000 QPS of polling.
-      - Heartbeats are 1,000 a second in each Region.
-      - "polls: 100000 / 10"
-      - Releases are under one per second, but status checks are ten thousand.
-      - 600,000 check-ins a minute.
     estimates:
       - name: check-ins per second
         question: How many check-ins do the hosts send per second?
@@ -130,9 +91,6 @@ points:
         unit: per second
         keywords: [poll, check, heartbeat, agent, host]
         calculation: 100,000 hosts ÷ 10 seconds = 10,000 per second.
-    followUp:
-      - What is the busiest request in your system?
-      - How much traffic do the hosts send you?
     hints:
       - It is not the releases.
       - Every host gets in touch regularly.
@@ -143,16 +101,6 @@ points:
     weight: should
     term: deployment resource
     text: Starting a release returns a deployment resource that can be watched, paused and rolled back, and a repeated request returns the same one.
-    examples:
-      - POST /deployments returns 202 and an ID to poll.
-      - There are endpoints for status, pause and rollback.
-      - Dedupe the merge webhook on service and commit.
-      - Creating a rollout is asynchronous and idempotent.
-      - GET /releases/{id} shows the current wave.
-      - The CLI starts it and then follows its progress.
-    followUp:
-      - What does an engineer or a webhook call, and what comes back?
-      - How does someone interact with a rollout that takes all day?
     hints:
       - No connection stays open for that long.
       - The same merge can be reported twice.
@@ -175,18 +123,8 @@ points:
     weight: must
     term: desired state
     text: An agent on each host fetches the desired state, converges to it and reports what it runs.
-    examples:
-      - Agents poll for the target version and reconcile.
-      - It is pull-based and declarative, like a kubelet.
-      - A host that comes back asks what it should be running.
-      - GET /target returns a digest, and the heartbeat reports the actual one.
-      - A control loop compares wanted and observed versions.
-      - GitOps style, so no SSH pushes.
     alternatives:
       - A controller pushes to hosts, and keeps comparing every host with the stored target until they agree.
-    followUp:
-      - How does a host find out that it should change?
-      - A host is offline during a rollout. What happens when it returns?
     hints:
       - A command that was missed is gone.
       - A fact can be read at any time.
@@ -208,16 +146,6 @@ points:
     weight: must
     term: immutable artifact
     text: Build one immutable artifact, identify it by its digest, and promote the same bytes through every stage.
-    examples:
-      - Store the package in S3 under its SHA-256.
-      - The same image goes from staging to prod, with no rebuild.
-      - Pin by content hash and not by a tag like latest.
-      - Builds are versioned and never overwritten.
-      - Hosts verify the checksum before starting it.
-      - Build once, deploy many.
-    followUp:
-      - What exactly do you store for a release, and how is it named?
-      - How do you know that production runs what you tested?
     hints:
       - Two builds of one commit can differ.
       - A name can be pointed at something else.
@@ -239,16 +167,6 @@ points:
     weight: must
     term: release history
     text: Keep a durable release history with a status for each version that changes only by conditional writes.
-    examples:
-      - A releases table keyed by service and version, with a state machine.
-      - UPDATE SET status = promoted WHERE status = canary.
-      - Failed is terminal, so a late promotion cannot revive it.
-      - The last known good version comes from the deployment log.
-      - Compare-and-swap on the rollout row.
-      - Postgres stores each deployment, its wave and who started it.
-    followUp:
-      - What do you store about releases?
-      - An alarm and a promotion arrive together. What decides the outcome?
     hints:
       - The current version alone does not say where to go back to.
       - Some changes of status must be refused.
@@ -271,16 +189,6 @@ points:
     weight: must
     term: isolated build workers
     text: A queue feeds isolated build workers, which test each change in a fresh environment and upload the result.
-    examples:
-      - A merge webhook enqueues a job for ephemeral runners.
-      - Each build gets a new VM that is destroyed afterward.
-      - CI workers pull from SQS, compile, test and push to the registry.
-      - Hermetic builds with pinned dependencies.
-      - Autoscaled builders hold a lease and retry on a crash.
-      - commit -> build queue -> sandbox -> artifact store
-    followUp:
-      - A change is merged. What happens until there is something to deploy?
-      - Where does the code get compiled and tested?
     hints:
       - Many merges arrive at once.
       - One build must not affect the next.
@@ -303,16 +211,6 @@ points:
     weight: must
     term: waves
     text: Roll out in waves that start with a canary and grow by zone and Region, with a bake time after each.
-    examples:
-      - One box, then one AZ, then a Region, then the rest.
-      - Canary at 1%, wait, and go to 10, 50 and 100.
-      - Progressive delivery with soak time between stages.
-      - Staggered rollout to limit the blast radius.
-      - Deploy ring by ring, starting with a small Region.
-      - Never touch all Regions at once.
-    followUp:
-      - A build has passed its tests. How does it reach 10,000 hosts?
-      - How do you limit the harm of a bug that the tests missed?
     hints:
       - Not every host needs it at the same time.
       - Some problems take a while to appear.
@@ -335,16 +233,6 @@ points:
     weight: should
     term: regional caches
     text: Distribute packages through regional caches or peers, and download them before the switch.
-    examples:
-      - Replicate the artifact to a bucket in every Region.
-      - Use P2P like BitTorrent or Kraken inside the data center.
-      - A pull-through mirror in each AZ.
-      - Pre-stage the image so that activation is only a restart.
-      - Tree fan-out instead of one origin.
-      - Hosts fetch only the changed layers from a nearby cache.
-    followUp:
-      - How do the bytes get to 10,000 hosts?
-      - What limits the speed of a large rollout?
     hints:
       - One release is 5 TB of downloads.
       - They are all the same bytes.
@@ -367,18 +255,8 @@ points:
     weight: should
     term: rolling batches
     text: Replace hosts in rolling batches that keep enough capacity, and drain each host before stopping it.
-    examples:
-      - Take 10% out of the load balancer at a time.
-      - Drain connections, restart, and wait for the readiness check.
-      - maxUnavailable keeps a minimum of healthy hosts.
-      - Rolling update with surge capacity.
-      - Stop if the new instances do not become healthy.
-      - Graceful shutdown gives zero downtime.
     alternatives:
       - Start a second fleet with the new version, and shift traffic to it gradually (blue-green).
-    followUp:
-      - How do you replace a running process without failing requests?
-      - What do customers notice while a zone is being updated?
     hints:
       - A restarting host serves nothing.
       - It also had requests in progress.
@@ -401,13 +279,6 @@ points:
     weight: misconception
     term: staging
     text: A change that passes its tests in staging can safely go to all of production at once.
-    examples:
-      - If CI is green, push to every server.
-      - Staging mirrors prod, so no canary is needed.
-      - Deploy globally in parallel for speed.
-      - With full test coverage we can skip the phased rollout.
-      - Flip all Regions at the same moment after QA.
-      - Blue-green means that a 100% cutover has no risk.
     advice: Roll out gradually even after good tests, because production has traffic and data that staging lacks.
     check:
       question: A bad release fails every request that it serves, and detection plus rollback takes 10 minutes. Team A switches all traffic to a new fleet at once. Team B starts with 2% of traffic, but needs 20 minutes. How do their failed requests compare?
@@ -426,16 +297,6 @@ points:
     weight: must
     term: canary analysis
     text: Automated canary analysis compares the new version's own errors and latency with those of the old version at the same time.
-    examples:
-      - Compare canary and baseline metrics side by side.
-      - Tag metrics by version and gate on error rate and p99.
-      - Require a minimum number of requests before promoting.
-      - Kayenta-style statistical comparison with a control group.
-      - Fleet-wide averages would hide one bad box.
-      - The one-box stage has its own alarms.
-    followUp:
-      - How does the pipeline decide that a release is healthy?
-      - What do you look at while the first hosts run the new version?
     hints:
       - One host in a hundred barely moves the total.
       - Traffic also changes over the day.
@@ -458,16 +319,6 @@ points:
     weight: must
     term: automatic rollback
     text: An automatic rollback points hosts at the last good artifact, which they still have, without a new build.
-    examples:
-      - On an alarm, set the desired version back to the last known good.
-      - Keep the previous release on disk and flip a symlink.
-      - Revert automatically, with no human in the loop.
-      - Rollback skips the bake times.
-      - Shift traffic back to the blue fleet.
-      - Redeploy the prior digest instead of rolling forward.
-    followUp:
-      - An alarm fires halfway through a rollout. What happens?
-      - How do you get customers back to a working version in ten minutes?
     hints:
       - A build alone takes ten minutes.
       - The hosts were running something good a moment ago.
@@ -489,16 +340,6 @@ points:
     weight: must
     term: two-phase change
     text: Ship a new data format or schema as a two-phase change, so that neighboring versions can run together and be rolled back.
-    examples:
-      - Expand and contract for migrations.
-      - Add the column first, and drop the old one several releases later.
-      - Deploy readers before writers.
-      - Version N and N-1 must be compatible.
-      - Prepare, bake, and then activate the new format.
-      - Test the downgrade with mixed versions in staging.
-    followUp:
-      - A release changes how records are stored. How does it go out?
-      - When would going back to the old version make things worse?
     hints:
       - Both versions run for hours.
       - What the new one wrote stays.
@@ -522,16 +363,6 @@ points:
     level: 4
     term: release ordering
     text: Enforce release ordering for each service and stage, so that an older release never overtakes a newer one and waiting releases are combined.
-    examples:
-      - One active deployment per service and environment.
-      - A newer commit supersedes the ones that are waiting.
-      - Versions are monotonic, so a stale build is skipped.
-      - Lock the stage while it bakes.
-      - Batch queued changes into the next rollout.
-      - Pipeline the waves, but never let v5 pass v6.
-    followUp:
-      - A second change is merged while the first is still rolling out. What happens?
-      - How do you handle a service that merges every few minutes?
     hints:
       - A rollout takes far longer than the gap between merges.
       - The later build contains the earlier change.
@@ -554,16 +385,6 @@ points:
     level: 4
     term: artifact signing
     text: Use artifact signing with provenance, and keep signing keys and production credentials out of the builds.
-    examples:
-      - Agents check a signature before running anything.
-      - Attest which commit and builder produced the image.
-      - Build jobs have no prod access.
-      - SLSA provenance protects the supply chain.
-      - Keys stay in KMS, outside the runner.
-      - Only reviewed commits from main get signed.
-    followUp:
-      - How could an attacker use your pipeline?
-      - How does a host know that a package is legitimate?
     hints:
       - A checksum says only that the bytes are intact.
       - A build runs scripts from its dependencies.
@@ -585,13 +406,6 @@ points:
     weight: misconception
     term: reversibility
     text: Every release has full reversibility, because redeploying the old version undoes whatever the new one did.
-    examples:
-      - If anything breaks, we just roll back, migrations included.
-      - Rollback is always safe.
-      - Blue-green lets us undo any change instantly.
-      - Run the down migration and everything is as before.
-      - Schema changes need no special care, since we can revert.
-      - The old binary puts us back where we were.
     advice: Ask what a release leaves behind, because a rollback restores only the code.
     check:
       question: A release drops a column that the old code reads, and takes orders for an hour. You run the reverse migration, which adds the column again, and redeploy the old code. What does that code find?
@@ -610,16 +424,6 @@ points:
     weight: must
     term: durable workflow
     text: Run each rollout as a durable workflow with idempotent steps, so that another worker resumes it after a crash.
-    examples:
-      - Persist the current wave, and any orchestrator can pick it up.
-      - Use Step Functions or Temporal for the rollout.
-      - Steps are safe to retry after a crash.
-      - The bake deadline is a row and not a sleep.
-      - Controllers hold a lease and write conditionally.
-      - A stateless reconciler resumes from the database.
-    followUp:
-      - The process that runs a rollout dies in the third wave. What happens?
-      - Where is the progress of a deployment kept?
     hints:
       - A rollout lasts for hours.
       - Its successor may repeat the last step.
@@ -642,16 +446,6 @@ points:
     weight: must
     term: static stability
     text: "Services have static stability: they keep running their current version when the pipeline is down."
-    examples:
-      - If the control plane is unreachable, agents change nothing.
-      - Hosts cache the last target on disk.
-      - Each Region has its own copy of targets and artifacts, so scaling still works.
-      - A deploy outage only stops deploys.
-      - Fail static rather than stopping processes.
-      - The data plane does not depend on the orchestrator.
-    followUp:
-      - Your deployment system is down for two hours. What do customers notice?
-      - What does an agent do when it gets no answer?
     hints:
       - The code is already on the hosts.
       - New hosts still have to start.
@@ -675,16 +469,6 @@ points:
     level: 4
     term: missing metrics
     text: Treat missing metrics as a reason to pause, and require enough traffic before a wave passes.
-    examples:
-      - No data is not a pass.
-      - If monitoring is down, halt all rollouts.
-      - The gate fails closed.
-      - Wait for a minimum sample size as well as the bake time.
-      - Send synthetic traffic to quiet services.
-      - A canary that emits nothing counts as unhealthy.
-    followUp:
-      - The monitoring system is down during a rollout. What happens?
-      - When could a broken release raise no alarm?
     hints:
       - An alarm needs data.
       - A quiet service at night produces very little.
@@ -706,13 +490,6 @@ points:
     weight: misconception
     term: configuration changes
     text: Configuration changes are not code, so they can safely go to every host at once.
-    examples:
-      - Config is pushed globally in seconds.
-      - Flags do not need a canary.
-      - It is only a settings change, so it skips the pipeline.
-      - We validate the JSON and then apply it everywhere.
-      - Feature toggles are risk-free since we can flip them back.
-      - Only binaries need staged rollouts.
     advice: Send configuration through the same waves, because it changes behavior just as code does.
     learn: [question config-is-a-deployment]
     check:
@@ -732,16 +509,6 @@ points:
     weight: should
     term: bake time
     text: The main trade-off is bake time, which catches more bugs but delays every change, including urgent fixes.
-    examples:
-      - Longer soaks are safer but slow delivery.
-      - I traded speed for a smaller blast radius.
-      - Hotfixes get a shorter path with extra approval.
-      - Early waves are slow, and later ones go in parallel.
-      - A day to reach everywhere is the price of safety.
-      - Lead time versus change failure rate.
-    followUp:
-      - What did you trade away in this design?
-      - Teams say that the pipeline is too slow. What do you tell them?
     hints:
       - Most of a rollout is waiting.
       - The first waves teach you the most.
@@ -764,16 +531,6 @@ points:
     level: 5
     term: circular dependency
     text: Avoid a circular dependency with an audited emergency path that works without the pipeline, and update the pipeline itself in waves.
-    examples:
-      - A break-glass tool can set a regional target directly.
-      - The deployer must not be needed to fix the deployer.
-      - Roll out the agent itself slowly, with a watchdog.
-      - If auth is down, we still need a way to roll back auth.
-      - Keep a bootstrap path and rehearse it.
-      - Run the previous pipeline version as a standby.
-    followUp:
-      - A bad release breaks the deployment system itself. What now?
-      - What does your pipeline depend on, and who deploys that?
     hints:
       - You cannot use it to repair it.
       - Its login service is deployed by it too.
@@ -796,16 +553,6 @@ points:
     level: 5
     term: safe defaults
     text: Drive adoption with safe defaults and measured outcomes, so that 2,000 services get safety without designing it.
-    examples:
-      - A paved road with standard waves and alarms.
-      - Track change failure rate and time to restore across teams.
-      - Migrate low-risk services first, and make exceptions expire.
-      - Templates enforce the policy centrally.
-      - Measure false rollbacks, or people will disable the gates.
-      - DORA metrics show whether the platform helps.
-    followUp:
-      - How do you get 2,000 services to use this well?
-      - How would you know in a year that the platform has succeeded?
     hints:
       - Most teams never change a default.
       - People switch off checks that they do not trust.
@@ -821,15 +568,3 @@ points:
         - option: 95%
           why: That is the share of good releases that it lets through.
       explanation: For each bad release, about five good ones are stopped, so teams will learn to override the gate.
-
-twists:
-  - A security fix must reach every host within an hour. What changes?
-  - One service is a database whose replicas must keep a quorum. How do you deploy it?
-  - We also need to update devices in stores that are often offline. What changes?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you stopped a release that others wanted to ship.
-  - name: Ownership
-    question: Tell me about a time a change of yours caused an outage. What did you do afterward?
-  - name: Invent and Simplify
-    question: Tell me about a time you automated a risky manual process.

@@ -7,9 +7,6 @@ points:
     term: fleet size
     text: Asks about the fleet size, how often devices report and how large a report is.
     facts: [report-frequency, traffic, users, data-size]
-    followUp:
-      - What would you like to know about the devices?
-      - Which numbers do you need before you can size this?
     hints:
       - Three numbers make up the load.
       - They are a count, a frequency and a size.
@@ -23,9 +20,6 @@ points:
     term: freshness requirement
     text: Asks what the data is used for, and about the freshness requirement for alerts and charts.
     facts: [data-uses, alert-rules, latency, features, queries]
-    followUp:
-      - What would you ask about the people who use this data?
-      - What do you need to know about what happens to a report?
     hints:
       - One reader has a cold house, and another is just curious.
       - They need the data at different speeds.
@@ -38,9 +32,6 @@ points:
     term: offline devices
     text: Asks what happens with offline devices.
     facts: [offline-devices, device-clocks]
-    followUp:
-      - What would you ask about the conditions that these devices work in?
-      - Which unusual device behavior would you check for?
     hints:
       - Home routers get switched off.
       - A thermostat has some memory of its own.
@@ -53,9 +44,6 @@ points:
     term: retention and resolution
     text: Asks about the data's retention and resolution.
     facts: [retention, resolution]
-    followUp:
-      - What would you ask about the history?
-      - What do you need to know about old data?
     hints:
       - Think about what someone will want to see a year from now.
       - Old data may not need every minute.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: reports per second
     text: Ten million reports per minute is about 170,000 reports per second.
-    examples:
-      - 10M / 60 is roughly 167k messages per second.
-      - Ingest QPS is about 170K.
-      - We take in a sixth of a million readings every second.
-      - That's 14.4 billion events a day, or 167,000 a second.
-      - 'writes: 1e7 per min = 1.7e5/s'
-      - Call it 170 thousand writes per second, steady all day.
     estimates:
       - name: reports per second
         question: How many reports arrive per second in normal operation?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [report, message, reading, write, event, qps]
         calculation: 10 million devices ÷ 60 seconds ≈ 170,000 reports per second.
-    followUp:
-      - What load does ingestion see?
-      - How often does a report arrive?
     hints:
       - Every device reports once a minute.
       - Divide the devices by 60.
@@ -96,13 +74,6 @@ points:
     weight: must
     term: shard count
     text: The reports come to about 83 MB per second, but their number is the tighter limit and requires a shard count of about 170.
-    examples:
-      - 170k times 500 bytes is 85 MB/s.
-      - Kinesis needs about 170 shards, because records bind before bytes.
-      - Ingress is around 83 megabytes a second.
-      - By bandwidth it's 85 shards and by count 167, so take the larger.
-      - 'throughput: ~680 Mbps'
-      - At 1,000 records per shard, I'd provision 200 or more for headroom.
     estimates:
       - name: ingest bandwidth
         question: How many bytes of reports arrive per second?
@@ -116,9 +87,6 @@ points:
         unit: count
         keywords: [shard, partition]
         calculation: 167,000 records per second ÷ 1,000 ≈ 170 shards.
-    followUp:
-      - How much ingestion capacity do you need?
-      - What does that rate mean in bytes and in partitions?
     hints:
       - A shard has two limits.
       - Check which one you reach first.
@@ -131,13 +99,6 @@ points:
     weight: should
     term: storage per year
     text: Raw reports take about 2.6 PB of storage per year, so old data should be reduced to hourly values.
-    examples:
-      - 7.2 TB a day is 2.6 PB a year.
-      - A year of raw data is over two and a half petabytes.
-      - 83 MB/s for 31.5 million seconds is about 2,600 TB.
-      - We'd store petabytes annually unless we downsample.
-      - 'storage: 14.4B x 500 B x 365'
-      - About 260 MB per device per year, times ten million.
     estimates:
       - name: raw storage per year
         question: How much would a year of raw reports take, before compression and replication?
@@ -145,9 +106,6 @@ points:
         unit: bytes
         keywords: [year, storage, annual, petabyte]
         calculation: 83 MB per second × 31.5 million seconds ≈ 2.6 PB per year.
-    followUp:
-      - How much data builds up over time?
-      - What would it take to keep everything?
     hints:
       - Start with one day.
       - A day is about 7 TB.
@@ -159,16 +117,6 @@ points:
     weight: should
     term: per-device credentials
     text: Devices authenticate with per-device credentials, which can be revoked.
-    examples:
-      - Mutual TLS with a per-device X.509 certificate.
-      - Provision a unique key at the factory.
-      - Take the device ID from the certificate and not from the payload.
-      - IoT Core policies let a thermostat publish only to its own topic.
-      - If one unit is compromised, we block just that one.
-      - No shared secret in the firmware.
-    followUp:
-      - How do you know that a report came from that thermostat?
-      - How do devices connect to your endpoint securely?
     hints:
       - Someone will open one up and read its memory.
       - Think about what that person can then do.
@@ -191,18 +139,8 @@ points:
     weight: must
     term: sequence number
     text: Each report carries a device ID and a sequence number, so storing a resent report changes nothing.
-    examples:
-      - Writes are idempotent upserts on device and sequence.
-      - MQTT QoS 1 is at least once, so we dedupe downstream.
-      - A retry overwrites the same row and doesn't add one.
-      - The thermostat assigns each reading an ID that stays the same on resend.
-      - Drop duplicates by (deviceId, bootId, seq).
-      - Use device plus measurement time as the primary key so repeats collapse.
     alternatives:
       - The device ID and the measurement time form a unique key.
-    followUp:
-      - A device gets no acknowledgment and sends its report again. What does the chart show?
-      - What must a report contain so that retries are safe?
     hints:
       - The first attempt may have succeeded.
       - Both copies need the same name.
@@ -226,16 +164,6 @@ points:
     weight: must
     term: partitioning by device and time
     text: Use partitioning by device and time so that a chart is one range read, and roll old data up into cheaper storage.
-    examples:
-      - Partition key is the device ID, and the sort key is the timestamp.
-      - Use a time-series database with hourly rollups after 30 days.
-      - Cassandra with (device, day) partitions clustered by time.
-      - Parquet files in S3, sorted by device and timestamp.
-      - Recent data stays hot, and older data is downsampled and archived.
-      - Timestream or InfluxDB with retention tiers.
-    followUp:
-      - An engineer wants last Tuesday for one device. What do you read?
-      - How do you lay out a year of history?
     hints:
       - Data that is read together should be stored together.
       - Start with whose data it is, and then when.
@@ -259,16 +187,6 @@ points:
     weight: must
     term: event time
     text: Record both the event time and the arrival time, because reports arrive late and device clocks can be wrong.
-    examples:
-      - Keep the device's timestamp and add a server timestamp.
-      - Late readings go into the minute when they were measured.
-      - Use event-time windows with watermarks.
-      - Don't trust the thermostat's clock; sanity check it against the receive time.
-      - Store measured_at and received_at.
-      - Estimate the clock offset on connect and correct the backfilled data.
-    followUp:
-      - Which time do you attach to a report?
-      - A thermostat believes that it is 1970. Where do its reports go?
     hints:
       - The server knows something that the device doesn't.
       - A report can also be hours old when it arrives.
@@ -292,16 +210,6 @@ points:
     weight: must
     term: durable stream
     text: Reports go into a durable stream first, and consumers read it at their own pace.
-    examples:
-      - The gateway writes to Kinesis, partitioned by device ID.
-      - Kafka sits between ingestion and processing as a buffer.
-      - Devices publish over MQTT to a broker that forwards to a log.
-      - Acknowledge once the message is in the queue, and process it later.
-      - A thin ingest tier just appends, which decouples it from the database.
-      - IoT Core -> Kinesis -> consumers.
-    followUp:
-      - What is the first thing that you do with an incoming report?
-      - How do reports get from the devices to the systems that use them?
     hints:
       - Do as little as possible before acknowledging.
       - Several systems need the same report, and any of them can be slow.
@@ -325,16 +233,6 @@ points:
     weight: must
     term: separate consumers
     text: Alerting and storage are separate consumers of the stream, so neither waits for the other.
-    examples:
-      - One consumer group evaluates rules while another writes the history.
-      - A hot path in Flink for alerts and a cold path to S3.
-      - Alerts come straight off the stream and not from the database.
-      - Fan out to two readers with their own offsets.
-      - A slow warehouse must not delay a heating warning.
-      - Enhanced fan-out gives the detector its own throughput.
-    followUp:
-      - The history store is slow today. Does a family still hear about its cold house?
-      - How do alerts and charts each get their data?
     hints:
       - Neither one needs the other.
       - A stream can be read more than once.
@@ -357,13 +255,6 @@ points:
     weight: misconception
     term: partitioning by timestamp
     text: Time-series data should use partitioning by timestamp alone, which spreads the writes evenly.
-    examples:
-      - Use the timestamp as the partition key.
-      - Shard the stream by the current minute.
-      - Since it's time-series data, the date is the natural shard key.
-      - Each hour goes to its own partition, which balances the load.
-      - Hashing the time distributes the writes across nodes.
-      - PK = minute, SK = device.
     advice: Partition by device, because all current writes have the same time.
     learn: [run kinesis/hot-shard, question kinesis-hot-key]
     check:
@@ -383,13 +274,6 @@ points:
     weight: misconception
     term: one S3 object per report
     text: Writing one S3 object per report is cheap, because S3 storage is cheap.
-    examples:
-      - Each message becomes a JSON file in S3.
-      - A Lambda puts every reading into the bucket as it arrives.
-      - S3 costs almost nothing, so there's no need to batch.
-      - One object per device per minute.
-      - Devices upload each report straight to blob storage.
-      - Just PUT every event and query it with Athena.
     advice: Batch small records into large objects, because request charges dwarf the cost of storing them.
     learn: [question small-objects-bill]
     check:
@@ -410,16 +294,6 @@ points:
     weight: must
     term: reconnect jitter
     text: After an outage, devices use reconnect jitter and send their newest report first, with the backlog throttled behind it.
-    examples:
-      - Randomize the reconnect delay to avoid a thundering herd.
-      - Exponential backoff with jitter in the firmware.
-      - Send the current state first and trickle in the old readings.
-      - Backfill goes to a separate, rate-limited stream.
-      - The server tells devices to slow down when a whole city comes back.
-      - Live data has priority over replayed history.
-    followUp:
-      - The network comes back in a whole city. What do you see a minute later?
-      - How do you handle a million devices that each have hours of reports?
     hints:
       - They have all been waiting for the same moment.
       - An alert shouldn't wait behind last night's data.
@@ -443,16 +317,6 @@ points:
     weight: should
     term: last-seen time
     text: Track each device's last-seen time, because a dead device sends no report that could trigger a rule.
-    examples:
-      - Set a per-device timer that each message resets.
-      - Alert if there's no heartbeat for ten minutes.
-      - Silence is a signal, so sweep for stale last-seen times.
-      - MQTT's last will tells us that a thermostat dropped off.
-      - A dead man's switch for missing data.
-      - Flink keyed state with a timeout detects absent reports.
-    followUp:
-      - The heating fails because the power is out. How do you find out?
-      - Which failures would your rules miss?
     hints:
       - No report will arrive.
       - You can remember when the previous one did.
@@ -476,16 +340,6 @@ points:
     level: 4
     term: alert state
     text: Keep alert state for each device and notify only when the state changes, so that one failure sends one alert.
-    examples:
-      - Deduplicate alerts so that owners aren't paged every minute.
-      - Use hysteresis to prevent flapping around the threshold.
-      - A per-device state machine goes from OK to firing to resolved.
-      - Open one incident and suppress repeats until it clears.
-      - Give notifications an idempotency key so that a replay doesn't resend them.
-      - Add a cooldown, and ignore stale backfilled readings for alerting.
-    followUp:
-      - A furnace stays broken all night. What does the owner receive?
-      - How do you keep people from ignoring your alerts?
     hints:
       - Every report that night matches the rule.
       - The detector needs to remember something.
@@ -507,13 +361,6 @@ points:
     weight: misconception
     term: report ordering
     text: Partitioning by device guarantees report ordering, so the last one received is the current state.
-    examples:
-      - Kafka preserves order, so the latest message is the newest reading.
-      - Just overwrite the device's status with whatever comes in.
-      - Per-shard ordering means that we never see out-of-order data.
-      - Arrival order is measurement order.
-      - The last write is always the current temperature.
-      - With device ID as the key, late events aren't a concern.
     advice: Compare measurement times before updating the state, because a stream preserves only the order of arrival.
     learn: [question events-overtake-each-other]
     check:
@@ -533,13 +380,6 @@ points:
     weight: misconception
     term: scheduled query
     text: A scheduled query over the stored history is enough to raise alerts within a minute.
-    examples:
-      - A cron job scans the database every minute for cold homes.
-      - Run an Athena query periodically to find failures.
-      - Alerts can come from the same tables as the dashboards.
-      - Poll each device's latest rows and check the threshold.
-      - A batch job over the warehouse will detect broken heaters quickly enough.
-      - No stream processing needed, just SQL on a timer.
     advice: Evaluate alerts as reports arrive, because the delays of batching, polling and querying add up.
     check:
       question: Reports are flushed to the history store every 60 seconds. An alert query starts every 60 seconds and takes 30. How long can an alert take after its report arrives?
@@ -559,16 +399,6 @@ points:
     weight: must
     term: checkpoint
     text: The stream retains reports for a day or more, so a failed consumer resumes from its checkpoint.
-    examples:
-      - Commit the offset after writing, and replay from there on restart.
-      - Kinesis keeps 24 hours, so an hour of downtime loses nothing.
-      - The writer just catches up when it comes back.
-      - Flink restores its snapshot and rereads the log.
-      - Seven days of retention gives us time to fix a consumer.
-      - Data waits in Kafka while the sink is down.
-    followUp:
-      - The component that writes the history is down for an hour. What is lost?
-      - How does a consumer recover from a crash?
     hints:
       - Think about where the reports are in the meantime.
       - The consumer needs to know where it stopped.
@@ -592,16 +422,6 @@ points:
     weight: must
     term: dead-letter queue
     text: A report that keeps failing goes to a dead-letter queue after a few tries, so that it doesn't block its shard.
-    examples:
-      - Send malformed messages to a DLQ and move on.
-      - A poison pill shouldn't stall the partition, so cap the retries.
-      - Bisect the batch on error and set the bad record aside.
-      - Validate the schema and quarantine whatever doesn't parse.
-      - Skip the corrupt reading but save it for debugging.
-      - Configure an on-failure destination with max attempts.
-    followUp:
-      - One device sends a report that crashes your consumer every time. What happens?
-      - How do you handle data that you can't process?
     hints:
       - Other reports are in line behind it.
       - Decide how many times you will try.
@@ -626,16 +446,6 @@ points:
     level: 4
     term: staged firmware rollout
     text: Start a staged firmware rollout with a few devices, and make sure that a device can roll back by itself.
-    examples:
-      - Canary the OTA update on 0.1% and widen it in waves.
-      - A/B partitions revert if the new image can't connect.
-      - Halt the rollout when updated devices go quiet.
-      - Never push new software to all ten million at once.
-      - Staged device updates with automatic rollback.
-      - A watchdog boots the previous version after a failed health check.
-    followUp:
-      - How do you ship new software to ten million thermostats in January?
-      - What protects you from a bad device update?
     hints:
       - Don't start with all of them.
       - A broken device may never reach you again.
@@ -658,16 +468,6 @@ points:
     level: 4
     term: consumer lag
     text: Alarm on consumer lag for each shard, and keep spare capacity so that a consumer can catch up.
-    examples:
-      - Watch the maximum iterator age.
-      - Page if the detector is more than 30 seconds behind.
-      - A synthetic thermostat reports a fault to test alerts end to end.
-      - Monitor Kafka offset lag per partition.
-      - Consumers need headroom, or they never drain the backlog.
-      - Track how old the oldest unprocessed record is.
-    followUp:
-      - How do you know that alerts are going out on time?
-      - What would you monitor in this pipeline?
     hints:
       - A slow consumer produces no errors.
       - New reports keep arriving while it recovers.
@@ -691,16 +491,6 @@ points:
     level: 5
     term: alert suppression
     text: Treat mass silence as one incident and use alert suppression for individual devices, so that our own outage doesn't alarm millions of owners.
-    examples:
-      - If ingestion is down, pause the offline alerts.
-      - Correlate missing devices by ISP and area before notifying anyone.
-      - Put a circuit breaker on the total volume of notifications.
-      - When a large share of the fleet goes quiet, page us and not the customers.
-      - Drive silence timers from the watermark so that pipeline lag doesn't fire them.
-      - Limit the blast radius of false alarms with a global cap.
-    followUp:
-      - Your ingestion tier is down for 15 minutes. What do customers receive?
-      - How could your alerting itself cause an incident?
     hints:
       - Every device looks dead at once.
       - Compare one device's silence with that of its peers.
@@ -723,16 +513,6 @@ points:
     weight: must
     term: downsampling
     text: The main trade-off is downsampling, which gives up detail in old data in return for a much lower storage cost.
-    examples:
-      - I traded per-minute history for cheap long-term retention.
-      - After 30 days we lose resolution, which cuts the volume about 60 times.
-      - Fine-grained for a short time, coarse for a long time.
-      - We can't debug last winter minute by minute, and that's acceptable.
-      - Rollups save money but can't be undone.
-      - I sacrificed precision on old readings to keep the bill down.
-    followUp:
-      - What did you give up in this design?
-      - What do you throw away, and why is that acceptable?
     hints:
       - Few people look at one minute of last winter.
       - Say what that saves.
@@ -755,16 +535,6 @@ points:
     weight: should
     term: regional outage recovery
     text: The weakest point is regional outage recovery in winter, when backfill and real alerts arrive together.
-    examples:
-      - My biggest worry is a city's power coming back on a cold night.
-      - The reconnect storm is the riskiest part.
-      - Steady state is easy, and the bottleneck is the burst after an outage.
-      - I'd load test a million devices returning at once.
-      - The worst day is a blizzard, with peak alerts and peak replay.
-      - Correlated device behavior is what breaks this first.
-    followUp:
-      - Which day of the year do you fear?
-      - Where is your design most likely to break?
     hints:
       - The normal load is very predictable.
       - Think about when many devices act together.
@@ -787,16 +557,6 @@ points:
     level: 5
     term: backward compatibility
     text: Version the report format and keep backward compatibility with old firmware, because devices stay in homes for a decade.
-    examples:
-      - Use Protobuf with backward-compatible changes only.
-      - Every message has a schema version that ingestion normalizes.
-      - Some thermostats will never update, so v1 lives forever.
-      - Add fields, but never change the meaning of existing ones.
-      - A schema registry enforces compatibility for consumers.
-      - Deploy the readers before any device sends the new format.
-    followUp:
-      - How does this system change over the next ten years?
-      - How would you change what a report contains?
     hints:
       - You can't update all of the devices at once.
       - Some will never update.
@@ -812,15 +572,3 @@ points:
         - option: Updated devices are rounded to whole degrees
           why: The consumers don't know that the two fields are related.
       explanation: A report can parse and still be misread. Teach the consumers both formats before any device sends the new one.
-
-twists:
-  - We now have 100 million devices, but they report only when something is wrong. What changes?
-  - A customer asks us to delete all of the data about their home. How do you do it?
-  - Owners want to change the temperature from their phones within a second. What do you add?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time customers learned to ignore one of your warnings. What did you do?
-  - name: Frugality
-    question: Tell me about a time you decided not to keep some data.
-  - name: Dive Deep
-    question: Tell me about a time you found an important pattern in a large amount of logs or metrics.

@@ -5,9 +5,6 @@ points:
     term: overdraft rule
     text: Asks about the overdraft rule, and which guarantees matter most.
     facts: [overdraft, priorities]
-    followUp:
-      - What would you ask about the rules for a balance?
-      - Which mistake must this system never make?
     hints:
       - Think of someone with very little money.
       - They try to send more than that.
@@ -21,9 +18,6 @@ points:
     term: arrival time
     text: Asks about the arrival time, and whether both balances must change together.
     facts: [arrival, consistency]
-    followUp:
-      - What would you ask about what the two people see?
-      - What do you need to know about the moment after someone taps Send?
     hints:
       - A transfer has two sides.
       - One of the two may be able to wait.
@@ -37,9 +31,6 @@ points:
     term: source of funds
     text: Asks about the source of funds, and whether a bank takes part in a transfer.
     facts: [money-source, out-of-scope]
-    followUp:
-      - What would you ask about where the money is?
-      - Which parts of moving money are yours to build?
     hints:
       - Some payment apps hold money, and others only pass it on.
       - An outside party would change your failure modes.
@@ -53,9 +44,6 @@ points:
     term: transfer volume
     text: Asks about the transfer volume, and how much of it one account can get.
     facts: [traffic, hot-accounts]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you choose a database?
     hints:
       - Start with a daily total.
       - Not every account belongs to a person.
@@ -68,13 +56,6 @@ points:
     weight: must
     term: transfers per second
     text: There are about 2,300 transfers per second on average, and about 12,000 at the peak.
-    examples:
-      - 200M a day over 86,400 seconds is roughly 2,300 TPS.
-      - Five times that gives about 12k transfers a second at peak.
-      - Call it two thousand a second, and ten thousand in the busy hour.
-      - Average ~2.3k/s, peak ~12k/s.
-      - We have to sustain a bit over ten thousand payments each second.
-      - Two hundred million daily sends is a few thousand QPS.
     estimates:
       - name: average transfer rate
         question: How many transfers per second are there on average?
@@ -88,9 +69,6 @@ points:
         unit: per second
         keywords: [peak, busiest, busy]
         calculation: 2,300 per second × 5 ≈ 12,000 per second.
-    followUp:
-      - How many transfers is that each second?
-      - What write rate do you design for?
     hints:
       - A day has 86,400 seconds.
       - Then account for the busiest hour.
@@ -104,13 +82,6 @@ points:
     weight: should
     term: balance checks
     text: Balance checks reach about 60,000 per second, and each is a lookup of one row.
-    examples:
-      - Five reads per transfer makes 60k QPS at peak.
-      - Balance lookups are around sixty thousand a second.
-      - "Reads: 12k × 5 = 60k/s, all by primary key."
-      - The read side is five times the writes, but they are cheap point reads.
-      - People open the app to see their money about 60,000 times a second at the top.
-      - Roughly a billion balance reads a day.
     estimates:
       - name: peak rate of balance checks
         question: How many balance checks per second are there at the peak?
@@ -118,9 +89,6 @@ points:
         unit: per second
         keywords: [balance, checks, reads, lookups]
         calculation: 12,000 per second × 5 = 60,000 balance checks per second.
-    followUp:
-      - How much reading is there?
-      - What load does opening the app cause?
     hints:
       - People look more often than they pay.
       - Multiply the peak by the ratio.
@@ -133,13 +101,6 @@ points:
     weight: should
     term: storage
     text: At about 1 KB per transfer, storage grows by 200 GB per day, so old records need an archive.
-    examples:
-      - 200M times 1 KB is 200 GB a day.
-      - About 73 TB per year of ledger data.
-      - Ninety days is 18 terabytes, and the rest goes to S3.
-      - Two hundred gigs daily, kept for seven years.
-      - The history is huge, although the balances are tiny.
-      - "Disk: ~6 TB a month before replication."
     estimates:
       - name: storage per day
         question: How much new data is stored per day, before replication?
@@ -147,9 +108,6 @@ points:
         unit: bytes
         keywords: [storage, data, disk, store]
         calculation: 200 million × 1 KB = 200 GB per day.
-    followUp:
-      - How much data do you keep?
-      - How quickly do the records pile up?
     hints:
       - Every transfer leaves a record.
       - Multiply their number by the size of one.
@@ -162,16 +120,6 @@ points:
     weight: must
     term: idempotency key
     text: Each transfer carries an idempotency key from the app, which is saved in the same transaction as the debit.
-    examples:
-      - The phone generates a transfer ID and reuses it on every retry.
-      - POST /transfers takes an Idempotency-Key header.
-      - A unique constraint on the request ID stops a second debit.
-      - Insert the client UUID in the commit that takes the money.
-      - A double tap has the same token, so we return the first result.
-      - Dedupe sends by a client-supplied reference.
-    followUp:
-      - The app gets no answer and sends the transfer again. What happens?
-      - What does a transfer request contain, and why?
     hints:
       - Two requests can stand for one intention.
       - Only the app knows which ones do.
@@ -195,16 +143,6 @@ points:
     weight: should
     term: cursor pagination
     text: The history uses cursor pagination, so new transfers do not shift the pages.
-    examples:
-      - GET /entries?before=<last entry id>&limit=50.
-      - Page through the statement by sequence number, not by offset.
-      - Keyset pagination on account and entry ID.
-      - The response has a next-page token.
-      - To load older activity, the app sends the last item that it saw.
-      - No OFFSET, because new rows keep arriving at the top.
-    followUp:
-      - How does the app load a long list of past transfers?
-      - What does the request for older activity look like?
     hints:
       - New transfers arrive while the user scrolls.
       - Name a position that does not move.
@@ -228,18 +166,8 @@ points:
     weight: must
     term: double-entry ledger
     text: An append-only, double-entry ledger records every movement, and each stored balance changes in the same transaction as its entry.
-    examples:
-      - Each transfer writes a debit and a credit that sum to zero.
-      - Entries are immutable, and the balance column is a running total of them.
-      - Keep a journal, and update the cached balance in the same commit.
-      - "Tables: accounts with a balance, and insert-only ledger lines."
-      - A correction is a new reversing entry, never an update.
-      - Use double-entry bookkeeping so that any balance can be recomputed.
     alternatives:
       - An event log is the record, and balances are derived from it by a single writer per account.
-    followUp:
-      - How would you explain a balance to an auditor?
-      - What do you store when money moves?
     hints:
       - One number has no history.
       - Whatever leaves one account enters another.
@@ -264,18 +192,8 @@ points:
     weight: should
     term: sharding by account
     text: Sharding by account keeps a balance, its entries and its outgoing transfers together, so a debit is a local transaction.
-    examples:
-      - Partition by wallet ID.
-      - Hash the user ID to pick the shard, and keep their ledger lines there.
-      - The account is the partition key of every table.
-      - The transfer row lives with the sender.
-      - Colocate the balance and its history on one node.
-      - Each wallet has one home database.
     alternatives:
       - A distributed database that partitions by account and provides transactions across partitions.
-    followUp:
-      - How would you divide the data among several databases?
-      - Which rows have to live together?
     hints:
       - Look at what one commit changes.
       - The rule about overdrafts concerns one owner.
@@ -300,19 +218,9 @@ points:
     weight: must
     term: conditional debit
     text: A conditional debit checks and lowers the balance in one atomic step, so concurrent transfers cannot overdraw it.
-    examples:
-      - UPDATE accounts SET balance = balance - x WHERE balance >= x.
-      - Lock the sender row with SELECT FOR UPDATE before checking the funds.
-      - A DynamoDB condition expression requires enough money.
-      - If no row is updated, the funds are insufficient.
-      - A CHECK constraint keeps the balance from going negative.
-      - Compare-and-set on the wallet version prevents double spending.
     alternatives:
       - One writer per account handles its transfers in order.
       - Serializable transactions with retries.
-    followUp:
-      - Two devices spend the same money at the same moment. What happens?
-      - How do you make sure that the sender can afford it?
     hints:
       - A balance can change after you read it.
       - Let the database decide as it writes.
@@ -337,19 +245,9 @@ points:
     weight: must
     term: transfer across shards
     text: A transfer across shards commits the debit with a durable record of the credit that is owed, which is retried until it is applied.
-    examples:
-      - Debit and write an outbox row in one commit, and a worker credits the other shard.
-      - "Use a saga: take the money first, then deliver it."
-      - CDC on the transfers table drives the credit.
-      - The money sits in a clearing account until the receiver is credited.
-      - Try, confirm, cancel, with the state saved between steps.
-      - A pending transfer is picked up again after a crash and completed.
     alternatives:
       - A distributed transaction changes both balances, as in DynamoDB or Spanner.
       - Both accounts are in one database, and one transaction changes both.
-    followUp:
-      - Walk me through how the money gets from one account to the other.
-      - What if your server dies halfway through a transfer?
     hints:
       - Two databases do not share a commit.
       - Write down what you still owe when you take the money.
@@ -374,13 +272,6 @@ points:
     weight: misconception
     term: default isolation
     text: At the default isolation level, a transaction makes it safe to read a balance, check it in code and then write it.
-    examples:
-      - I wrap the read and the update in BEGIN and COMMIT, so there is no race.
-      - Postgres is ACID, so two transfers cannot see the same balance.
-      - Select the balance, compare it in the service, then save, all in a transaction.
-      - Transactions run one at a time, so no locks are needed.
-      - "@Transactional takes care of double spending."
-      - Atomicity means that nobody can change the row after I read it.
     advice: Lock the row or make the write conditional, because a plain read at read committed holds nothing.
     learn:
       - question lost-update-remedies
@@ -401,13 +292,6 @@ points:
     weight: misconception
     term: balances in Redis
     text: Keeping the authoritative balances in Redis is safe, because its commands are atomic and it has replicas.
-    examples:
-      - Store the wallets in Redis and use DECRBY.
-      - A Lua script moves the money, and we flush to the database later.
-      - Redis has a replica, so nothing can be lost.
-      - The cache is the source of truth for balances, for speed.
-      - Write-behind from ElastiCache to Postgres is fine for money.
-      - In-memory counters are atomic, so that solves it.
     advice: Acknowledge a transfer only from a store that replicates before it replies, because atomic does not mean durable.
     learn:
       - question cache-as-only-store
@@ -429,18 +313,8 @@ points:
     weight: must
     term: idempotent credit
     text: An idempotent credit records the transfer ID in the transaction that raises the balance, so a repeated message does nothing.
-    examples:
-      - The receiving shard has a unique key on the transfer ID.
-      - Insert into an inbox table and add the money in the same commit.
-      - Delivery is at least once, so the consumer dedupes.
-      - If the credit entry already exists, skip it and ack.
-      - A redelivered event hits the constraint and rolls back.
-      - Applying the deposit twice has to be harmless.
     alternatives:
       - Both balances change in one transaction that is deduplicated by the transfer ID.
-    followUp:
-      - The step that pays the recipient runs twice. What happens?
-      - How do you know that the recipient is paid only once?
     hints:
       - A worker can crash before it acknowledges.
       - The recipient's database can remember what it has done.
@@ -465,19 +339,9 @@ points:
     weight: should
     term: lock order
     text: A transaction that changes two accounts uses a fixed lock order, so opposite transfers cannot deadlock.
-    examples:
-      - Always lock the lower account ID first.
-      - Sort the two wallets before SELECT FOR UPDATE.
-      - A pays B while B pays A can deadlock, so order the locks.
-      - Acquire row locks in a consistent sequence.
-      - Take both rows in ascending key order.
-      - Avoid circular waits by ordering on the primary key.
     alternatives:
       - Each transaction changes only one account.
       - Optimistic transactions that abort on a conflict and are retried.
-    followUp:
-      - Two friends pay each other at the same moment. What happens?
-      - What can go wrong when transfers share accounts?
     hints:
       - Each holds something that the other needs.
       - They could agree on what to take first.
@@ -501,18 +365,8 @@ points:
     weight: should
     term: read-your-writes consistency
     text: The sender needs read-your-writes consistency, so balances are read from the primary and a copy never authorizes a debit.
-    examples:
-      - Read the balance from the leader, not a replica.
-      - After sending, the user must see the lower number straight away.
-      - Use strongly consistent reads for the wallet.
-      - I would not cache balances, since a stale one makes people pay again.
-      - History can lag, but the balance comes from the writer.
-      - Return the new balance and its version with the transfer.
     alternatives:
       - Read from a replica only once it has reached the version of the user's last write.
-    followUp:
-      - Where does the number on the home screen come from?
-      - What does the sender see right after paying?
     hints:
       - Copies run behind.
       - Think about what someone does if the money seems not to have left.
@@ -537,16 +391,6 @@ points:
     level: 4
     term: hot account
     text: A hot account is limited by the lock on its row, so its credits are batched or spread over subaccounts.
-    examples:
-      - Split the merchant balance into N buckets and sum them.
-      - Batch the incoming credits and update the row once a second.
-      - More shards do not help one popular wallet.
-      - Append the entries, and roll them into the balance periodically.
-      - The charity row serializes everything, so aggregate in the worker.
-      - Use sharded counters for large recipients.
-    followUp:
-      - One charity receives 2,000 transfers per second. What happens?
-      - Which account would give your design the most trouble?
     hints:
       - All of those transfers change the same row.
       - Adding money needs no check of the balance.
@@ -571,16 +415,6 @@ points:
     level: 4
     term: two-phase commit
     text: Compares two-phase commit, which changes both balances together but holds locks while in doubt, with a saga that leaves money in transit.
-    examples:
-      - 2PC is atomic, but it blocks if the coordinator dies.
-      - XA holds row locks across two round trips, so I prefer a saga.
-      - Spanner replicates the coordinator, which makes distributed commits practical.
-      - TransactWriteItems is simpler, at twice the write cost.
-      - A saga has no isolation, but each shard stays independent.
-      - Prepared transactions tie the availability of both shards together.
-    followUp:
-      - What other ways are there to change both balances, and why not use them?
-      - What does your way of moving money cost, compared with the alternative?
     hints:
       - Both databases could promise before either commits.
       - Ask what they do while they wait for the decision.
@@ -605,18 +439,8 @@ points:
     weight: must
     term: compensating transfer
     text: Money that the recipient's side has definitely rejected goes back in a compensating transfer.
-    examples:
-      - If the account is closed, post a reversal to the sender.
-      - The saga compensates by refunding the debit.
-      - Record the rejection, then return the funds with new entries.
-      - A frozen recipient means that we give the money back, idempotently.
-      - Retry transient errors, and reverse only on a permanent refusal.
-      - The transfer ends as returned, and the sender is notified.
     alternatives:
       - One transaction checks the recipient and changes both balances, so a refusal rolls everything back.
-    followUp:
-      - The recipient's account is closed just as the money is sent. What happens?
-      - What do you do with money that cannot be delivered?
     hints:
       - The debit has already committed.
       - Undoing it is another movement of money.
@@ -640,13 +464,6 @@ points:
     weight: misconception
     term: refund on timeout
     text: A refund on timeout is safe, because a credit that gets no answer has failed.
-    examples:
-      - If the credit times out, we just roll back the debit.
-      - No response from the other shard means that it failed, so refund.
-      - After three attempts, give the money back to the sender.
-      - A pending transfer expires after 30 seconds and is reversed.
-      - Catch the timeout exception and add the amount back.
-      - When the receiver is unreachable, cancel and restore the balance.
     advice: Return money only after the recipient's shard has recorded a refusal, because a silent credit may still commit.
     learn:
       - question saga-step-timeout
@@ -668,16 +485,6 @@ points:
     weight: must
     term: synchronous replication
     text: Synchronous replication to another zone keeps every acknowledged transfer through a failover.
-    examples:
-      - Each shard has a Multi-AZ standby that confirms before we reply.
-      - Commit to a quorum across three zones.
-      - RPO is zero, so no async failover for balances.
-      - Raft replicates each partition before the ack.
-      - The write is on two machines before the user sees success.
-      - Promote only a replica that has every commit, and fence the old primary.
-    followUp:
-      - A database server dies. What happens to the last transfers?
-      - What must be true before you tell the user that the money was sent?
     hints:
       - One disk is not enough.
       - Consider when the second copy gets the write.
@@ -702,16 +509,6 @@ points:
     weight: should
     term: reconciliation
     text: Reconciliation checks balances against entries, debits against credits and the total against the bank, and alarms on old money in transit.
-    examples:
-      - A nightly job recomputes each balance from the ledger.
-      - Match every debit with its credit, and page on any that is stuck.
-      - The sum of all wallets must equal the bank account.
-      - Alert on the age of the oldest pending transfer.
-      - An auditor process verifies that everything nets to zero.
-      - Run invariant checks continuously, and freeze accounts that drift.
-    followUp:
-      - How would you find out that money had gone missing?
-      - What do you monitor?
     hints:
       - A wrong balance causes no error.
       - Several records should agree with one another.
@@ -736,18 +533,8 @@ points:
     level: 5
     term: Regional recovery
     text: Regional recovery has to repair transfers whose two sides survived differently, before accounts can spend again.
-    examples:
-      - Shards replicate to the other Region with different lags, so reconcile before reopening.
-      - After disaster recovery, look for credits without a debit.
-      - Fence the old Region, and come up read-only until the books match.
-      - Active-active would let one balance be spent in two places.
-      - For zero RPO, commit across Regions and pay the latency.
-      - Restoring one shard from backup breaks transfers with all the others.
     alternatives:
       - Commit every transfer to a quorum of Regions.
-    followUp:
-      - You lose the whole Region. How do you reopen?
-      - What state are the books in after a disaster?
     hints:
       - Each shard loses a different last second.
       - Some transfers now have only one side.
@@ -772,16 +559,6 @@ points:
     weight: must
     term: consistency trade-off
     text: "States the consistency trade-off: a debit is refused when its shard is unavailable, and a credit may arrive late."
-    examples:
-      - I chose consistency over availability for spending.
-      - We would rather reject a transfer than risk a double spend.
-      - The price of avoiding 2PC is a few seconds of money in flight.
-      - Debits are strongly consistent, and credits are eventual.
-      - During a failover, some users cannot pay.
-      - CP for the wallet, even though that costs uptime.
-    followUp:
-      - What did you trade for what?
-      - What does your design cost the user?
     hints:
       - Think about a minute in which one database is down.
       - The two sides of a transfer are affected differently.
@@ -806,16 +583,6 @@ points:
     level: 5
     term: account migration
     text: Account migration to new shards keeps one writer per account, and moves the deduplication records with the balance.
-    examples:
-      - Use many logical shards and move them one at a time.
-      - Copy, catch up, freeze the account briefly, verify and flip the directory.
-      - The old shard must reject writes after the cutover.
-      - Never dual-write balances, because there must be one owner.
-      - Move the applied transfer IDs together with the wallet.
-      - Reshard by cohort, compare the totals and keep a way back.
-    followUp:
-      - Traffic has tripled. How do you add databases while money is moving?
-      - How does this system grow without a mistake in the books?
     hints:
       - Two copies of a balance could both be spent.
       - Messages are still on their way during the move.
@@ -834,14 +601,3 @@ points:
         - option: A credit in transit is lost for good
           why: It is retried until it reaches the new shard.
       explanation: The past entries are what recognizes a repeat, so they have to arrive before the first write does.
-twists:
-  - Regulators now limit how much an unverified account may hold. What happens to a transfer that would exceed the limit?
-  - An employer pays 50,000 people from one account at 9:00. What changes?
-  - Users can now hold euros as well as dollars. How do you record an exchange?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you refused to ship something that was right almost all of the time.
-  - name: Dive Deep
-    question: Tell me about a time when two sets of numbers disagreed, and you found out why.
-  - name: Earn Trust
-    question: Tell me about a time you had to tell customers about a mistake in their data.

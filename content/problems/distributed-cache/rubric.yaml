@@ -7,9 +7,6 @@ points:
     term: staleness tolerance
     text: Asks about the staleness tolerance of each kind of data.
     facts: [staleness, consistency]
-    followUp:
-      - What would you ask about the data before you cache any of it?
-      - What do you need to know about the correctness of the answers?
     hints:
       - A cache holds a copy.
       - The original can change.
@@ -23,9 +20,6 @@ points:
     term: read and write rates
     text: Asks about the data size and the read and write rates.
     facts: [traffic, read-write-ratio, data-size]
-    followUp:
-      - Which numbers do you need?
-      - What would you like to know about the workload?
     hints:
       - Find out whether it fits on one machine.
       - A cache helps only with one kind of request.
@@ -38,9 +32,6 @@ points:
     term: database load
     text: Asks how much database load is sustainable without the cache.
     facts: [database-capacity]
-    followUp:
-      - What would you ask about the rest of the system?
-      - What do you need to know to plan for a bad day?
     hints:
       - One day, the cache will be empty.
       - Everything that it absorbed then goes somewhere else.
@@ -53,13 +44,6 @@ points:
     learn: [lesson estimation]
     term: node count
     text: One terabyte at 50 GB each gives a node count of 20, or 40 with a replica of each.
-    examples:
-      - 1 TB / 50 GB = 20 shards.
-      - Twenty primaries plus twenty replicas.
-      - With 64 GB machines I need around 16 to 20 servers.
-      - Memory sets the cluster size, about 40 boxes with one copy each.
-      - It doesn't fit on one host, so split it twenty ways.
-      - Throughput needs 10 nodes and RAM needs 20, so RAM wins.
     estimates:
       - name: number of nodes
         question: How many nodes does it take to hold the data once, without replicas?
@@ -67,9 +51,6 @@ points:
         unit: count
         keywords: [nodes, shards, machines, servers, primaries, instances]
         calculation: 1 TB ÷ 50 GB = 20 nodes.
-    followUp:
-      - How large is the cluster?
-      - How many machines do you need?
     hints:
       - Start with the memory of one machine.
       - Then consider a copy of each.
@@ -81,16 +62,6 @@ points:
     weight: must
     term: hit ratio
     text: The hit ratio must be at least 95%, or the misses overload the database.
-    examples:
-      - The DB takes 50K of a million reads, so we need 95% hits.
-      - At most one read in twenty may miss.
-      - I'd target a 98 or 99 percent hit rate for headroom.
-      - "Miss budget: 5%."
-      - At 90% hits the database would see 100K a second and fall over.
-      - The cache has to absorb 950,000 reads per second.
-    followUp:
-      - How well does the cache have to work?
-      - How many of the reads may get past it?
     hints:
       - Compare the traffic with what the database can take.
       - Express that as a share.
@@ -113,13 +84,6 @@ points:
     weight: should
     term: reads per node
     text: Reads total about 1 GB per second, and an even spread gives 50,000 reads per node each second.
-    examples:
-      - A million reads over 20 shards is 50K each.
-      - 1M × 1 KB = 1 GB/s of network traffic.
-      - Each server pushes about 50 MB a second.
-      - Every node runs at half of its 100K ops limit.
-      - Total bandwidth is around 8 gigabits.
-      - Per-shard QPS is about fifty thousand if keys are balanced.
     estimates:
       - name: read rate per node
         question: With just enough nodes to hold the data once, how many reads per second does each get at the peak?
@@ -133,9 +97,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, network, egress, throughput]
         calculation: 1 million reads per second × 1 KB = 1 GB per second.
-    followUp:
-      - How busy is each machine?
-      - Could anything other than memory run out?
     hints:
       - Divide the traffic among the machines.
       - Consider bytes as well as requests.
@@ -146,16 +107,6 @@ points:
     weight: must
     term: cache API
     text: The cache API is get, set with a TTL and delete, with a batched get for pages that need many keys.
-    examples:
-      - get(key), put(key, value, ttl), delete(key).
-      - Three operations plus a multi-get.
-      - SET takes an expiry, and GET returns the value or a miss.
-      - The client library groups an MGET by shard and sends the parts in parallel.
-      - A simple key-value interface with opaque bytes and an expiration.
-      - Callers can read, write and invalidate by key over pooled TCP connections.
-    followUp:
-      - Which operations does the cache offer?
-      - What does the interface look like to a calling service?
     hints:
       - Keep it small.
       - One page may need dozens of values.
@@ -180,18 +131,8 @@ points:
     learn: [lesson caching]
     term: negative caching
     text: Negative caching stores "not found" for a short time, so lookups of missing keys don't all reach the database.
-    examples:
-      - Cache a null marker for IDs that don't exist.
-      - Store the 404 with a 30-second TTL.
-      - A Bloom filter of valid keys stops cache penetration.
-      - The API distinguishes a miss from a known-absent value.
-      - Empty results get cached too.
-      - Put a sentinel in for nonexistent products so bots don't hammer the DB.
     alternatives:
       - A Bloom filter of the existing keys rejects most lookups of missing ones.
-    followUp:
-      - Callers keep asking for products that don't exist. Where do those requests end up?
-      - What does a lookup return when there is no such record?
     hints:
       - What doesn't exist never gets cached.
       - "\"Nothing\" is an answer too."
@@ -214,18 +155,8 @@ points:
     weight: should
     term: LRU eviction
     text: When memory is full, LRU eviction removes the least recently used entries.
-    examples:
-      - LRU, with a hash map and a doubly linked list.
-      - Set maxmemory-policy to allkeys-lru.
-      - Throw out whatever hasn't been read for the longest.
-      - LFU would keep popular products through a scan.
-      - Approximate LRU by sampling a few keys.
-      - Each hit moves the entry to the head, and we evict from the tail.
     alternatives:
       - A frequency-based policy such as LFU or TinyLFU.
-    followUp:
-      - Memory is full, and a new value arrives. What happens?
-      - How does a node organize its entries?
     hints:
       - You would like to know what will be read next.
       - The recent past is a good guide.
@@ -249,16 +180,6 @@ points:
     level: 4
     term: schema version
     text: Keys include a namespace and a schema version, so that different code versions never misread each other's values.
-    examples:
-      - Keys look like product:v3:12345.
-      - Prefix by service and bump the version when the format changes.
-      - During a rolling deploy, old and new code use different key prefixes.
-      - Put the serialization version in the key so rollback is safe.
-      - Namespaced keys avoid collisions between teams.
-      - A new key version starts cold, so I ramp it slowly.
-    followUp:
-      - What do your keys look like?
-      - What happens to cached values when the code that reads them changes?
     hints:
       - Old and new code run side by side during a deployment.
       - Changing every key at once has a cost too.
@@ -283,18 +204,8 @@ points:
     learn: [lesson caching]
     term: cache-aside
     text: With cache-aside, a service reads the cache, falls back to the database on a miss and stores the result with a TTL.
-    examples:
-      - Check Redis first, and on a miss query the DB and populate it.
-      - Lazy loading with an expiry.
-      - Look-aside caching, as with Memcached at Facebook.
-      - The app fills the cache after a miss so that the next read hits.
-      - "Read-through: the library loads missing values from the source."
-      - Get, else fetch and set with a time to live.
     alternatives:
       - A read-through cache that loads missing entries itself.
-    followUp:
-      - A page needs a product's price. What happens, step by step?
-      - How does data get into the cache?
     hints:
       - Two places may know the answer.
       - Make sure that the next request doesn't miss too.
@@ -317,18 +228,8 @@ points:
     weight: must
     term: consistent hashing
     text: Keys are spread by consistent hashing, so adding or losing a node moves only that node's share.
-    examples:
-      - A hash ring with virtual nodes picks the server.
-      - Redis Cluster maps keys to 16,384 slots that we can move.
-      - The client hashes the key and walks clockwise to the next node.
-      - Only about 1/N of the keys are remapped when we scale.
-      - Rendezvous hashing in the client library.
-      - Ketama-style sharding, with membership from a config service.
     alternatives:
       - A fixed set of hash slots with a map from slots to nodes.
-    followUp:
-      - Which machine holds a given key?
-      - How do callers find the right node as the cluster changes?
     hints:
       - Every caller must reach the same answer.
       - It should mostly be the same answer with one more node.
@@ -352,19 +253,9 @@ points:
     weight: must
     term: cache invalidation
     text: For cache invalidation, a write updates the database first and then deletes the cached entry.
-    examples:
-      - Commit to the DB, then delete the key.
-      - On update we evict the entry, and the next read reloads it.
-      - CDC from the binlog drives cache invalidation.
-      - Delete rather than set, so two writers can't leave the older value.
-      - A price change publishes an event that purges it from the cache.
-      - Write to the source of truth first and drop the copy afterward.
     alternatives:
       - Write-through with a version check, so that an older value can't replace a newer one.
       - A consumer of the database's change stream deletes the keys.
-    followUp:
-      - A price changes. How does the cache find out?
-      - What does your write path look like?
     hints:
       - There are two copies, and one is authoritative.
       - Removing a copy is safer than rewriting it.
@@ -388,13 +279,6 @@ points:
     weight: misconception
     term: modulo hashing
     text: Modulo hashing over the number of nodes is fine for a cache.
-    examples:
-      - The node is hash(key) % N.
-      - We pick the server by key hash mod 20.
-      - When we add a node, we just change N and only a few keys move.
-      - Simple modulo sharding spreads keys evenly, so it's all we need.
-      - If a server dies, take the hash mod 19.
-      - Rehashing doesn't matter since it's only a cache.
     advice: Avoid modulo hashing, because changing the node count remaps nearly every key at once.
     learn: [lesson sharding, question modulo-rehash-cost]
     check:
@@ -415,18 +299,8 @@ points:
     weight: must
     term: cache stampede
     text: To prevent a cache stampede, one request reloads an expired key while the others wait or use the old value.
-    examples:
-      - Request coalescing, so only one caller goes to the DB per key.
-      - Use singleflight or a per-key mutex on a miss.
-      - Serve stale while one worker revalidates.
-      - Memcache leases stop the thundering herd.
-      - Refresh popular entries early, before they expire.
-      - The first miss takes a short lock, and the rest retry the cache.
     alternatives:
       - Refresh popular keys in the background before they expire.
-    followUp:
-      - A popular entry expires while thousands of people are reading it. What does the database see?
-      - What happens when many requests miss at the same moment?
     hints:
       - They all find nothing in the same millisecond.
       - It is enough for one of them to go.
@@ -450,16 +324,6 @@ points:
     weight: must
     term: stale-set race
     text: In a stale-set race, a slow reader can put back an old value after the delete, so fills need a lease, a version or a short TTL.
-    examples:
-      - A reader fetches the old row, the writer invalidates, and then the reader caches stale data.
-      - The miss returns a lease token that a delete cancels.
-      - Only set if the version is newer than the tombstone's.
-      - A short TTL bounds how long a stale fill can survive.
-      - Delayed double delete cleans up the late write.
-      - Use compare-and-set so an outdated value can't overwrite an invalidation.
-    followUp:
-      - A read and an update of the same record overlap. What can end up in the cache?
-      - Can your cache stay wrong even though every invalidation was delivered?
     hints:
       - Write out the steps of both, interleaved.
       - The cache could refuse a value that was read too long ago.
@@ -483,16 +347,6 @@ points:
     weight: must
     term: hot key
     text: A hot key is copied to several nodes or cached briefly in each caller's memory.
-    examples:
-      - Put a small in-process L1 cache in front, with a one-second TTL.
-      - Replicate the popular item under several suffixed keys.
-      - Spread reads of a celebrity product across replicas.
-      - Detect the top keys and keep them locally on the app servers.
-      - A near cache absorbs the traffic that would melt one shard.
-      - Salt the key into ten copies and read one at random.
-    followUp:
-      - One product is on television. Which machine suffers, and what do you do?
-      - What if the traffic is very uneven across keys?
     hints:
       - A key has one home.
       - The callers have memory too.
@@ -515,13 +369,6 @@ points:
     weight: misconception
     term: write-through caching
     text: Using write-through caching keeps the cache and the database strongly consistent.
-    examples:
-      - We write to both, so the cache can never be stale.
-      - Write-through guarantees strong consistency.
-      - Updating Redis and the DB together is atomic.
-      - Since every write also updates the cache, we don't need TTLs.
-      - Dual writes keep them perfectly in sync.
-      - Stock is safe to read from the cache because it's write-through.
     advice: Keep a TTL and a repair path, because two separate writes can fail or be reordered independently.
     learn: [lesson caching, question product-cache-repair]
     check:
@@ -542,16 +389,6 @@ points:
     level: 4
     term: change stream
     text: Invalidations come from the database's change stream, so that a crashed or unaware writer can't skip one.
-    examples:
-      - Tail the binlog and delete the affected keys.
-      - Debezium into Kafka feeds an invalidator that retries.
-      - Batch jobs bypass the app, so I invalidate from CDC.
-      - DynamoDB Streams trigger the cache delete.
-      - An outbox makes sure every commit eventually purges its key.
-      - Alarm on invalidation lag, because that is our staleness.
-    followUp:
-      - How do you keep your staleness promise when a writer crashes?
-      - What if something updates the database without telling the cache?
     hints:
       - The TTL is much longer than a few seconds.
       - The database already records every commit.
@@ -575,18 +412,8 @@ points:
     weight: must
     term: replica failover
     text: A failed node turns a twentieth of the reads into misses, so it needs replica failover or the database must be protected.
-    examples:
-      - Each shard has a replica in another AZ with automatic failover.
-      - Losing one node sends 50K reads a second to the DB, which is its entire capacity.
-      - Promote the follower so that the keys stay warm.
-      - A gutter pool absorbs the dead server's traffic.
-      - Cap the fallback queries while a shard is down.
-      - Sentinel fails over, and a circuit breaker shields the database in the meantime.
     alternatives:
       - A small standby pool takes the failed node's keys, with a limit on database queries.
-    followUp:
-      - One cache node dies at noon. What happens?
-      - How does the rest of the system experience the loss of a node?
     hints:
       - Work out how many reads it was serving.
       - Compare that with what the database can take.
@@ -610,16 +437,6 @@ points:
     weight: must
     term: cold cache
     text: A cold cache is warmed first, or traffic is admitted gradually, so that the database survives.
-    examples:
-      - Preload the hottest keys before taking traffic.
-      - Ramp up from 5% as the hit rate climbs.
-      - Shed load while the cache refills.
-      - Restore from a snapshot or copy from a warm cluster.
-      - Limit concurrent DB queries after a full restart.
-      - Replay recent access logs to prewarm the new nodes.
-    followUp:
-      - After a power failure, the whole cache starts empty. What is your plan?
-      - How do you bring a new cluster into service?
     hints:
       - The database can't take all the traffic.
       - It doesn't all have to be let in at once.
@@ -643,16 +460,6 @@ points:
     weight: should
     term: cache monitoring
     text: Cache monitoring covers the hit ratio and evictions, because a small drop in hits multiplies the database's load.
-    examples:
-      - Alarm when the hit rate falls below 97%.
-      - Track misses, evictions and memory per node.
-      - A rising eviction rate means the working set no longer fits.
-      - Dashboards for hit ratio by key prefix.
-      - I'd watch miss QPS against DB capacity.
-      - Cache latency can look fine while effectiveness decays, so I graph hits.
-    followUp:
-      - Which numbers tell you that the cache is getting worse?
-      - What would you alarm on?
     hints:
       - It can still answer in under a millisecond.
       - Think about what reaches the database.
@@ -675,13 +482,6 @@ points:
     weight: misconception
     term: database fallback
     text: If the cache fails, services can simply rely on a database fallback.
-    examples:
-      - If Redis is down we just read from the DB, only slower.
-      - The cache is optional, so its failure doesn't affect availability.
-      - A circuit breaker sends all traffic to the database.
-      - No need for replicas, since it's only a cache.
-      - Worst case, latency goes up a bit.
-      - The database is the source of truth, so it can always take over.
     advice: Limit the fallback, because a database that is sized for misses can't serve all the reads.
     learn: [question cache-as-capacity]
     check:
@@ -703,16 +503,6 @@ points:
     level: 5
     term: blast radius
     text: Critical and bulk workloads use separate cache pools, and changes roll out gradually, to limit the blast radius.
-    examples:
-      - Give checkout its own cluster so other teams can't evict its keys.
-      - Per-tenant pools with memory quotas.
-      - Upgrade one shard at a time and wait for it to warm.
-      - A bad ring config could empty everything, so stage it by zone.
-      - Isolate high-churn keys from expensive ones.
-      - Split the cache into cells so one mistake affects a slice of traffic.
-    followUp:
-      - Many teams now share this cache. What can one of them do to the others?
-      - What single mistake could hurt every caller at once?
     hints:
       - They all compete for the same memory.
       - A replica copies mistakes faithfully.
@@ -735,16 +525,6 @@ points:
     weight: must
     term: staleness trade-off
     text: The staleness trade-off buys speed, so decisions that need current data, such as stock at checkout, bypass the cache.
-    examples:
-      - I accept slightly old prices for lower latency and load.
-      - Inventory is always checked in the database at purchase time.
-      - We chose availability and speed over consistency, except for stock.
-      - The cache is eventually consistent, so money decisions don't use it.
-      - Browsing can be stale, but checkout can't.
-      - The price of sub-millisecond reads is a few seconds of lag.
-    followUp:
-      - What did you give up, and where won't you accept that?
-      - Is there anything that you would never answer from this cache?
     hints:
       - Go back to the requirements.
       - One kind of data may not be old.
@@ -768,16 +548,6 @@ points:
     level: 4
     term: critical dependency
     text: The cache has become a critical dependency, so it must be operated and tested as one.
-    examples:
-      - The store can no longer run without the cache.
-      - My biggest risk is that an optimization is now load-bearing.
-      - It's effectively tier one, since the DB can only do 5%.
-      - We're addicted to the cache, so I'd run game days without it.
-      - The weak point is bimodal behavior when it goes cold.
-      - We made the site faster but more fragile.
-    followUp:
-      - You made the store faster. What did you make more fragile?
-      - What is the biggest risk that remains?
     hints:
       - It started out as a help.
       - Think about when you last ran without it.
@@ -801,16 +571,6 @@ points:
     level: 5
     term: per-Region caches
     text: In a multi-Region store, there are per-Region caches, each invalidated from its local database replica.
-    examples:
-      - Don't replicate the cache; run one per region.
-      - Invalidations ride the database replication stream.
-      - Delete remotely only after the replica has applied the write.
-      - Each region tails its own replica's log to purge keys.
-      - A direct cross-region delete can beat replication and refill stale data.
-      - Keep the standby region's cache warm with real traffic.
-    followUp:
-      - How would this design extend to a second Region?
-      - Who clears the cache on another continent?
     hints:
       - The remote database replica lags.
       - An invalidation can arrive before the data does.
@@ -827,17 +587,3 @@ points:
         - option: A miss finds no row and caches the product as absent
           why: The replica still has the previous version of the row.
       explanation: The delete overtakes the data. Invalidating from the local replica's log keeps them in order.
-
-twists:
-  - The store expands to a second Region. Who invalidates the cache there?
-  - Some values are now 5 MB. What does that do to the cluster?
-  - A team wants to keep the only copy of its data in the cache. What do you tell them?
-
-principles:
-  - name: Frugality
-    question: Tell me about a time you found a cheap fix for an expensive problem.
-  - name: Dive Deep
-    question: Tell me about a time a system was fast but returned wrong results. How did you find the cause?
-  - name: Are Right, A Lot
-    question: Tell me about a time a common best practice was wrong for your situation.
-

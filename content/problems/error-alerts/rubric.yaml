@@ -7,9 +7,6 @@ points:
     term: anomaly definition
     text: 'Asks for the anomaly definition: what "more than usual" means, for which service and over what period.'
     facts: [alert-condition]
-    followUp:
-      - What do you need to know about when to page?
-      - Which part of the prompt is too vague to build?
     hints:
       - More than when?
       - Ten errors are a lot for one service and nothing for another.
@@ -23,9 +20,6 @@ points:
     term: false alarm
     text: Asks how fast an alert must be and whether a false alarm or a missed one is worse.
     facts: [alert-speed, false-alarms, latency, priorities]
-    followUp:
-      - It's 3 a.m. What would you ask about how the system should behave?
-      - What would you like to know about what makes an alert good?
     hints:
       - Someone is asleep, and something may be on fire.
       - There are two ways to be wrong, and one way to be late.
@@ -38,9 +32,6 @@ points:
     term: log volume
     text: Asks about the log volume, including during an outage.
     facts: [traffic, outage-load]
-    followUp:
-      - What would you ask about the load?
-      - Which day should this system be sized for?
     hints:
       - Think about when it is needed most.
       - On that day, everyone logs errors.
@@ -52,13 +43,6 @@ points:
     weight: must
     term: raw log volume
     text: The raw log volume is about 1 GB per second, which is too much to ship just for counting.
-    examples:
-      - 5M lines times 200 bytes is a gigabyte a second.
-      - That's 86 TB of logs a day.
-      - Shipping everything would take 1,000 Kinesis shards.
-      - About 8 Gbps of raw log traffic.
-      - "Raw: ~1 GB/s, too expensive to centralize."
-      - A thousand megabytes each second just to count errors is wasteful.
     estimates:
       - name: raw log bandwidth
         question: How many bytes of logs do the services write per second on a normal day?
@@ -79,9 +63,6 @@ points:
         keywords: [outage, storm, spike]
         calculation: 5,000 × 100 = 500,000 per second in an outage.
     learn: [lesson estimation, question kinesis-shard-count, question log-bill-sampling]
-    followUp:
-      - How much data do the services produce?
-      - What would it take to collect all of it?
     hints:
       - Multiply the lines by their size.
       - Then ask whether you need every line.
@@ -94,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: counter cardinality
     text: "The counter cardinality is tiny: 2,000 services with ten kinds of errors make 20,000 counters."
-    examples:
-      - 2,000 services times 10 error types is 20K series.
-      - We only need twenty thousand numbers every ten seconds.
-      - Summaries are about 1 MB/s, a thousand times less.
-      - 20,000 hosts every 10 seconds is 2,000 small reports a second.
-      - The aggregated state fits on one machine.
-      - "Counters: ~20k, trivial."
     estimates:
       - name: number of counters
         question: How many error counters are there in all, once the hosts of each service are added together?
@@ -108,9 +82,6 @@ points:
         unit: count
         keywords: [counters, series, keys, numbers]
         calculation: 2,000 services × 10 kinds of errors = 20,000 counters.
-    followUp:
-      - How big is the information that you really need?
-      - How much data does the decision to page depend on?
     hints:
       - You need to know how many, not what each line says.
       - Multiply the services by the kinds of errors.
@@ -122,19 +93,9 @@ points:
     weight: must
     term: idempotent report
     text: Each report carries its host, time window and sequence number, which makes it an idempotent report that counts in the right window even when late.
-    examples:
-      - POST /reports with host, window start and the counts.
-      - A retry overwrites the same host and interval.
-      - Dedupe on the host id plus a sequence number.
-      - Bucket by event time, not arrival time.
-      - Give each batch an id so that resending it is safe.
-      - Late summaries go into the window that they describe.
     alternatives:
       - Hosts send cumulative counters with timestamps, so a repeated report changes nothing.
     learn: [question exactly-once-consumer, run crdt/wrong-merge]
-    followUp:
-      - A host gets no response and sends the same data again. What happens?
-      - What does a host send you, and what if it's late or repeated?
     hints:
       - Adding twice is wrong, but overwriting isn't.
       - Give each report an identity.
@@ -157,16 +118,6 @@ points:
     level: 4
     term: alert silences
     text: Owners can tune rules, acknowledge an incident and set alert silences for a limited time.
-    examples:
-      - PUT /services/{id}/rules sets the sensitivity.
-      - POST /incidents/{id}/ack stops the escalation.
-      - Mutes must have an expiration.
-      - Teams manage their alert config as code.
-      - A snooze endpoint for maintenance windows.
-      - CRUD for alert rules, scoped to the owning team.
-    followUp:
-      - How do engineers interact with this system?
-      - What does a team do before planned maintenance?
     hints:
       - They need more than receiving pages.
       - People forget to undo things.
@@ -188,16 +139,6 @@ points:
     weight: must
     term: time bucket
     text: Errors and requests are counted per service, error type and time bucket, with a bounded set of keys.
-    examples:
-      - The key is service, error type and minute.
-      - Store a time series of counts for each service.
-      - Keep the request total too so that we can compute a rate.
-      - Fingerprint errors instead of keying on the message.
-      - Ten-second buckets, rolled up for history.
-      - counts(service, type, window, errors, total).
-    followUp:
-      - What exactly do you store?
-      - What is the key of your counts?
     hints:
       - Error messages contain ids and timestamps.
       - Keep the number of keys small.
@@ -220,16 +161,6 @@ points:
     level: 4
     term: alert state
     text: The alert state is stored durably under a stable key, so a restart neither repeats nor forgets a page.
-    examples:
-      - An incidents table with firing, acknowledged and resolved.
-      - Notify only on state transitions.
-      - The dedup key is service plus rule.
-      - Persist who was paged and when to escalate.
-      - A conditional write opens at most one incident per alert.
-      - Each alert is a small state machine in DynamoDB.
-    followUp:
-      - What do you remember about an alert after it fires?
-      - The condition is still true ten seconds later. What happens?
     hints:
       - Evaluation repeats, but the page shouldn't.
       - That memory has to survive a restart.
@@ -252,18 +183,8 @@ points:
     weight: must
     term: local aggregation
     text: For local aggregation, an agent on each host counts the errors and sends only the sums.
-    examples:
-      - A sidecar tails the log and emits counts every ten seconds.
-      - Pre-aggregate at the source.
-      - Turn logs into metrics on the machine.
-      - Don't ship lines, ship counters.
-      - Fluent Bit filters and counts errors locally.
-      - A StatsD-style daemon flushes totals periodically.
     alternatives:
       - The logging library keeps error counters in the process, and a collector scrapes them.
-    followUp:
-      - Where does the counting happen?
-      - What travels from the services to your system?
     hints:
       - Otherwise a gigabyte per second has to move.
       - Every machine can add.
@@ -286,19 +207,9 @@ points:
     weight: must
     term: sliding window
     text: The sums go through a stream to workers that keep a sliding window for each service.
-    examples:
-      - Kafka partitioned by service feeds the evaluators.
-      - Flink keeps the last five minutes per service in memory.
-      - Counts go to Kinesis, and consumers add up the hosts.
-      - One worker owns each service's window.
-      - A stream job evaluates the rules as the data arrives.
-      - Rolling totals are keyed by service name.
     alternatives:
       - The sums go into a time-series database, and evaluators query the last few minutes on a schedule.
     learn: [lesson rate-limiting, lesson kinesis]
-    followUp:
-      - Who knows how many errors the payment service had in the last five minutes?
-      - How do numbers from many hosts become one decision?
     hints:
       - Something has to add up what the hosts say.
       - Send related data to the same place.
@@ -321,18 +232,8 @@ points:
     weight: must
     term: baseline
     text: Current errors are compared with a baseline, such as the same hour in recent weeks or a moving average.
-    examples:
-      - Compare with the same time last week.
-      - Alert at three standard deviations above an EWMA.
-      - Each service learns its own normal error rate.
-      - Use a seasonal model for nights and weekends.
-      - Threshold is a multiple of the historical median.
-      - Anomaly detection against a moving average.
     alternatives:
       - Each service has an error-rate SLO, and alerts fire on how fast it burns its error budget.
-    followUp:
-      - A service has 40 errors per minute. Is that worth a page?
-      - How does the system know what is usual?
     hints:
       - It depends on the past.
       - On Sunday, it depends on last Sunday.
@@ -355,16 +256,6 @@ points:
     weight: should
     term: alert grouping
     text: Alert grouping turns alerts with the same cause into one incident, which pages one owner and escalates if nobody responds.
-    examples:
-      - Deduplicate and group related alerts.
-      - Suppress downstream alerts when a dependency is already firing.
-      - One incident, not two hundred pages.
-      - Route to the on-call, and escalate after five minutes without an ack.
-      - Use Alertmanager-style inhibition.
-      - Correlate by the dependency graph to avoid an alert storm.
-    followUp:
-      - A database dies, and 200 services start failing. How many phones ring?
-      - What happens between detecting a problem and waking someone?
     hints:
       - One team can fix it.
       - The others would only lose sleep.
@@ -387,13 +278,6 @@ points:
     weight: misconception
     term: log queries
     text: Storing all the logs and running log queries over them every minute is a good way to alert.
-    examples:
-      - Put everything in Elasticsearch and run a count query each minute.
-      - A cron job scans the logs for errors.
-      - Ship all lines to S3 and poll them with Athena.
-      - Just use scheduled Splunk searches for every service.
-      - Index first, then alert from the index.
-      - Save the logs in a database and GROUP BY service.
     advice: Keep log indexing out of the paging path, because it falls behind exactly when errors surge.
     check:
       question: Alerts count the errors with timestamps in the last minute in a log search cluster. An outage floods the cluster, and indexing falls ten minutes behind. What does the alert query see?
@@ -413,17 +297,7 @@ points:
     weight: must
     term: hysteresis
     text: "Hysteresis prevents flapping: an alert fires after a sustained breach and clears only below a lower threshold."
-    examples:
-      - Require three bad windows in a row before firing.
-      - Fire at 5% and resolve at 2%.
-      - Add a for-duration so that blips don't page.
-      - Use M out of N datapoints.
-      - A cooldown keeps it from flapping.
-      - It has to stay healthy for five minutes before we close it.
     learn: [run circuit-breaker/flapping]
-    followUp:
-      - The errors swing above and below your threshold. What does the phone do?
-      - How do you handle a service that hovers at the limit?
     hints:
       - Each crossing could be a page.
       - Starting and ending needn't use the same line.
@@ -446,17 +320,7 @@ points:
     weight: should
     term: log sampling
     text: In an error storm the counts stay the same size, and log sampling keeps example lines up to a fixed limit.
-    examples:
-      - Keep only ten example lines per error type.
-      - Reservoir sample the stack traces.
-      - A count is one number, however many errors there are.
-      - Shed the details first, but never the counters.
-      - Rate limit the raw lines that the agent forwards.
-      - Our load stays constant at 100x errors.
     learn: [question log-bill-sampling, question constant-work-config]
-    followUp:
-      - Every service logs a hundred times as many errors. What happens to your system?
-      - How do you provide details without being flooded?
     hints:
       - A sum is one number, however large.
       - Ten of a million similar lines are enough.
@@ -478,17 +342,7 @@ points:
     weight: must
     term: error rate
     text: Alerts use the error rate together with a minimum count, so neither traffic growth nor tiny samples cause a page.
-    examples:
-      - Divide errors by requests instead of using raw counts.
-      - Alert on the percentage of failures.
-      - Require at least 20 errors before the ratio matters.
-      - One failure out of two requests shouldn't wake anyone.
-      - Normalize by traffic so that a sale doesn't look like an outage.
-      - Low-volume services need a floor or a longer window.
     learn: [question what-deserves-a-page]
-    followUp:
-      - Traffic triples during a sale, and so do the errors. Should anyone be paged?
-      - Which number do you actually compare with the threshold?
     hints:
       - A count means little without a denominator.
       - Ratios are noisy when the denominator is small.
@@ -511,17 +365,7 @@ points:
     level: 4
     term: gradual regressions
     text: A second, longer window with a fixed limit catches gradual regressions that an adaptive baseline would absorb.
-    examples:
-      - Use multi-window burn-rate alerts.
-      - Keep an absolute SLO ceiling beside the anomaly detector.
-      - Freeze the baseline while an alert is firing.
-      - A fast window pages, and a slow one opens a ticket.
-      - Exclude incidents from the history that we learn from.
-      - Guard against the boiling frog with a static threshold.
     learn: [question burn-rate-threshold]
-    followUp:
-      - The errors grow a little every day for two months. When do you find out?
-      - Can your idea of "usual" be wrong?
     hints:
       - The baseline learns from whatever happens.
       - Something has to stay fixed.
@@ -544,17 +388,7 @@ points:
     weight: must
     term: independent alerting
     text: Independent alerting does not rely on the systems that it watches, including their databases, network and login.
-    examples:
-      - Run it in a separate account and Region.
-      - Avoid circular dependencies on the services that we monitor.
-      - Don't share the company's Kafka cluster.
-      - Cache the on-call schedule so that paging works when the catalog is down.
-      - Monitoring needs its own failure domain.
-      - Have a second paging provider and break-glass login.
     learn: [run bulkhead/isolated]
-    followUp:
-      - The company's main database is down. Does your page still go out?
-      - What does your system need in order to work?
     hints:
       - List everything between the error and the phone.
       - Which of those are you also watching?
@@ -577,17 +411,7 @@ points:
     weight: must
     term: heartbeat
     text: Missing data raises an alert, and an external heartbeat check pages if the alerting system itself goes quiet.
-    examples:
-      - Use a dead man's switch with an outside provider.
-      - Agents report zeros, so silence means trouble.
-      - Treat no data as breaching.
-      - Inject a synthetic error every minute and check that it comes through.
-      - A watchdog monitors the monitor.
-      - Alert when a service's hosts stop reporting.
     learn: [run gossip/failure-suspicion, question silent-alarm]
-    followUp:
-      - Your dashboard shows no errors at all. Is everything fine?
-      - How would you find out that your own system had stopped?
     hints:
       - A dead process logs nothing.
       - Expect a regular signal, and notice its absence.
@@ -611,17 +435,7 @@ points:
     level: 4
     term: alert review
     text: An alert review covers every page, and alerts that needed no action are tuned or removed.
-    examples:
-      - Track what share of pages were actionable.
-      - Go through noisy alerts in the weekly ops review.
-      - Let on-call mark false positives.
-      - Delete alarms that nobody acts on.
-      - Fight alert fatigue by demoting them to tickets.
-      - Backtest the new thresholds against past incidents.
     learn: [question what-deserves-a-page]
-    followUp:
-      - Last month there were 400 pages, and 12 needed action. What do you do?
-      - How do you keep the alerts useful over time?
     hints:
       - People stop reading.
       - Ask after each page what the person did.
@@ -644,17 +458,7 @@ points:
     level: 5
     term: blast radius
     text: Agent and rule changes roll out in stages with resource limits, because their blast radius is the whole company.
-    examples:
-      - Canary the agent on 1% of hosts first.
-      - Cap its CPU and memory with cgroups.
-      - A bad agent release could take down every service.
-      - Run new detection logic in shadow mode before it pages.
-      - Deploy one zone at a time with automatic rollback.
-      - The agent must drop data rather than block the application.
     learn: [lesson cells, question config-is-a-deployment]
-    followUp:
-      - How could your system cause an outage?
-      - How do you ship changes to something that every team relies on?
     hints:
       - Part of it runs on every host.
       - Configuration is a deployment too.
@@ -678,16 +482,6 @@ points:
     level: 5
     term: cross-Region monitoring
     text: Each Region alerts on its own, and cross-Region monitoring watches it from the outside.
-    examples:
-      - Run a full alerting stack per Region.
-      - Regions monitor each other's heartbeats.
-      - Don't funnel everything into one global cluster.
-      - If us-east-1 goes dark, the watcher in us-west-2 pages.
-      - Keep evaluation local so that a partition doesn't blind us.
-      - The global view is optional and off the paging path.
-    followUp:
-      - The company adds a second Region. Where does your system run?
-      - Who pages when an entire Region disappears?
     hints:
       - A monitor inside it disappears too.
       - A monitor outside it can be cut off.
@@ -710,16 +504,6 @@ points:
     weight: must
     term: per-line detail
     text: The design gives up per-line detail to get counts that arrive in time.
-    examples:
-      - We know how many errors there are, but not why.
-      - I traded detail for speed and cost.
-      - Aggregating loses the per-request context.
-      - For the root cause, you still go to the logs.
-      - Waiting for more windows means fewer false alarms but slower pages.
-      - The trade-off is that we can only slice by what we counted.
-    followUp:
-      - What can't your alert tell the engineer?
-      - What did you give up in this design?
     hints:
       - It says how many, but not why.
       - Where does the engineer look next?
@@ -743,16 +527,6 @@ points:
     level: 4
     term: blind spots
     text: The blind spots are the baseline and whatever never appears as a logged error.
-    examples:
-      - The hardest part is defining normal.
-      - We're blind to failures that don't log anything.
-      - Wrong answers with a 200 would never alert.
-      - New services have no history, so that's where it's weakest.
-      - I worry most about thresholds drifting.
-      - The notifier is the remaining single point of failure.
-    followUp:
-      - When would your system stay quiet although it should page?
-      - Which part of the design do you trust least?
     hints:
       - Slow changes become usual.
       - What does it never count?
@@ -774,13 +548,6 @@ points:
     weight: misconception
     term: fixed threshold
     text: One fixed threshold on the error count works for every service.
-    examples:
-      - Page whenever there are more than 100 errors a minute.
-      - A single static limit keeps it simple and is good enough.
-      - Use the same threshold for all services.
-      - Any service above 50 errors is broken.
-      - We don't need history, only a constant.
-      - Hard-code the limit and alert when the count passes it.
     advice: Scale the threshold to each service, because the same count is noise for one and an outage for another.
     check:
       question: Every service pages above 100 errors per minute. Service A handles a million requests per minute at its normal 0.1% error rate. Service B handles 60 per minute, and all of them fail. Who is paged?
@@ -799,13 +566,6 @@ points:
     weight: misconception
     term: absence of errors
     text: An absence of errors means that a service is healthy.
-    examples:
-      - Zero errors means that everything is fine.
-      - Agents only need to send something when there's an error.
-      - If there's no data, treat the count as zero.
-      - A crash will always show up in the error logs.
-      - No news is good news.
-      - Resolve the alert as soon as the errors stop arriving.
     advice: Distinguish zero from missing, because a dead service reports no errors either.
     check:
       question: Agents report only when they have errors, and missing data counts as zero. A service is alerting, and then all of its hosts lose power. What happens to the alert?
@@ -824,13 +584,6 @@ points:
     weight: misconception
     term: paging on every error
     text: Paging on every error is the safest policy.
-    examples:
-      - Send a notification for each exception so that we miss nothing.
-      - More alerts are always safer.
-      - False positives don't cost anything.
-      - Any ERROR line should page the on-call.
-      - Make it as sensitive as possible.
-      - A 1% false alarm rate per check is negligible.
     advice: Work out the false alarms across all checks, because a small rate adds up to constant noise.
     check:
       question: You evaluate 2,000 services once a minute, and each evaluation has an independent 0.1% chance of a false page. About how many false pages go out per day?
@@ -843,17 +596,3 @@ points:
         - option: "29"
           why: That would need a false-alarm rate of 0.001%.
       explanation: 2,000 × 1,440 × 0.001 is 2,880, so even a rare error becomes constant noise.
-
-twists:
-  - A new service has no history yet. How do you decide what is usual for it?
-  - The company opens a second Region, which must be monitored even when the first is gone. What changes?
-  - Engineers want to see ten log lines behind an alert immediately. How do you provide them?
-
-principles:
-  - name: Ownership
-    question: Tell me about a time you were paged at night. What did you change the next day?
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you removed or rewrote an alarm that wasn't good enough.
-  - name: Learn and Be Curious
-    question: Tell me about a time you investigated a failure that your dashboards didn't show.
-

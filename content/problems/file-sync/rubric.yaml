@@ -6,9 +6,6 @@ points:
     term: edit conflicts
     text: Asks how to handle edit conflicts, when two people or devices change the same file.
     facts: [conflicts, offline]
-    followUp:
-      - Which edge cases would you like to settle first?
-      - What would you ask about how people use several devices?
     hints:
       - One person edits on a train while another edits in the office.
       - Keeping only the last save would upset one of them.
@@ -23,9 +20,6 @@ points:
     term: file size
     text: Asks about the maximum file size and how much data there is in total.
     facts: [data-size, file-size, users]
-    followUp:
-      - What would you like to know about the files?
-      - Which numbers do you need before you can size this?
     hints:
       - A file could be a letter or a movie.
       - You need both the largest file and the total.
@@ -38,9 +32,6 @@ points:
     term: version history
     text: Asks how soon a change must arrive and whether a version history is kept.
     facts: [sync-delay, versions, latency, retention]
-    followUp:
-      - What would you ask about what happens after a user saves?
-      - Which expectations about time would you confirm?
     hints:
       - The user picks up another device right away.
       - People also delete things by accident.
@@ -53,9 +44,6 @@ points:
     term: shared folders
     text: Asks whether there are shared folders and with which permissions.
     facts: [sharing]
-    followUp:
-      - What would you ask about who uses a folder?
-      - Is there anything about ownership that affects your design?
     hints:
       - Families and teams use this too.
       - Reading and writing are different rights.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: total storage
     text: The total storage is about an exabyte, so identical content should be stored only once.
-    examples:
-      - 100M users times 10 GB is 1 EB.
-      - We're looking at a thousand petabytes before deduplication.
-      - Raw storage is 10^18 bytes.
-      - About an exabyte, so dedupe will save real money.
-      - 'total: 1e8 x 10 GB = 1,000 PB'
-      - A billion gigabytes of file content in all.
     estimates:
       - name: total file storage
         question: How much file data is there in total, before deduplication and replication?
@@ -82,9 +63,6 @@ points:
         unit: bytes
         keywords: [storage, total, exabyte, content, capacity]
         calculation: 100 million users × 10 GB = 1 EB.
-    followUp:
-      - How much do you have to store?
-      - What do all of the users' files add up to?
     hints:
       - Start with one user.
       - Multiply 10 GB by the number of users.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: changes per second
     text: Ten changes per user per day come to about 12,000 changes per second on average.
-    examples:
-      - A billion edits a day is roughly 12k per second.
-      - 100M x 10 / 86,400 = 11,600 writes/s.
-      - Commit QPS averages about twelve thousand.
-      - Around 12K uploads per second, and double that at peak.
-      - The metadata store sees on the order of 10,000 writes a second.
-      - 'file updates: 1B/day, ~11.5k/s'
     estimates:
       - name: average changes per second
         question: How many file changes are there per second on average?
@@ -111,9 +82,6 @@ points:
         unit: per second
         keywords: [change, write, edit, upload, commit, update]
         calculation: 100 million users × 10 changes ÷ 86,400 seconds ≈ 12,000 per second.
-    followUp:
-      - How busy is the write path?
-      - How often do files change across the whole service?
     hints:
       - Each user changes only a few files a day.
       - Divide the daily total by 86,400.
@@ -124,13 +92,6 @@ points:
     weight: should
     term: metadata size
     text: The metadata size for 500 billion files is about 500 TB, so it must be sharded.
-    examples:
-      - 500B files at 1 KB each is 500 TB of metadata.
-      - The file index alone is half a petabyte.
-      - Metadata won't fit in one database, at hundreds of terabytes.
-      - 5 MB of rows per user, 500 TB overall.
-      - 'metadata: 1e8 x 5,000 x 1 KB = 0.5 PB'
-      - Half a trillion file records means that we need many shards.
     estimates:
       - name: metadata size
         question: How much metadata is there for the current files, before replication?
@@ -138,9 +99,6 @@ points:
         unit: bytes
         keywords: [metadata, index, rows, records]
         calculation: 100 million users × 5,000 files × 1 KB = 500 TB.
-    followUp:
-      - Apart from the file contents, what do you store, and how much?
-      - How large is the record of what everyone has?
     hints:
       - Every file has a name, a version and a location.
       - Count the files first.
@@ -152,18 +110,8 @@ points:
     weight: should
     term: presigned URLs
     text: Clients transfer blocks directly to and from object storage with presigned URLs.
-    examples:
-      - The API hands out a signed URL, and the client PUTs straight to S3.
-      - File bytes never pass through our application servers.
-      - Upload directly to blob storage using temporary credentials.
-      - Downloads come from the bucket or CDN through a short-lived link.
-      - Keep the data plane off the API fleet.
-      - Client gets an upload ticket, sends to the store, then calls commit.
     alternatives:
       - A separate fleet of block servers streams the bytes, isolated from the metadata API.
-    followUp:
-      - Which path do the bytes of a 50 GB upload take?
-      - What does a client call in order to upload a file?
     hints:
       - Your API servers add nothing to those bytes.
       - The store can verify a permission that you issued.
@@ -187,16 +135,6 @@ points:
     weight: must
     term: sync cursor
     text: Devices are notified that something changed, and then fetch all changes after their last sync cursor.
-    examples:
-      - A long poll wakes the client, which calls GET /changes?since=cursor.
-      - Push a small nudge over WebSocket and let the device pull the delta.
-      - Each folder has a journal with sequence numbers, and clients remember their position.
-      - After reconnecting, the laptop asks for everything after revision 812.
-      - Notifications are only hints, and the change log is the truth.
-      - SSE to signal, sync token to catch up.
-    followUp:
-      - I save a file on my laptop. How does my phone find out?
-      - How does a device learn what it is missing?
     hints:
       - Hundreds of millions of devices can't ask every second.
       - Each device can remember how far it got.
@@ -220,16 +158,6 @@ points:
     weight: must
     term: metadata database
     text: Names, versions and block lists live in a metadata database, while the blocks live in object storage.
-    examples:
-      - File contents go in S3, and the folder tree goes in MySQL.
-      - Separate the metadata service from the blob store.
-      - A files table holds the path, version and an ordered list of chunk hashes.
-      - DynamoDB for file records, with pointers to objects in a bucket.
-      - The database only knows which pieces make up a file, never the bytes.
-      - 'Two stores: small transactional metadata, huge immutable data.'
-    followUp:
-      - What do you store, and where?
-      - Where is a file's name kept, and where are its bytes?
     hints:
       - The two differ greatly in size.
       - One needs transactions and the other needs cheap capacity.
@@ -253,16 +181,6 @@ points:
     level: 4
     term: sharding by namespace
     text: Use sharding by namespace for the metadata, where a namespace is a user's root or a shared folder, so that commits and listings stay on one shard.
-    examples:
-      - Partition key is the workspace or shared folder ID.
-      - All of a folder tree's rows and its journal sit on the same shard.
-      - Shard by account, and give each shared folder its own partition.
-      - Hashing by file ID would scatter a listing, so I'd key on the namespace.
-      - A shared folder is stored once and mounted into each member's tree.
-      - Colocate the files and change log per root for single-shard transactions.
-    followUp:
-      - The metadata is too large for one database. How do you divide it?
-      - What is your partition key, and why?
     hints:
       - Think about what is read and committed together.
       - A shared folder has more than one user.
@@ -286,18 +204,8 @@ points:
     weight: must
     term: block-level sync
     text: For block-level sync, split files into blocks that are named by their hash, and transfer only the blocks that are new.
-    examples:
-      - Chunk each file into 4 MB pieces and fingerprint them with SHA-256.
-      - Delta sync uploads only the changed chunks.
-      - The client sends its hashes, and the server replies with the ones it lacks.
-      - Content-addressable storage gives us deduplication for free.
-      - Identical pieces are stored once, whichever file they belong to.
-      - Editing a big file re-sends just the affected part.
     alternatives:
       - Send an rsync-style binary diff against the previous version.
-    followUp:
-      - I change one sentence in a 2 GB file. What goes over the network?
-      - How do you keep syncing large files cheap?
     hints:
       - Most of the file is already on the server.
       - You need a way to tell which parts are the same.
@@ -320,16 +228,6 @@ points:
     level: 4
     term: access control
     text: Apply the folder's access control before serving or reusing a block, because knowing its hash proves nothing.
-    examples:
-      - Verify the ACL before issuing any download URL.
-      - A hash isn't a capability, so the block must belong to a file that you can read.
-      - Cross-user dedupe leaks whether someone has a file, so scope it per account.
-      - Permissions are enforced on the shared folder for every request.
-      - Require proof of possession before skipping an upload.
-      - Short-lived links, so revoking a share takes effect quickly.
-    followUp:
-      - How do you keep one user's data from another?
-      - What could a malicious client do with your upload and download calls?
     hints:
       - Clients can lie about what they have.
       - Some stored content belongs to several people.
@@ -351,13 +249,6 @@ points:
     weight: misconception
     term: BLOB column
     text: File contents belong in a BLOB column next to their metadata, since that is the only way to keep the two consistent.
-    examples:
-      - I'll store the file bytes in Postgres as a BLOB.
-      - Put the content in the same row so it's one transaction.
-      - Keep each file as a DynamoDB item.
-      - The database holds both the files and their names.
-      - MongoDB documents can hold the file data directly.
-      - An object store would get out of sync, so everything goes in SQL.
     advice: Put contents in object storage, because a database makes bulk bytes expensive to store, replicate and restore.
     learn: [question payload-or-pointer]
     check:
@@ -377,13 +268,6 @@ points:
     weight: misconception
     term: polling
     text: Every device can simply rely on polling the server every few seconds, because an empty response costs almost nothing.
-    examples:
-      - Clients check for changes every 5 seconds.
-      - Simple short polling is enough at this scale.
-      - Each device lists the folder on a timer and compares.
-      - The desktop app asks the database once a second whether anything is new.
-      - No need for push, since polls are cheap.
-      - A cron in the client hits /changes constantly.
     advice: Multiply the devices by the polling rate, because empty requests can outnumber real changes by thousands to one.
     learn: [question polling-or-push]
     check:
@@ -404,18 +288,8 @@ points:
     weight: must
     term: base version
     text: Each commit names its base version, and if that is no longer the latest, both versions are kept as a conflict.
-    examples:
-      - Use optimistic concurrency and save the loser as a conflicted copy.
-      - The client sends the parent revision, and the server rejects it if it's stale.
-      - If-Match on the file's version, and on a 409 we keep both.
-      - Version vectors detect concurrent edits, which the user then resolves.
-      - The second writer's file becomes "report (conflict)".
-      - Compare-and-swap on the revision so nothing is silently overwritten.
     alternatives:
       - Version vectors detect concurrent changes, and both siblings are kept.
-    followUp:
-      - Two people edit a file offline and then reconnect. What does the server do?
-      - How do you handle two saves of one file from different devices?
     hints:
       - Each edit started from some version.
       - The server can tell whether that version is still current.
@@ -439,16 +313,6 @@ points:
     weight: must
     term: atomic commit
     text: Upload all of the blocks first and make an atomic commit of the new version last, so an interruption leaves the old file intact.
-    examples:
-      - The metadata is written only after every chunk is in S3.
-      - A version becomes visible in one atomic switch at the end.
-      - Keep the upload pending until all parts are verified.
-      - If the connection drops, others still see the previous version and we resume the missing pieces.
-      - Data first, pointer second, so a crash leaves only orphans.
-      - Nobody can see a half-uploaded file because finalize is the last step.
-    followUp:
-      - The connection drops 30 GB into a 50 GB upload. What do other devices see?
-      - How do you keep two stores consistent during an upload?
     hints:
       - Half a file is worse than the old one.
       - The order of the two writes matters.
@@ -473,18 +337,8 @@ points:
     level: 4
     term: content-defined chunking
     text: With content-defined chunking, an insertion changes only nearby blocks and doesn't shift all of the later ones.
-    examples:
-      - Use a rolling hash to choose the chunk boundaries.
-      - Rabin fingerprints keep the cut points stable after an insert.
-      - Fixed-size blocks all change if you add a byte at the start, so use variable ones.
-      - FastCDC with an average size of a few megabytes.
-      - Let the data decide where to split, not the offset.
-      - Variable-length chunks avoid the boundary shift problem.
     alternatives:
       - An rsync-style rolling checksum finds the old blocks at any offset.
-    followUp:
-      - I insert one byte at the start of a large file. How much is uploaded?
-      - Which kinds of edits does your sync handle poorly?
     hints:
       - Everything after the insertion moves.
       - Boundaries don't have to be at fixed offsets.
@@ -507,16 +361,6 @@ points:
     weight: should
     term: garbage collection
     text: Garbage collection removes a block only when no file or retained version refers to it.
-    examples:
-      - Keep a reference count per chunk and delete it at zero.
-      - A background mark-and-sweep finds unreferenced blocks.
-      - Deleting a file only removes its metadata, since others may share the data.
-      - Clean up orphaned chunks after a grace period.
-      - Blocks stay until the last version that uses them expires.
-      - Soft delete now, GC later.
-    followUp:
-      - A user deletes a file. What do you remove, and when?
-      - How do you get storage back?
     hints:
       - Other files may have the same content.
       - Old versions and uploads in progress count too.
@@ -538,13 +382,6 @@ points:
     weight: misconception
     term: last writer wins
     text: Conflicts can be resolved safely with last writer wins, by keeping the file with the newest timestamp.
-    examples:
-      - Whichever edit has the later modified time wins.
-      - Just use LWW for conflicts.
-      - The newest save overwrites the older one, which is what users expect.
-      - With NTP, timestamps are good enough to pick the right version.
-      - The last upload to reach the server becomes the file.
-      - Compare mtimes and keep the most recent.
     advice: Detect concurrent edits and keep both, because a timestamp can't tell whether one edit includes the other.
     learn: [question lww-fast-clock, run quorum/last-writer-wins-loss]
     check:
@@ -565,16 +402,6 @@ points:
     weight: must
     term: metadata replication
     text: Metadata replication across zones completes before a save is acknowledged, because the blocks are useless without the metadata.
-    examples:
-      - Synchronous replication for the metadata database across three AZs.
-      - We say "synced" only after a quorum has the commit.
-      - Run Aurora or Multi-AZ RDS with automatic failover for the file index.
-      - Each metadata shard has a standby in another zone and point-in-time backups.
-      - Losing the block lists means losing the files, so no async-only replicas.
-      - The journal is the source of truth and is written to multiple data centers.
-    followUp:
-      - A metadata database server is destroyed. What do users still have?
-      - What must be true before you tell a user that a file is saved?
     hints:
       - Blocks have no names and no order of their own.
       - A copy that lags can miss the latest saves.
@@ -598,16 +425,6 @@ points:
     weight: must
     term: backoff and jitter
     text: After an outage, devices reconnect with backoff and jitter and ask only for what has changed.
-    examples:
-      - Randomize reconnects to avoid a thundering herd.
-      - Clients use exponential backoff with full jitter.
-      - Everyone comes back at once, so stagger them and shed the excess with Retry-After.
-      - Spread the reconnections over several minutes, with no full rescans.
-      - Admission control lets devices back in gradually.
-      - Each client waits a random time before it resumes syncing.
-    followUp:
-      - You were down for ten minutes. What happens when you come back?
-      - How do you get through the first minute after an outage?
     hints:
       - Every device has been waiting.
       - They don't all need to be first.
@@ -631,16 +448,6 @@ points:
     weight: should
     term: ransomware
     text: Detect mass changes such as ransomware, and let users restore earlier versions.
-    examples:
-      - Alert when one device rewrites thousands of files in a minute.
-      - Version history lets us rewind the whole folder to before the attack.
-      - Pause sync and ask for confirmation on a bulk delete.
-      - Offer point-in-time restore for an account.
-      - Anomaly detection on the change rate catches malware encrypting everything.
-      - Old revisions are immutable, so we can roll back a bad client.
-    followUp:
-      - Malware encrypts every file on a user's laptop. What happens next?
-      - What if a device syncs a large number of destructive changes?
     hints:
       - Your service will faithfully spread the damage.
       - No person edits 10,000 files in a minute.
@@ -664,16 +471,6 @@ points:
     level: 5
     term: kill switch
     text: Release the sync client in stages with a server-side kill switch, because a bug on users' machines can destroy data and is slow to recall.
-    examples:
-      - Roll out new desktop builds to 1% first and watch the delete rate per version.
-      - The server can block commits from a bad client version.
-      - Feature flags let us turn off new sync logic remotely.
-      - Old clients live for years, so version the protocol and gate features on the server.
-      - Dogfood, beta, then waves, with an emergency stop.
-      - Pause block cleanup while we investigate a faulty release.
-    followUp:
-      - How do you safely ship a change to the software on 300 million devices?
-      - What limits the damage from a bug in the sync client?
     hints:
       - You can't roll back a laptop as you would a server.
       - The server still decides which commits to accept.
@@ -696,16 +493,6 @@ points:
     weight: must
     term: conflicted copies
     text: The main trade-off is that users resolve conflicted copies by hand, in return for offline editing that never loses work.
-    examples:
-      - I chose an occasional duplicate file over silently losing an edit.
-      - We favor availability, and the price is manual merging.
-      - Conflict copies are annoying, but locks would break offline work.
-      - I gave up automatic merges because files are opaque.
-      - Users pay with some cleanup so that nothing is ever overwritten.
-      - Offline writes mean divergence, and I push that decision to the person.
-    followUp:
-      - What did you give up in this design?
-      - Which inconvenience did you leave to the user, and why?
     hints:
       - Think about two files with almost the same name.
       - Compare that with the alternatives.
@@ -728,16 +515,6 @@ points:
     weight: should
     term: metadata and notification path
     text: The bottleneck is the metadata and notification path, especially for large shared folders.
-    examples:
-      - The weakest part is the metadata database, since every change goes through it.
-      - S3 scales by itself, so my worry is the journal shards.
-      - A huge shared folder is a hot partition.
-      - Notification fan-out breaks first as we grow.
-      - The metadata service is the critical dependency for all syncing.
-      - With more time I'd work on folders with thousands of members.
-    followUp:
-      - Which part of this design would break first?
-      - What worries you most as usage grows?
     hints:
       - It isn't the file contents.
       - Think about what takes part in every change.
@@ -761,16 +538,6 @@ points:
     level: 5
     term: storage tier
     text: Storage dominates the cost, so move cold blocks to a cheaper storage tier that can still be read immediately.
-    examples:
-      - Most files are never opened again, so tier them to infrequent access.
-      - Use S3 Intelligent-Tiering for old chunks.
-      - At an exabyte, a cent per GB is ten million dollars a month.
-      - Pack small blocks together before moving them to colder storage.
-      - Long term, I'd evaluate our own erasure-coded storage to cut the bill.
-      - Lifecycle rules send idle data to Glacier Instant Retrieval.
-    followUp:
-      - Where does the money go, and how would you reduce it?
-      - What would you change to make this much cheaper over three years?
     hints:
       - Compare the cost of the bytes with the cost of the servers.
       - Most files haven't been opened for months.
@@ -787,15 +554,3 @@ points:
         - option: One full read per year
           why: That is cheaper too, but so is a read every quarter, at $0.014 per month.
       explanation: The tier saves $0.019 per month, and a read costs $0.03. It pays only for blocks that are read less than about once in seven weeks.
-
-twists:
-  - Two people now want to edit the same document at the same time. What changes?
-  - A company wants to hold its own encryption keys, so you can no longer read its blocks. What stops working?
-  - Someone shares a folder with 100,000 people. How does your design cope?
-principles:
-  - name: Earn Trust
-    question: Tell me about a time a customer's work was lost, or nearly lost, because of your system.
-  - name: Invent and Simplify
-    question: Tell me about a time you replaced a lot of code with one simple rule.
-  - name: Ownership
-    question: Tell me about a time you cleaned up a problem that nobody had asked you to fix.

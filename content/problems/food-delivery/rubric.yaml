@@ -7,9 +7,6 @@ points:
     term: cancellation rules
     text: "Asks who takes part in an order, and about the cancellation rules: who may decline or cancel it."
     facts: [acceptance]
-    followUp:
-      - What would you ask about the people involved in an order?
-      - What has to go right before the customer eats?
     hints:
       - One person cooks, one rides and one is hungry.
       - Each of them may refuse or say nothing.
@@ -23,9 +20,6 @@ points:
     term: peak traffic
     text: Asks how many orders there are and when the peak traffic comes.
     facts: [traffic, users]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - People eat at the same time.
       - A daily average would mislead you.
@@ -38,9 +32,6 @@ points:
     term: live tracking
     text: Asks whether customers need live tracking, and how fresh it must be.
     facts: [tracking, location-updates]
-    followUp:
-      - What would you ask about the time when the customer is waiting?
-      - What does the app have to show after the order is placed?
     hints:
       - '"Where is my food?" is the most common question.'
       - The answer can be more or less recent.
@@ -53,9 +44,6 @@ points:
     term: refund policy
     text: Asks when the customer is charged and what the refund policy is.
     facts: [payment]
-    followUp:
-      - What would you ask about the money?
-      - What do you need to know about orders that go wrong?
     hints:
       - The restaurant might never start cooking.
       - The food might never arrive.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: orders per second
     text: There are only about 170 orders per second, but each stays open for an hour.
-    examples:
-      - 10,000 a minute is about 167 a second.
-      - Order writes are small, under 200 TPS.
-      - With an hour per order, 600k are active at once.
-      - "Peak: ~170 orders/s, which one database can handle."
-      - The rate is low, but these are long-lived workflows.
-      - Ten thousand over sixty gives roughly 170 QPS.
     estimates:
       - name: peak order rate
         question: How many orders per second arrive at the dinner peak?
@@ -88,9 +69,6 @@ points:
         unit: count
         keywords: [open, active, concurrent, flight, progress]
         calculation: 10,000 per minute × 60 minutes = 600,000 orders.
-    followUp:
-      - How many orders do you handle per second, and how many at once?
-      - How large is the order workload?
     hints:
       - Convert minutes to seconds.
       - Then consider how long each order lives.
@@ -103,13 +81,6 @@ points:
     learn: [lesson estimation]
     term: location updates
     text: Couriers send 40,000 location updates per second, which is the real load.
-    examples:
-      - 200k drivers every 5 seconds is 40k writes a second.
-      - GPS pings dominate, at about 40,000 QPS.
-      - Location traffic is over 200 times the order traffic.
-      - "Position updates: ~40k/s."
-      - The heavy part is forty thousand courier heartbeats each second.
-      - Tracking writes dwarf everything else.
     estimates:
       - name: location updates per second
         question: How many location updates per second do the couriers send?
@@ -117,9 +88,6 @@ points:
         unit: per second
         keywords: [location, locations, updates, gps, pings, position]
         calculation: 200,000 ÷ 5 s = 40,000 per second.
-    followUp:
-      - What is the most frequent message in your system?
-      - Where does most of the traffic come from?
     hints:
       - It isn't an order.
       - Two hundred thousand couriers are on the move.
@@ -130,18 +98,8 @@ points:
     weight: must
     term: per-role authorization
     text: Each party has its own actions on an order, such as place, accept, pick up and deliver, and the server enforces per-role authorization.
-    examples:
-      - POST /orders for customers, /accept and /ready for restaurants, /pickup and /deliver for couriers.
-      - Three sets of endpoints, one for each app.
-      - Only the assigned driver can mark an order delivered.
-      - I'd expose commands instead of letting clients set any status.
-      - The restaurant API has accept and reject, and the courier API has respond to offer.
-      - The caller's role comes from the auth token and limits the transitions.
     alternatives:
       - One status endpoint that validates each transition against the caller's role.
-    followUp:
-      - Which calls do the three apps make?
-      - What does your API look like for an order?
     hints:
       - Each app has different buttons.
       - Not everyone may press every button.
@@ -163,18 +121,8 @@ points:
     weight: should
     term: WebSocket
     text: Apps get live updates over a WebSocket or similar channel, and fetch the current state when they reconnect.
-    examples:
-      - The tracking screen subscribes over SSE.
-      - Couriers keep a persistent connection for pings and offers.
-      - After a reconnect, the app calls GET /orders/{id} to catch up.
-      - Stream the driver's position to the customer over a socket.
-      - MQTT to the devices, with a resync when they come back online.
-      - Use long polling as a fallback for the live map.
     alternatives:
       - Poll a cheap tracking endpoint every few seconds while the map is open.
-    followUp:
-      - How does the moving dot get to the customer's phone?
-      - How do the apps stay up to date on a bad network?
     hints:
       - The server knows first when something changes.
       - A phone can miss messages while it is offline.
@@ -200,16 +148,6 @@ points:
     weight: must
     term: state machine
     text: An order is a state machine that the three parties advance, and every transition is stored.
-    examples:
-      - Status goes placed, accepted, preparing, ready, picked up, delivered.
-      - Orders table with a status column, plus an order_events history.
-      - Each step of the life cycle is persisted in Postgres.
-      - We define the allowed transitions, including rejected and canceled.
-      - The order service owns the status, and the apps request changes to it.
-      - A durable workflow per order tracks which stage it's in.
-    followUp:
-      - What do you store about an order as it progresses?
-      - Which stages does an order go through?
     hints:
       - Start with "placed".
       - Ask whose button leads to the next stage.
@@ -233,18 +171,8 @@ points:
     learn: [lesson geospatial]
     term: geospatial index
     text: Courier locations live in memory, in a geospatial index that is separate from the orders.
-    examples:
-      - Redis GEOADD for driver positions, and Postgres for orders.
-      - Keep only the latest location per courier, bucketed by geohash.
-      - A separate location service holds an in-memory quadtree.
-      - GPS pings are ephemeral, so they don't go into the main database.
-      - H3 cells in a cache with a TTL let us find nearby couriers.
-      - Positions are overwritten in RAM and rebuilt from new pings after a crash.
     alternatives:
       - A stream processor that keeps the latest positions in local state, partitioned by area.
-    followUp:
-      - Where do you keep who is where, and where do you keep who ordered what?
-      - How do you store the couriers' positions?
     hints:
       - One kind of data is worthless a minute later.
       - The other kind is worth thirty dollars.
@@ -267,18 +195,8 @@ points:
     weight: must
     term: order events
     text: Changes are published as order events, so the restaurant, courier and customer hear about them without asking.
-    examples:
-      - The order service emits status changes to Kafka, and dispatch and notifications subscribe.
-      - Push a notification to the customer and driver when the food is ready.
-      - SNS fans out each update to the interested services.
-      - An outbox publishes OrderAccepted, which triggers matching.
-      - "Event-driven: say it once and let consumers react."
-      - New orders are pushed to the restaurant's tablet through pub/sub.
     alternatives:
       - A workflow engine notifies each party as a durable step.
-    followUp:
-      - The restaurant taps "ready". Who has to know, and how do they find out?
-      - How do changes to an order reach the rest of the system?
     hints:
       - Several parties care, and none should have to keep asking.
       - Announce it once.
@@ -304,16 +222,6 @@ points:
     weight: should
     term: menu caching
     text: Because menus are read a thousand times per change, menu caching pays off, and they may be a few minutes old.
-    examples:
-      - Serve menus and photos from a CDN.
-      - Restaurant pages come out of Redis with a five-minute TTL.
-      - Browsing is read-heavy, so it never hits the order database.
-      - A stale menu is fine, since we recheck price and availability at checkout.
-      - Invalidate the cached menu when the restaurant edits it.
-      - The catalog is eventually consistent and served from the edge.
-    followUp:
-      - Customers browse for ten minutes before they order. What does that cost you?
-      - How do you serve what restaurants offer?
     hints:
       - The soup is the same for everybody.
       - Think about what happens if it has just sold out.
@@ -339,16 +247,6 @@ points:
     level: 4
     term: geographic partitioning
     text: Locations and dispatch use geographic partitioning, because a delivery never leaves its metro area.
-    examples:
-      - Shard by city, since matching is always local.
-      - Each metro has its own dispatcher and geo index.
-      - Use the geohash prefix as the shard key, and split dense areas.
-      - New York gets several shards while small towns share one.
-      - A nearby search touches one partition, plus its neighbors at the edges.
-      - Kafka is keyed by delivery zone.
-    followUp:
-      - How do you spread the couriers over several machines?
-      - How does matching scale as you add markets?
     hints:
       - Think about which data one search needs.
       - A courier in Boston is no use in Denver.
@@ -372,13 +270,6 @@ points:
     weight: misconception
     term: location durability
     text: Location durability matters, so we must store and deliver every update, just like an order.
-    examples:
-      - Each GPS ping is an ACID write to the orders database.
-      - We can't afford to lose a single position, so retry until it's acked.
-      - The app buffers all missed pings and replays them in order before sending new ones.
-      - Locations need exactly-once delivery.
-      - Driver coordinates need strong consistency across replicas.
-      - Process the whole backlog of positions so that the map skips nothing.
     advice: Prefer the newest position and drop old ones, because the next update replaces a lost one in seconds.
     learn:
       - question long-queue-no-goodput
@@ -400,18 +291,8 @@ points:
     weight: must
     term: dispatch timing
     text: Dispatch timing ensures that the courier arrives when the food is ready, and each offer expires and moves to the next courier.
-    examples:
-      - Start matching at the ready time minus the travel time.
-      - The driver has 30 seconds to accept, and then we try the next one.
-      - Don't send a courier right away, or they'll wait at the restaurant.
-      - Rank nearby couriers by ETA and ask them in turn with a timeout.
-      - No answer counts as a decline.
-      - Use the prep time estimate to schedule the assignment.
     alternatives:
       - Run a batch assignment every few seconds that uses ready times, and return unanswered offers to the next batch.
-    followUp:
-      - When do you look for a courier, and what if they don't answer?
-      - Walk me through how an order gets its courier.
     hints:
       - The food takes a while to cook.
       - Silence has to count as an answer.
@@ -434,19 +315,9 @@ points:
     weight: must
     term: conditional write
     text: Accepting a delivery is a conditional write, so an order gets exactly one courier.
-    examples:
-      - UPDATE orders SET courier_id = ? WHERE id = ? AND courier_id IS NULL.
-      - The first accept wins, and the other driver is told that it's taken.
-      - Compare-and-set on the assignment with the offer ID.
-      - Optimistic locking stops two couriers from claiming one order.
-      - Atomically mark both the order and the driver as assigned.
-      - A late accept fails because its offer is no longer the current one.
     alternatives:
       - A single dispatcher per zone makes all the assignments in order.
       - A unique constraint on the active assignment for each order.
-    followUp:
-      - Two couriers tap "accept" for the same order. Who gets it?
-      - How do you prevent double assignment?
     hints:
       - Both of them saw an offer.
       - The order knows whether it already has someone.
@@ -470,16 +341,6 @@ points:
     weight: should
     term: idempotent actions
     text: Idempotent actions are checked against the current state, so a double tap or a late message from an offline tablet changes nothing.
-    examples:
-      - Pressing accept twice is a no-op.
-      - Reject invalid transitions, like canceled to accepted.
-      - Each command has a request ID, and duplicates are ignored.
-      - The tablet sends the version it saw, and stale updates get a 409.
-      - Replayed actions after a reconnect can't move the order backward.
-      - Consumers dedupe by order ID and sequence number.
-    followUp:
-      - A tablet comes back online and sends "accepted" for an order that was canceled. What happens?
-      - How do you handle repeated or delayed taps?
     hints:
       - Not every state can follow every other.
       - The cook needs to hear the truth right away.
@@ -504,16 +365,6 @@ points:
     weight: should
     term: saga
     text: Payment, restaurant and courier form a saga in which each step has a compensation.
-    examples:
-      - If the restaurant rejects, void the authorization.
-      - "No courier found: cancel, refund the customer and pay the restaurant."
-      - An orchestrator runs compensating actions when a later step fails.
-      - We can't use one transaction here, so every step has an undo.
-      - Refunds are a retried step in the workflow.
-      - On cancellation, release the driver and reverse the charge.
-    followUp:
-      - The food is ready, and no courier ever comes. What happens to the money?
-      - How do you unwind an order that fails halfway?
     hints:
       - Some people have already done their part.
       - Giving money back is a step too.
@@ -538,13 +389,6 @@ points:
     weight: misconception
     term: push notification
     text: A push notification that was sent has reached the restaurant.
-    examples:
-      - We send a push through FCM, so the restaurant definitely gets the order.
-      - APNs guarantees delivery.
-      - Once it's written to the WebSocket, the tablet has it.
-      - A 200 from the push service means that the kitchen saw it.
-      - No acknowledgment is needed, since TCP is reliable.
-      - After notifying the restaurant, we can mark the order as received.
     advice: Require an acknowledgment from the app, because push services deliver on a best-effort basis.
     check:
       question: You send a new order to a restaurant's tablet, and the push service returns success. What do you know?
@@ -563,13 +407,6 @@ points:
     weight: misconception
     term: lock with a TTL
     text: A lock with a TTL is enough to guarantee one courier per order.
-    examples:
-      - Take a Redis lock on the order for 30 seconds, and double assignment is impossible.
-      - Whoever holds the distributed lock can write the courier without any check.
-      - Redlock guarantees that only one dispatcher acts.
-      - The lock expires safely, so we don't need a database condition.
-      - SETNX with an expiry fully solves the race between drivers.
-      - A lease means that two servers can never both assign it.
     advice: Put the condition on the write itself, because a paused process keeps going after its lock expires.
     learn:
       - run lock/lease-expired-in-pause
@@ -592,16 +429,6 @@ points:
     weight: must
     term: state timeouts
     text: State timeouts cover every state and trigger an action when a restaurant or courier goes silent.
-    examples:
-      - If the restaurant doesn't confirm in five minutes, call them and then cancel.
-      - No heartbeat from the driver before pickup, so reassign.
-      - Durable timers escalate orders that sit in one status too long.
-      - Each step has a deadline, and a sweeper acts on overdue ones.
-      - When a courier goes dark with the food, alert support and remake or refund.
-      - A delayed message checks whether the order has moved on.
-    followUp:
-      - A courier's phone dies with the pizza in the bag. What does your system do, and when?
-      - What happens when someone simply never responds?
     hints:
       - Silence has to lead somewhere.
       - Decide how long an order may stay in one state.
@@ -626,16 +453,6 @@ points:
     weight: must
     term: fault isolation
     text: Fault isolation separates tracking from ordering, so deliveries continue when the map fails.
-    examples:
-      - If the location service is down, show the status and last ETA without the map.
-      - Orders don't depend on tracking being up.
-      - Bulkhead the GPS pipeline on its own fleet and store.
-      - Degrade gracefully to text updates.
-      - Dispatch falls back to the last known positions or zone-wide offers.
-      - A flood of pings must not starve order placement.
-    followUp:
-      - The location service goes down at 8 p.m. Do people get their food?
-      - Which parts of your system can fail without stopping deliveries?
     hints:
       - The courier still knows the way.
       - Think about what the customer sees instead.
@@ -660,16 +477,6 @@ points:
     weight: should
     term: per-city monitoring
     text: Track delivery times and stalled orders with per-city monitoring.
-    examples:
-      - Alarm on unassigned orders by market.
-      - Track late deliveries and time in each state for every zone.
-      - National averages hide a local outage, so break the metrics down by metro.
-      - "Dashboard: stuck orders, time to assign and acceptance rate per region."
-      - Page when a city's completed deliveries drop below forecast.
-      - Watch the p90 order-to-door time in each area.
-    followUp:
-      - How do you notice that nothing is being delivered in Portland?
-      - What do you monitor?
     hints:
       - The national numbers look fine.
       - Look for things that have stopped changing.
@@ -695,16 +502,6 @@ points:
     level: 4
     term: backoff and jitter
     text: Apps reconnect with backoff and jitter, so losing a gateway doesn't cause a reconnect storm.
-    examples:
-      - Randomize reconnect delays to avoid a thundering herd.
-      - Drain sockets gradually during deployments.
-      - Rate limit handshakes when 50,000 phones come back at once.
-      - Exponential backoff in the courier app after a disconnect.
-      - Keep spare gateway capacity for the connections of a failed node.
-      - Stagger the clients so that they don't all retry in the same second.
-    followUp:
-      - A server that holds 50,000 phone connections dies at dinner. What happens next?
-      - How do you deploy the servers that the apps are connected to?
     hints:
       - All of those phones notice at the same moment.
       - Opening a connection costs much more than keeping one.
@@ -730,16 +527,6 @@ points:
     level: 5
     term: independent cells
     text: Groups of cities run in independent cells, and changes reach one cell at a time and outside meal hours.
-    examples:
-      - Cell-based architecture by market limits the blast radius.
-      - Roll out dispatch changes to one small city first.
-      - Each group of metros has its own full stack, including the database.
-      - An outage in one market must not affect the others.
-      - No deployments during the dinner rush, and waves by geography.
-      - Keep global services like accounts off the path of active deliveries.
-    followUp:
-      - How do you keep one bad change from ruining dinner nationwide?
-      - What is the largest outage that your design allows?
     hints:
       - Cities hardly share anything.
       - Both the infrastructure and the rollout can follow that boundary.
@@ -765,16 +552,6 @@ points:
     weight: must
     term: weakest point
     text: Names the weakest point, such as unreliable tablets or a shortage of couriers at the peak.
-    examples:
-      - The biggest risk is the restaurant not seeing the order.
-      - Matching at dinner time is the bottleneck.
-      - People and their networks are less reliable than our servers.
-      - Bad prep time estimates hurt us the most.
-      - When it rains, we run out of couriers long before we run out of CPU.
-      - The dispatcher is a single point of failure for its city.
-    followUp:
-      - Which part of this design is most likely to hurt you?
-      - What here depends on luck?
     hints:
       - It may not be the computers.
       - Think about the people and their devices.
@@ -798,16 +575,6 @@ points:
     weight: should
     term: consistency trade-off
     text: "States the consistency trade-off: orders and money are strongly consistent, while locations and menus are fast and approximate."
-    examples:
-      - Strong consistency for orders, eventual for tracking.
-      - I accept losing a few pings to keep the location path cheap.
-      - CP for assignment and payment, AP for the map.
-      - Stale menus are the price of caching.
-      - Asking one courier at a time is slower but avoids conflicts.
-      - I chose freshness over durability for positions.
-    followUp:
-      - Where did you choose to be exact, and where did you choose to be fast?
-      - What did you give up in this design?
     hints:
       - Compare the money with the dot on the map.
       - Name both sides of the choice.
@@ -832,16 +599,6 @@ points:
     level: 5
     term: switchback experiments
     text: Dispatch evolves behind a stable interface and is evaluated with simulation and switchback experiments, because orders share couriers.
-    examples:
-      - Test a new matching algorithm by alternating it by city and time window.
-      - A per-order A/B test is biased, since both arms compete for the same drivers.
-      - Replay last Friday's orders in a simulator before launch.
-      - Run the new dispatcher in shadow mode, then randomize by market.
-      - Keep the assignment policy pluggable, and measure cost per delivery and lateness.
-      - Marketplace interference means that we experiment on whole zones.
-    followUp:
-      - How would you find out whether a new matching algorithm is better?
-      - How does dispatch improve over the next few years without risking dinner?
     hints:
       - Orders in a city aren't independent.
       - A courier who takes one order can't take another.
@@ -857,14 +614,3 @@ points:
         - option: Each period has both algorithms making offers at the same time
           why: Only one runs at a time. It is their effects that overlap.
       explanation: Effects carry over between periods, so make periods much longer than a delivery, or discard the start of each.
-twists:
-  - A courier may now carry three orders on one trip. What changes?
-  - It snows, and half of the couriers stay home. What does your system do?
-  - A restaurant is featured on television and gets a hundred times its usual orders. What happens?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you contacted a customer yourself to understand a problem.
-  - name: Bias for Action
-    question: Tell me about a time something broke during your busiest hours and you had to act quickly.
-  - name: Strive to be Earth’s Best Employer
-    question: Tell me about a time you improved things for the people who did the frontline work.

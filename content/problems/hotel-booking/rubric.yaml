@@ -6,9 +6,6 @@ points:
     term: search-to-booking ratio
     text: Asks about the traffic, and the search-to-booking ratio.
     facts: [traffic, read-write-ratio]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - Travelers do two very different things on the site.
       - One is far more common than the other.
@@ -20,9 +17,6 @@ points:
     term: double booking
     text: Asks whether double booking is ever allowed, and whether search may be stale.
     facts: [overbooking, consistency, search-freshness]
-    followUp:
-      - What would you ask about correctness?
-      - Which guarantees do you need to know about?
     hints:
       - Two guests want the last room.
       - Looking and buying may have different standards.
@@ -36,9 +30,6 @@ points:
     term: room type
     text: Asks whether guests book a specific room or a room type.
     facts: [room-types]
-    followUp:
-      - What exactly does a guest reserve?
-      - What would you ask before you model the inventory?
     hints:
       - Think about your last hotel confirmation.
       - It probably had no room number.
@@ -50,9 +41,6 @@ points:
     term: cancellations
     text: Asks about payment, holds and cancellations.
     facts: [hold, payment, cancellation]
-    followUp:
-      - What would you ask about the life of a reservation?
-      - What can happen between choosing a room and arriving?
     hints:
       - Paying takes a few minutes.
       - Plans change.
@@ -63,13 +51,6 @@ points:
     weight: must
     term: bookings per second
     text: There are only about 23 bookings per second on average, which one database handles easily.
-    examples:
-      - 2M a day over 86,400 is about 23 a second.
-      - Writes are tiny, a few dozen TPS.
-      - Even at 75 reservations a second, a single Postgres is fine.
-      - "Bookings: ~25/s on average."
-      - Two million daily reservations is roughly twenty per second.
-      - The booking rate is too low to need sharding.
     estimates:
       - name: average booking rate
         question: How many bookings per second are there on average?
@@ -77,9 +58,6 @@ points:
         unit: per second
         keywords: [bookings, reservations, writes]
         calculation: 2 million ÷ 86,400 s ≈ 23 per second.
-    followUp:
-      - How many bookings per second is that?
-      - How heavy is the write load?
     hints:
       - A day has 86,400 seconds.
       - Compare the result with what one database can do.
@@ -94,13 +72,6 @@ points:
     learn: [lesson estimation]
     term: searches per second
     text: There are about 4,600 searches per second on average and 15,000 at the peak, so reads dominate.
-    examples:
-      - 200 times 23 is around 4,600 searches a second.
-      - 400M searches a day is roughly 5k QPS.
-      - Search peaks near 15k per second.
-      - "Reads: ~4.6k/s average, about triple that at peak."
-      - The load is almost all search, at thousands of queries a second.
-      - With a 200:1 look-to-book ratio, that's about five thousand reads per second.
     estimates:
       - name: average search rate
         question: How many searches per second are there on average?
@@ -108,9 +79,6 @@ points:
         unit: per second
         keywords: [searches, search, reads, queries]
         calculation: 2 million × 200 ÷ 86,400 s ≈ 4,600 per second.
-    followUp:
-      - How much search traffic is there?
-      - How heavy is the read load?
     hints:
       - Start from the bookings.
       - Multiply by the searches for each.
@@ -121,13 +89,6 @@ points:
     weight: should
     term: inventory size
     text: The inventory size for a year is about 900 million rows, or 45 GB, which fits on one machine.
-    examples:
-      - 500k hotels times 5 types times 365 days is about 900M rows.
-      - Roughly a billion availability records.
-      - At 50 bytes each, that's around 45 GB.
-      - The whole calendar fits in RAM on a large instance.
-      - "Availability data: under 50 gigs before indexes."
-      - 2.5 million room types with a row for each night of the year.
     estimates:
       - name: inventory records
         question: With one record per room type and night, how many records cover the booking window?
@@ -141,9 +102,6 @@ points:
         unit: bytes
         keywords: [storage, size, data, disk]
         calculation: About 900 million × 50 bytes ≈ 45 GB.
-    followUp:
-      - How large is the availability data?
-      - Does the inventory fit on one machine?
     hints:
       - Count hotels, room types and nights.
       - Then multiply by the size of a record.
@@ -156,16 +114,6 @@ points:
     weight: must
     term: idempotency key
     text: The booking request carries an idempotency key, so a double click or a retry creates one reservation.
-    examples:
-      - POST /reservations includes a client-generated reservation ID.
-      - Send an Idempotency-Key header, and return the existing booking on a repeat.
-      - The booking form gets a unique token, which is the primary key.
-      - A unique constraint on the request ID stops duplicate reservations.
-      - Clicking Book twice gives the same confirmation number.
-      - Retries are safe because the server dedupes on the checkout ID.
-    followUp:
-      - What does the request to book a room look like?
-      - A guest's request times out, and they click again. What happens?
     hints:
       - The first request may have succeeded.
       - The server has to recognize the second.
@@ -189,16 +137,6 @@ points:
     weight: should
     term: price quote
     text: Search takes a place, dates and filters, and booking refers to a price quote that the server verifies.
-    examples:
-      - GET /hotels?city&checkIn&checkOut&guests returns a page of results with prices.
-      - The hotel page returns a rate ID that the reservation call passes back.
-      - We reprice on the server at booking time and ask again if it changed.
-      - Never trust the total that the client sends.
-      - A signed offer token fixes the price for a few minutes.
-      - The request includes the expected price, and a mismatch returns 409.
-    followUp:
-      - How do the search and booking calls fit together?
-      - How does your API settle what the guest will pay?
     hints:
       - Rates change while the guest is deciding.
       - Neither the browser nor the search result is authoritative.
@@ -220,19 +158,9 @@ points:
     weight: must
     term: inventory model
     text: The inventory model has one row per hotel, room type and night, with the total and the number reserved.
-    examples:
-      - room_inventory(hotel_id, room_type_id, date, total, reserved).
-      - Keep a count of available rooms for each type on each date.
-      - A three-night stay touches three rows.
-      - The primary key is hotel, room type and day.
-      - Pre-populate a calendar of availability a year ahead.
-      - We sell from per-night counters and assign room numbers at check-in.
     alternatives:
       - One row per physical room and night, with a unique constraint.
       - Date ranges per room, with an exclusion constraint against overlaps.
-    followUp:
-      - How do you represent availability?
-      - Which rows tell you whether a stay from Friday to Monday is possible?
     hints:
       - A hotel can be full on Saturday and empty on Sunday.
       - Rooms of one kind are interchangeable.
@@ -256,18 +184,8 @@ points:
     weight: should
     term: relational database
     text: Reservations and inventory share a relational database, so they change in one ACID transaction.
-    examples:
-      - I'd use Postgres for bookings because I need transactions.
-      - Keep the reservation table next to the inventory, in the same service.
-      - MySQL gives us ACID and constraints, and the write rate is low.
-      - Insert the booking and update the counts in a single commit.
-      - "Reservations: id, guest, hotel, room type, dates, status and price, in Aurora."
-      - Splitting inventory and bookings into two stores would force a saga for no reason.
     alternatives:
       - DynamoDB, with TransactWriteItems across the reservation and its nights.
-    followUp:
-      - Where do reservations live, and why there?
-      - Which data has to change together?
     hints:
       - A booking changes more than one record.
       - Consider a crash between those changes.
@@ -291,19 +209,9 @@ points:
     weight: must
     term: search index
     text: Searches go to a separate search index, so they can't overload the database that takes bookings.
-    examples:
-      - Elasticsearch handles geo and filter queries, and Postgres handles reservations.
-      - Split the read path from the write path, CQRS style.
-      - A search service with its own denormalized store.
-      - Browsing never touches the booking primary.
-      - OpenSearch holds hotels, amenities and approximate availability.
-      - Search and booking scale independently as separate services.
     alternatives:
       - Read replicas with a geospatial index that serve only searches.
       - An in-memory availability index in the search service.
-    followUp:
-      - What serves a search for hotels in Paris next weekend?
-      - How do you keep heavy browsing from hurting bookings?
     hints:
       - The two workloads differ in volume and in query shape.
       - Only one of them needs the latest data.
@@ -328,18 +236,8 @@ points:
     weight: should
     term: change data capture
     text: The index is updated asynchronously through change data capture or an outbox.
-    examples:
-      - Debezium streams inventory changes through Kafka into Elasticsearch.
-      - After a booking commits, an event updates the search side.
-      - An indexer consumes a queue of changes, so search lags by seconds.
-      - Use an outbox instead of writing to both stores.
-      - CDC keeps the read model in sync.
-      - Updates carry a version, so an old event can't overwrite a newer one.
     alternatives:
       - Database replication, if searches are served from replicas.
-    followUp:
-      - How does search learn that a hotel has sold out?
-      - How do your copies of the data stay in sync?
     hints:
       - Writing to two systems can half succeed.
       - The database already has a record of every change.
@@ -365,16 +263,6 @@ points:
     weight: should
     term: search cache
     text: A search cache with a short TTL serves popular searches and hotel details.
-    examples:
-      - Cache results in Redis by city, dates and guests for 30 seconds.
-      - Hotel photos and descriptions go on a CDN.
-      - Popular destinations get repeated queries, so most are cache hits.
-      - Static content has a long TTL, and availability a short one.
-      - Put ElastiCache in front of the search cluster.
-      - Normalize the query to make a good cache key.
-    followUp:
-      - Thousands of people search for the same city and weekend. What does each search cost?
-      - How do you keep search fast and cheap?
     hints:
       - Many requests have the same answer.
       - That answer may be a little old.
@@ -399,16 +287,6 @@ points:
     level: 4
     term: shard key
     text: If the database has to be sharded, the shard key is the hotel ID, which keeps every booking on one shard.
-    examples:
-      - Partition inventory and reservations by hotel_id.
-      - A booking never spans hotels, so there are no cross-shard transactions.
-      - Hash on the property when we outgrow one primary.
-      - Sharding by date would split a stay and create hot spots.
-      - Co-locate a hotel's data, with a secondary index for a guest's trips.
-      - The hotel is the natural partition key.
-    followUp:
-      - How would you split the booking data if it outgrew one database?
-      - Which partition key would you choose, and why?
     hints:
       - Look at what one transaction touches.
       - Find the value that all of those rows share.
@@ -433,13 +311,6 @@ points:
     weight: misconception
     term: cached availability
     text: A booking can rely on cached availability or on a replica.
-    examples:
-      - If Redis says that there's a room, we confirm the booking.
-      - Search already showed it as available, so there's no need to check again.
-      - Check availability on the read replica and then insert.
-      - With a short TTL, the cache is accurate enough to prevent double booking.
-      - Elasticsearch is the source of truth for free rooms.
-      - We invalidate on every write, so the cached count is always safe to book from.
     advice: Decide every booking in the system of record, because any copy can be behind.
     learn:
       - question cache-aside-race
@@ -460,19 +331,9 @@ points:
     weight: must
     term: conditional update
     text: A conditional update takes a room only if one is left, which prevents double booking.
-    examples:
-      - UPDATE inventory SET reserved = reserved + 1 WHERE reserved < total.
-      - Optimistic locking with a version column, and the loser retries.
-      - A CHECK constraint keeps availability from going negative.
-      - SELECT FOR UPDATE on the inventory rows in a short transaction.
-      - Check and decrement atomically, so only one guest gets the last room.
-      - If the update affects no rows, it's sold out.
     alternatives:
       - Serializable transactions with retries.
       - A unique or exclusion constraint on room and night.
-    followUp:
-      - Two guests book the last room at the same moment. What happens?
-      - How exactly do you prevent selling a room twice?
     hints:
       - Checking and then writing leaves a gap.
       - The database can do both at once.
@@ -497,16 +358,6 @@ points:
     weight: must
     term: multi-night transaction
     text: One multi-night transaction covers every night of the stay, so a guest gets all of them or none.
-    examples:
-      - Update all the dates together and roll back if any is full.
-      - The number of rows changed must equal the number of nights.
-      - A multi-night booking is all or nothing.
-      - Lock the nights in date order so that overlapping stays don't deadlock.
-      - If Saturday is sold out, we don't keep Friday.
-      - TransactWriteItems with one conditional update per date.
-    followUp:
-      - A guest wants three nights, and the middle one has just sold out. What happens?
-      - How do you handle stays that overlap only partly?
     hints:
       - A stay touches several rows.
       - Two of three nights are useless.
@@ -528,18 +379,8 @@ points:
     weight: must
     term: room hold
     text: A room hold keeps the room for ten minutes during payment, and it is released if it expires.
-    examples:
-      - Create the reservation as pending with an expires_at, then confirm after the charge.
-      - A sweeper returns rooms from unpaid bookings.
-      - Reserve first, commit, and take payment outside the transaction.
-      - The room is blocked for a few minutes while the guest enters a card.
-      - A delayed message cancels the booking if it's still unpaid.
-      - Abandoned checkouts time out, and the count goes back up.
     alternatives:
       - Authorize the card first, then book and capture, voiding the authorization if the room is gone.
-    followUp:
-      - What happens to the room while the guest is paying?
-      - A guest starts to book and walks away. What then?
     hints:
       - Paying takes minutes, which is too long for a database lock.
       - The claim needs an end.
@@ -564,16 +405,6 @@ points:
     level: 4
     term: overbooking
     text: Deliberate overbooking raises the sellable limit and leaves the concurrency control unchanged.
-    examples:
-      - Allow reserved up to 110% of the total.
-      - Overbooking is just a per-hotel setting in the condition.
-      - Store a sellable count apart from the physical count.
-      - Hotels oversell to cover no-shows, but the cap is still strict.
-      - It's a business policy, not a reason to relax consistency.
-      - Revenue management adjusts the allowance for each night.
-    followUp:
-      - A hotel expects no-shows and wants to sell more rooms than it has. What changes?
-      - How would you support selling beyond physical capacity?
     hints:
       - There is still a limit.
       - Only one number has to change.
@@ -595,13 +426,6 @@ points:
     weight: misconception
     term: check-then-insert
     text: A check-then-insert sequence that looks for overlapping reservations is safe inside any transaction.
-    examples:
-      - It's in a transaction, so ACID prevents double booking.
-      - Count the overlapping bookings, and insert if there's room, between BEGIN and COMMIT.
-      - "@Transactional takes care of the race."
-      - Postgres's default isolation stops two people from booking the same dates.
-      - Repeatable read means that nobody can insert a conflicting reservation.
-      - SELECT FOR UPDATE on the overlapping reservations locks the dates even if there are none.
     advice: Make competing bookings touch the same row or constraint, because default isolation doesn't protect rows that don't exist yet.
     learn:
       - question phantom-room-booking
@@ -623,13 +447,6 @@ points:
     weight: misconception
     term: long-held locks
     text: The inventory rows need long-held locks until the guest has paid.
-    examples:
-      - Hold SELECT FOR UPDATE while the user enters their card.
-      - Keep the transaction open through the payment call.
-      - A pessimistic lock for the ten-minute checkout only affects that one room.
-      - We commit once the guest finishes paying, and roll back if they leave.
-      - The database lock is the hold.
-      - Lock the dates at the start of checkout and release them at the end.
     advice: Commit the hold at once, because a lock on a count blocks every room of that type.
     learn:
       - question hot-row-ceiling
@@ -650,16 +467,6 @@ points:
     weight: must
     term: reconciliation
     text: Payments are retried with the same key, and reconciliation confirms or refunds any booking that a crash left unfinished.
-    examples:
-      - If we crash after charging, a job checks with the provider and completes the reservation.
-      - A payment timeout is unknown, so query it before releasing the room.
-      - Use the reservation ID as the charge's dedupe key.
-      - "Saga: hold, charge, confirm, with a refund as the compensation."
-      - Match the provider's charges against bookings every day.
-      - Stuck pending reservations are resolved from the payment webhook or by polling.
-    followUp:
-      - The card is charged, and your server crashes before confirming. What happens?
-      - How do you keep payments and reservations in agreement?
     hints:
       - No transaction covers both systems.
       - Something has to come back to unfinished bookings.
@@ -684,16 +491,6 @@ points:
     weight: must
     term: graceful degradation
     text: When search is overloaded or down, graceful degradation affects only search while bookings keep working.
-    examples:
-      - If Elasticsearch fails, serve stale cached results and keep booking up.
-      - Never fall back to the primary for search traffic.
-      - Shed searches before reservations.
-      - Bulkhead the two paths so that a search outage doesn't stop checkout.
-      - Rate limit scrapers, and drop expensive filters under load.
-      - Direct hotel pages and existing reservations still work without the index.
-    followUp:
-      - Your search cluster goes down at the peak. What still works?
-      - What do you sacrifice first under overload?
     hints:
       - One path earns the money.
       - Be careful about where the failed traffic goes.
@@ -718,16 +515,6 @@ points:
     weight: should
     term: index lag
     text: Beyond errors and latency, monitor index lag, bookings that fail as sold out, and any oversold night.
-    examples:
-      - Alarm when the indexer is more than a minute behind.
-      - Track how often a search result turns out to be unavailable.
-      - A job checks that the counts match the reservations.
-      - Watch bookings per minute against last week.
-      - Page if reserved ever exceeds the limit.
-      - "Dashboard: CDC lag, expired holds and payment failures."
-    followUp:
-      - What do you watch in production?
-      - How would you notice that search is showing rooms that are gone?
     hints:
       - Stale answers still return 200.
       - Guests find out at the next step.
@@ -752,16 +539,6 @@ points:
     level: 4
     term: synchronous standby
     text: A synchronous standby in another zone means that a failover loses no confirmed booking.
-    examples:
-      - Run Multi-AZ with synchronous replication for an RPO of zero.
-      - Aurora commits to a quorum across zones before we confirm.
-      - Promoting an async replica could lose reservations and resell the rooms.
-      - Bookings pause for a minute during failover, and clients retry.
-      - Only acknowledge once the write is in two Availability Zones.
-      - Automatic failover to a hot standby, plus point-in-time backups.
-    followUp:
-      - The booking database's primary dies. What do guests experience?
-      - How do you make sure that a confirmed booking survives a failure?
     hints:
       - Think about the last writes before the crash.
       - They need to be somewhere else before you confirm.
@@ -787,18 +564,8 @@ points:
     level: 5
     term: home Region
     text: Search is replicated to every Region, while each hotel's inventory is written in one home Region.
-    examples:
-      - Read locally everywhere, but route bookings to the Region that owns the hotel.
-      - Single writer per property, so there are no cross-Region conflicts.
-      - Multi-master with last writer wins would double book.
-      - European hotels are mastered in Europe, with async copies for search.
-      - One extra ocean round trip is fine for a booking.
-      - On Regional failover, fence the old owner and reconcile before selling again.
     alternatives:
       - A database that commits through consensus across Regions, at the cost of slower writes.
-    followUp:
-      - How would you serve travelers on three continents?
-      - What changes when you run in several Regions?
     hints:
       - Searches and bookings have different needs.
       - Two Regions must not both sell the last room.
@@ -823,16 +590,6 @@ points:
     weight: must
     term: consistency trade-off
     text: "States the consistency trade-off: search is eventually consistent and booking is strongly consistent, so a listed room is sometimes gone."
-    examples:
-      - Availability for search, consistency for reservations.
-      - I accept stale results in exchange for speed and scale.
-      - Now and then a guest clicks on a room that just sold out.
-      - AP on the read path, CP on the write path.
-      - The cost of a separate index is lag and another system to run.
-      - We'd rather refuse a booking than oversell.
-    followUp:
-      - What did you give up in this design?
-      - Where can a traveler notice your compromises?
     hints:
       - Compare what search shows with what booking knows.
       - Name the benefit and the price.
@@ -856,16 +613,6 @@ points:
     weight: should
     term: next bottleneck
     text: Names the next bottleneck, such as search capacity when the cache is cold or contention for one hotel.
-    examples:
-      - The search cluster breaks first if the hit rate drops.
-      - A big event makes one hotel's rows hot.
-      - The single booking primary is my weakest point.
-      - At 10x, indexing all the price changes becomes the limit.
-      - Scrapers with unique queries would bypass the cache.
-      - The biggest risk is a cold cache at peak.
-    followUp:
-      - What breaks first as traffic grows?
-      - Which part of this design worries you most?
     hints:
       - Look at where most of the requests go.
       - Ask which assumption that part's size depends on.
@@ -891,16 +638,6 @@ points:
     level: 5
     term: index rebuild
     text: The index is derived data, so an index rebuild can run beside the live one and search can evolve without downtime.
-    examples:
-      - Build a new index from a snapshot, catch up from the stream and swap the alias.
-      - Blue-green reindexing for schema changes.
-      - We can always regenerate search from the source of truth.
-      - Shadow queries against the new cluster before moving traffic.
-      - Keep the old index updated so that we can roll back.
-      - Backfill plus change replay lets us replace the search engine later.
-    followUp:
-      - Next year, search needs a different schema or engine. How do you get there?
-      - How do you recover from an index that has been wrong for a week?
     hints:
       - The index isn't the source of truth.
       - Bookings continue while you copy.
@@ -919,14 +656,3 @@ points:
         - option: Apply live changes during the build, and let snapshot rows overwrite them
           why: Older snapshot rows would replace newer data.
       explanation: A snapshot plus every change since its position gives a complete copy.
-twists:
-  - Hotels now sell the same rooms on other sites too, and they tell us a few seconds later. What changes?
-  - A concert is announced, and 50,000 people try to book the same 20 hotels. What breaks first?
-  - Travelers want to search for any three nights in June. How do you support that?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time your system made a promise to a customer that it couldn't keep. What did you do?
-  - name: Are Right, A Lot
-    question: Tell me about a time you had to decide where stale data was acceptable.
-  - name: Invent and Simplify
-    question: Tell me about a time you chose a simpler design than the one that others expected.

@@ -8,9 +8,6 @@ points:
     facts:
       - overselling
       - consistency
-    followUp:
-      - What would you ask about correctness?
-      - Which mistakes can the business tolerate?
     hints:
       - Think about the last unit.
       - Looking and buying may need different guarantees.
@@ -25,9 +22,6 @@ points:
     facts:
       - hot-products
       - traffic
-    followUp:
-      - What would you like to know about the load?
-      - Which traffic pattern would worry you?
     hints:
       - Totals can hide a problem.
       - Think about a deal of the day.
@@ -38,16 +32,6 @@ points:
     weight: must
     term: write rate
     text: The average write rate is about 580 stock changes per second.
-    examples:
-      - 50M changes a day is about 580 a second.
-      - Roughly 600 writes per second.
-      - ~580 wps avg
-      - Updates average under a thousand a second.
-      - Fifty million over 86,400 is close to 600.
-      - We change stock about 35,000 times a minute.
-    followUp:
-      - How often does stock change?
-      - What load must the source of truth take?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -72,16 +56,6 @@ points:
     weight: should
     term: stock table size
     text: The stock table size is about 50 GB, so size alone is no reason to shard.
-    examples:
-      - 500M rows at 100 bytes is 50 GB.
-      - Current stock is only 50 gigs.
-      - ~50 GB of counts
-      - The table fits in memory at about 50 GB.
-      - Ten rows per SKU comes to 0.05 TB.
-      - Half a billion small records take 50 GB.
-    followUp:
-      - How large is the current state?
-      - Would the counts fit on one machine?
     hints:
       - There is a record per SKU and site.
       - Not every site has every SKU.
@@ -103,16 +77,6 @@ points:
     weight: should
     term: ledger growth
     text: The ledger growth is about 3.7 TB per year.
-    examples:
-      - 10 GB a day is 3.7 TB a year.
-      - History adds nearly 4 TB annually.
-      - ledger ~3.65 TB/yr
-      - Seven years of movements is about 26 TB.
-      - The audit log grows by 300 GB a month.
-      - 18 billion entries a year take 3.7 terabytes.
-    followUp:
-      - How much history do you keep?
-      - Which data grows without limit?
     hints:
       - Every change leaves an entry.
       - Work out one day first.
@@ -134,16 +98,6 @@ points:
     weight: must
     term: reservation API
     text: The reservation API has separate calls to reserve, confirm and release units.
-    examples:
-      - POST /reservations, then confirm or cancel.
-      - Hold first and commit after payment.
-      - reserve / commit / release
-      - Checkout gets back a reservation ID.
-      - A failed payment gives the units back.
-      - reserve(orderId, items) returns a hold.
-    followUp:
-      - Which calls does checkout make?
-      - What does the API look like?
     hints:
       - Payment takes time and can fail.
       - Claiming a unit and selling it are different steps.
@@ -166,16 +120,6 @@ points:
     level: 4
     term: idempotency key
     text: An idempotency key makes a retried reservation return the original hold.
-    examples:
-      - Use the order ID to dedupe reserves.
-      - A retry must not take stock twice.
-      - client token on reserve
-      - Same key, same reservation.
-      - A unique constraint on order and line stops duplicates.
-      - Replays return the stored result.
-    followUp:
-      - What does checkout do after a timeout?
-      - What if a response is lost?
     hints:
       - The first attempt may have worked.
       - The server must recognize the request.
@@ -199,16 +143,6 @@ points:
     weight: must
     term: on-hand and reserved quantities
     text: Each SKU and warehouse has a record with on-hand and reserved quantities.
-    examples:
-      - The key is (sku, warehouse).
-      - Available is on hand minus reserved.
-      - "stock: sku, fc, on_hand, reserved"
-      - Track physical and promised units separately.
-      - One row per product per site.
-      - Partition by SKU and sort by warehouse.
-    followUp:
-      - How do you represent stock?
-      - What does your main table look like?
     hints:
       - Location matters.
       - A sold unit stays on the shelf for a while.
@@ -231,16 +165,6 @@ points:
     level: 4
     term: append-only ledger
     text: An append-only ledger records every stock movement with its reason.
-    examples:
-      - Each change also inserts a movement row.
-      - Counts can be rebuilt from the history.
-      - audit log of deltas
-      - Never overwrite without recording why.
-      - Event source the receipts, picks and adjustments.
-      - Corrections are new entries.
-    followUp:
-      - How would you explain a wrong count?
-      - What would an auditor need?
     hints:
       - A balance doesn't say how it arose.
       - Think about how banks do it.
@@ -264,16 +188,6 @@ points:
     weight: must
     term: cached availability
     text: Product pages use cached availability, while reservations go to the source of truth.
-    examples:
-      - Browse from Redis and buy from the database.
-      - The in-stock badge can be a bit stale.
-      - reads eventual, writes strong
-      - Keep a separate read model of availability.
-      - Checkout never trusts the cache.
-      - Page views don't touch the primary.
-    followUp:
-      - How do you serve product pages?
-      - Do all callers need the same guarantees?
     hints:
       - Most requests only look.
       - A stale badge is cheaper than a broken promise.
@@ -295,16 +209,6 @@ points:
     weight: must
     term: warehouse selection
     text: The warehouse selection weighs stock, delivery time and the cost of splitting an order.
-    examples:
-      - Pick the cheapest site that meets the promise.
-      - Prefer one warehouse that has everything.
-      - "sourcing: distance, splits, capacity"
-      - Rank the fulfillment centers and try them in turn.
-      - If the nearest is out, use the next one.
-      - An allocator decides where each line ships from.
-    followUp:
-      - Where does an order's stock come from?
-      - What do you do when several sites have the item?
     hints:
       - Each package costs money.
       - The best site for one item may not be best for the order.
@@ -327,18 +231,8 @@ points:
     level: 4
     term: change data capture
     text: Views and other services learn of stock changes through change data capture.
-    examples:
-      - Stream the database log to update the cache.
-      - Use an outbox instead of dual writes.
-      - DynamoDB Streams -> availability view
-      - Debezium publishes each committed change.
-      - Search subscribes to stock events.
-      - Events carry a version so that old ones are ignored.
     alternatives:
       - Write the event to a transactional outbox.
-    followUp:
-      - How do other systems learn that stock changed?
-      - What keeps the copies current?
     hints:
       - A server can crash between two writes.
       - The database already has a log.
@@ -363,13 +257,6 @@ points:
     weight: misconception
     term: read-then-write transaction
     text: A plain read-then-write transaction is enough to prevent overselling.
-    examples:
-      - Read the count, and if it's positive, write it back.
-      - BEGIN and COMMIT make it safe.
-      - ACID means no races
-      - I check availability first, so we can't oversell.
-      - Postgres handles that automatically.
-      - SELECT, then UPDATE in one transaction.
     advice: Make the check part of the write, because default isolation levels allow this race.
     learn:
       - question lost-update-remedies
@@ -390,19 +277,9 @@ points:
     weight: must
     term: conditional update
     text: A conditional update reserves units only if enough are still available.
-    examples:
-      - UPDATE ... WHERE available >= qty.
-      - Use a DynamoDB condition expression.
-      - atomic check-and-decrement
-      - Zero rows updated means sold out.
-      - The database decides who gets the last unit.
-      - Compare and set on the row.
     alternatives:
       - Lock the row with SELECT FOR UPDATE.
       - Send each SKU's changes through a single writer.
-    followUp:
-      - Two people want the last unit. What happens?
-      - How do you keep concurrent orders correct?
     hints:
       - There is a gap between reading and writing.
       - The store can evaluate a rule for you.
@@ -426,16 +303,6 @@ points:
     weight: must
     term: reservation expiration
     text: A reservation expiration returns abandoned units to stock without racing a confirmation.
-    examples:
-      - Holds last ten minutes.
-      - A sweeper releases expired reservations.
-      - TTL on the hold, then restock
-      - Abandoned checkouts give their units back.
-      - Confirm only works while the hold is active.
-      - A delayed message cancels unpaid holds.
-    followUp:
-      - What if a customer never finishes paying?
-      - How does a hold end?
     hints:
       - Callers can vanish.
       - Two things may try to end a hold at once.
@@ -460,16 +327,6 @@ points:
     level: 4
     term: hot SKU
     text: A hot SKU's units are split into buckets or allocated in batches to get past one row's limit.
-    examples:
-      - Shard the counter into ten rows.
-      - Queue the deal's orders and decrement in batches.
-      - "flash sale: split stock, escrow"
-      - Give each server an allowance.
-      - One row lock caps the throughput.
-      - Hand out tokens for the available units.
-    followUp:
-      - What happens when everyone wants one product?
-      - Where is the limit during a deal?
     hints:
       - Writes to a row take turns.
       - Units are interchangeable.
@@ -495,18 +352,8 @@ points:
     level: 4
     term: compensating release
     text: A multi-item order reserves each line and uses a compensating release if one fails.
-    examples:
-      - Run a saga across the SKUs.
-      - If one item is out, give back the others.
-      - reserve each, roll back on failure
-      - Lines on different shards don't need 2PC.
-      - Undo the partial holds.
-      - All or nothing, through compensation.
     alternatives:
       - Reserve all lines in one transaction, locking them in a fixed order.
-    followUp:
-      - What if only part of an order is available?
-      - How do you reserve several products?
     hints:
       - They may be on different shards.
       - A hold can be undone.
@@ -530,13 +377,6 @@ points:
     weight: misconception
     term: distributed lock
     text: A distributed lock with a timeout makes a stock update safe without any check in the database.
-    examples:
-      - Take a Redis lock on the SKU, and then write.
-      - Redlock prevents overselling.
-      - SETNX with a TTL, then update
-      - Only the lock holder can ever write.
-      - With a lock we need no conditional update.
-      - The lease guarantees one writer at a time.
     advice: Enforce the rule in the database, because a paused server can outlive its lock.
     learn:
       - run lock/lease-expired-in-pause
@@ -557,16 +397,6 @@ points:
     weight: must
     term: event deduplication
     text: Warehouse updates use event deduplication, so a resend after an outage is applied once.
-    examples:
-      - Each scan has an ID that we remember.
-      - Track the last sequence number per site.
-      - idempotent consumer for receipts
-      - The warehouse buffers offline and replays.
-      - A duplicate receipt must not add stock twice.
-      - Skip events that are already in the ledger.
-    followUp:
-      - What happens when a warehouse reconnects?
-      - How do you handle an unreliable feed?
     hints:
       - The sender doesn't know what arrived.
       - Adding twice is not harmless.
@@ -588,16 +418,6 @@ points:
     weight: must
     term: cycle count reconciliation
     text: A cycle count reconciliation corrects the records when they drift from the shelves.
-    examples:
-      - Recount shelves and post adjustments.
-      - Compare with the warehouse system nightly.
-      - shrinkage -> adjustment entry
-      - Physical stock is the final truth.
-      - If a pick comes up short, fix the count and reroute.
-      - Audit our numbers against the bins.
-    followUp:
-      - What if the shelf and the database disagree?
-      - How do you deal with lost units?
     hints:
       - Software can be right and still not match the world.
       - Stock keeps moving during a count.
@@ -620,16 +440,6 @@ points:
     level: 5
     term: home Region
     text: Each stock record has one home Region, so a partition cannot sell a unit twice.
-    examples:
-      - A warehouse's rows have a single writer Region.
-      - Split the units between Regions in advance.
-      - no active-active on counters
-      - Last writer wins would lose decrements.
-      - Forward reservations to the owner.
-      - Fence the old Region before failing over.
-    followUp:
-      - What changes with a second Region?
-      - Who may sell a unit during a partition?
     hints:
       - Replication lags.
       - Each unit is in exactly one building.
@@ -653,13 +463,6 @@ points:
     weight: misconception
     term: asynchronous replica failover
     text: An asynchronous replica failover keeps the counts correct.
-    examples:
-      - Just promote the read replica.
-      - Replication means no data loss.
-      - async replica is fine for stock
-      - Redis with a replica can be the source of truth.
-      - The lag is too small to matter.
-      - Failover is invisible to orders.
     advice: Replicate reservations synchronously, because a lost write becomes a second sale.
     learn:
       - question async-replication-loss
@@ -680,13 +483,6 @@ points:
     weight: misconception
     term: single stock total
     text: A single stock total per product is enough, wherever the units are.
-    examples:
-      - Just keep one count per SKU.
-      - Sum the warehouses and sell from that.
-      - sku -> qty, done
-      - Location is shipping's problem.
-      - Units on trucks count as stock too.
-      - If the total is positive, we can promise it.
     advice: Track stock by location, because a promise depends on where the units are.
     check:
       question: A store keeps one stock total per product and atomically decrements it only while it is positive. The total is accurate, and every buyer is promised next-day delivery, which needs a nearby warehouse. What can go wrong?
@@ -705,16 +501,6 @@ points:
     weight: must
     term: consistency over availability
     text: Reservations favor consistency over availability, while browsing does the opposite.
-    examples:
-      - I'd rather refuse a sale than oversell.
-      - CP for checkout and AP for pages.
-      - fail closed on reserve
-      - Only the write path is strongly consistent.
-      - During a failover people can browse but not buy.
-      - I accept stale badges to protect the counts.
-    followUp:
-      - What is your main trade-off?
-      - What gives way during an outage?
     hints:
       - Compare a lost sale with a canceled order.
       - The answer differs by operation.
@@ -739,16 +525,6 @@ points:
     level: 5
     term: safety stock
     text: The safety stock for each product balances canceled orders against lost sales.
-    examples:
-      - Hold back a unit where counts are unreliable.
-      - Tune the buffer by the short-pick rate.
-      - buffer vs. lost revenue
-      - Don't sell the last two from an offline site.
-      - Price the cost of a cancellation.
-      - How close to zero we sell is a business dial.
-    followUp:
-      - How close to zero should you sell?
-      - How do you allow for records that are wrong?
     hints:
       - Some recorded units don't exist.
       - Hiding stock costs money too.
@@ -764,15 +540,3 @@ points:
         - option: Neither of them
           why: Books earn $7.50 on average.
       explanation: The break-even error rate is 20%, so the policy should differ by product.
-
-twists:
-  - A warehouse floods while it holds 100,000 reservations. What happens?
-  - We want to sell stock that is still on a truck. What changes?
-  - Physical stores now sell from the same stock. How do you handle that?
-
-principles:
-  - name: Dive Deep
-    question: Tell me about a time two systems disagreed and you found out why.
-  - name: Customer Obsession
-    question: Tell me about a time you gave up revenue to keep a promise to customers.
-

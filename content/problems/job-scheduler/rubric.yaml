@@ -7,9 +7,6 @@ points:
     term: start delay
     text: Asks about the acceptable start delay and how long jobs run.
     facts: [start-precision, job-duration, latency]
-    followUp:
-      - What would you like to know about timing?
-      - Which questions about time would shape your design?
     hints:
       - A run has a start and an end.
       - A five-hour job needs different handling than a one-second job.
@@ -22,9 +19,6 @@ points:
     term: execution guarantee
     text: "Asks about the execution guarantee: whether it is better to run a job twice or not at all when something fails."
     facts: [execution-guarantee]
-    followUp:
-      - Which guarantees would you like to confirm?
-      - What would you ask about a machine that dies in the middle of a job?
     hints:
       - You can't know how far the job got.
       - You must either run it again or leave it.
@@ -38,9 +32,6 @@ points:
     term: time zone
     text: Asks which time zone recurring jobs follow and what happens to missed runs.
     facts: [time-zones, missed-runs]
-    followUp:
-      - What is unclear about "every day at nine"?
-      - What would you ask about recurring jobs?
     hints:
       - Nine o'clock depends on where you are.
       - In many places, one day a year has only 23 hours.
@@ -53,9 +44,6 @@ points:
     term: tenant isolation
     text: Asks whose code runs and what tenant isolation teams need.
     facts: [job-type, tenant-isolation]
-    followUp:
-      - What would you ask about the jobs themselves?
-      - What do you need to know about the teams that share this?
     hints:
       - Someone else wrote the code.
       - It may be faulty, or there may be a million copies of it.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: average job rate
     text: The average job rate is about 600 starts per second.
-    examples:
-      - 50M a day over 86,400 seconds is about 580 per second.
-      - Roughly 600 executions a second.
-      - Average dispatch rate is ~600 QPS.
-      - That's around 35,000 jobs a minute.
-      - 50e6 / 1e5, so call it 500 to 600 a second.
-      - Steady state is only a few hundred runs per second, about 600.
     estimates:
       - name: average starts per second
         question: How many jobs start per second on average?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [average, job, run, start, execution]
         calculation: 50 million ÷ 86,400 seconds ≈ 600 per second.
-    followUp:
-      - What load does the scheduler see on a normal day?
-      - How often does a job start?
     hints:
       - Begin with the daily total.
       - A day has 86,400 seconds.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: midnight peak
     text: Schedules cluster on the hour, so the midnight peak of about 60,000 jobs per second shapes the design.
-    examples:
-      - At 100x, midnight brings 60k jobs per second.
-      - Everyone writes 0 0 * * *, so the spike is about 58,000 a second.
-      - The top-of-the-hour burst is what we have to design for.
-      - 300,000 jobs come due within five seconds at midnight.
-      - 'peak: 600 x 100 = 60,000/s'
-      - Cron traffic is spiky, two orders of magnitude over the mean.
     estimates:
       - name: peak jobs due per second
         question: How many jobs come due per second at the midnight peak?
@@ -111,9 +82,6 @@ points:
         unit: per second
         keywords: [peak, midnight, spike, burst]
         calculation: 600 per second × 100 = 60,000 per second.
-    followUp:
-      - Which second of the day is the busiest, and how busy is it?
-      - How evenly is the load spread?
     hints:
       - Think about when you would schedule a nightly job.
       - Few people choose 12:07.
@@ -125,13 +93,6 @@ points:
     weight: should
     term: Little's law
     text: By Little's law, about 6,000 jobs are running at a time on average.
-    examples:
-      - 600 per second times 10 seconds is 6,000 concurrent jobs.
-      - We need about 6k worker slots in steady state.
-      - Little's law gives roughly 5,800 in flight.
-      - 'Arrival rate times duration: six thousand running at once.'
-      - concurrency = 580 x 10 s
-      - On average 6,000 containers are busy.
     estimates:
       - name: average concurrent jobs
         question: How many jobs are running at the same time on average?
@@ -139,9 +100,6 @@ points:
         unit: count
         keywords: [concurrent, running, slots, workers, flight]
         calculation: 600 per second × 10 seconds = 6,000 jobs.
-    followUp:
-      - How much worker capacity do you need?
-      - How many jobs are in progress at a typical moment?
     hints:
       - You know how often they start and how long they take.
       - Multiply the rate by the duration.
@@ -153,16 +111,6 @@ points:
     weight: should
     term: time-zone-aware schedule
     text: The API takes a time-zone-aware schedule, a cron expression with a named time zone, so that local schedules survive daylight saving changes.
-    examples:
-      - POST /jobs with a cron string and an IANA zone like Europe/Berlin.
-      - Store the zone name, not the offset, and compute each next run in UTC.
-      - The request has either runAt or cron plus timezone.
-      - Recompute the fire time from the local rule so that DST is handled.
-      - 'schedule: {cron, tz}'
-      - Nine a.m. in New York isn't a fixed UTC hour, so the job carries its location.
-    followUp:
-      - What does a team send in order to create a recurring job?
-      - How do you represent "every day at nine" in your API?
     hints:
       - Teams mean their own local time.
       - The distance from UTC changes twice a year.
@@ -185,16 +133,6 @@ points:
     weight: should
     term: at-least-once execution
     text: Jobs have at-least-once execution, so each one gets a stable run ID to use as an idempotency key.
-    examples:
-      - Job authors must make their handlers idempotent.
-      - We pass an execution ID that stays the same across retries.
-      - Delivery is at-least-once, and the job dedupes on job ID plus scheduled time.
-      - The contract says that it may run twice, so use the run key for side effects.
-      - RUN_ID env var lets the task detect a repeat.
-      - A retried billing job checks whether that occurrence was already processed.
-    followUp:
-      - What do the people who write jobs need to know?
-      - What is the contract between your platform and a job?
     hints:
       - A job may be started again after it did its work.
       - It needs a way to recognize that.
@@ -218,18 +156,8 @@ points:
     weight: must
     term: sharded time buckets
     text: Use sharded time buckets to index due jobs, so that they are cheap to find and midnight is not one hot partition.
-    examples:
-      - Partition key is the minute plus a hash suffix.
-      - Index on next_run_at within each shard, with jobs hashed across shards.
-      - Bucket by time, and salt the key so that the top of the hour spreads out.
-      - PK = 2026-01-01T00:00#17, SK = job ID.
-      - Each scheduler range-scans its own partitions for due rows.
-      - Several Redis sorted sets scored by fire time.
     alternatives:
       - Jobs are hashed to shards, and each shard keeps a timing wheel that is rebuilt from the database.
-    followUp:
-      - How do you find the jobs that are due among all of those stored?
-      - Which keys and indexes does your schedule need?
     hints:
       - You can't read every job each time.
       - The time alone would put all of midnight under one key.
@@ -252,16 +180,6 @@ points:
     weight: should
     term: run record
     text: Store a job's definition separately from its runs, with one run record for each that is keyed by job and scheduled time.
-    examples:
-      - A jobs table for schedules and an executions table for each occurrence.
-      - Runs have their own status, attempt count and timestamps.
-      - Unique key on (job_id, scheduled_at).
-      - The definition is a template, and each firing creates an instance row.
-      - Keep execution history apart from the cron entry, with a 30-day TTL.
-      - 'Entities: Job, Schedule, Execution.'
-    followUp:
-      - Which entities do you store?
-      - How do you record what happened to a recurring job last Tuesday?
     hints:
       - A recurring job is defined once and happens many times.
       - Two occurrences can be in different states at once.
@@ -284,16 +202,6 @@ points:
     weight: must
     term: next run time
     text: Jobs are stored with their next run time, and schedulers that find due jobs are separate from the workers that run them.
-    examples:
-      - A poller queries the database for due jobs and hands them to executors.
-      - Persist next_run_at and advance it each time the job fires.
-      - Split the control plane that decides when from the fleet that does the work.
-      - The scheduler never executes anything itself.
-      - Every second, select rows where the due time has passed and dispatch them.
-      - Job store -> dispatcher -> worker pool.
-    followUp:
-      - It is 8:59, and a job is due at 9:00. What happens until it runs?
-      - What are the main components, and what does each one do?
     hints:
       - Something has to watch the clock, and something has to do the work.
       - The schedule must survive a restart.
@@ -316,18 +224,8 @@ points:
     weight: must
     term: durable queue
     text: A durable queue holds due jobs, and workers pull from it when they have capacity.
-    examples:
-      - The scheduler pushes due runs to SQS, and workers consume them.
-      - A message queue buffers the midnight burst.
-      - Executors pull work at their own pace.
-      - Put RabbitMQ between the dispatcher and the workers.
-      - Spikes become a backlog, and we scale workers on its depth.
-      - Due tasks wait in a durable ready list until a slot frees up.
     alternatives:
       - Workers pull ready runs from a database table with SKIP LOCKED, in an order that an index serves.
-    followUp:
-      - At midnight, more jobs are due than you have workers. What happens?
-      - How does a due job get to a worker?
     hints:
       - The jobs have to wait somewhere.
       - A scheduler's memory is not a safe place.
@@ -352,16 +250,6 @@ points:
     level: 4
     term: per-team quotas
     text: Set per-team quotas, and keep long and short jobs in separate queues so that neither can block the rest.
-    examples:
-      - Per-tenant concurrency limits stop noisy neighbors.
-      - Round-robin across team queues and not one big FIFO.
-      - Hour-long jobs get their own worker pool.
-      - Use SQS fair queues keyed by team.
-      - Cap how many runs one customer can have in flight.
-      - Weighted fair scheduling, with separate lanes for quick and slow tasks.
-    followUp:
-      - One team starts a million jobs. What do the other teams notice?
-      - How do very different workloads share your workers?
     hints:
       - A single queue is served in order.
       - No one should be able to take every slot.
@@ -384,13 +272,6 @@ points:
     weight: misconception
     term: reactive autoscaling
     text: Reactive autoscaling will add workers in time for the midnight spike.
-    examples:
-      - We just autoscale on CPU when the burst hits.
-      - Size for the average and let the ASG handle peaks.
-      - Kubernetes will spin up more workers as the queue grows, so nothing is late.
-      - The top of the hour isn't a problem thanks to elastic scaling.
-      - A CloudWatch alarm on queue depth adds capacity instantly.
-      - No need to provision ahead, since the cloud scales on demand.
     advice: Add capacity before a known peak, because new machines take longer to start than the deadline allows.
     learn: [question scaling-comes-late]
     check:
@@ -411,18 +292,8 @@ points:
     weight: must
     term: conditional write
     text: A scheduler claims each due run with a conditional write, so only one of several schedulers wins.
-    examples:
-      - UPDATE runs SET status = 'queued' WHERE id = ? AND status = 'pending'.
-      - SELECT FOR UPDATE SKIP LOCKED keeps pollers from taking the same row.
-      - Optimistic locking on a version column decides who dispatches it.
-      - Compare-and-swap on next_run_at, and the loser moves on.
-      - A DynamoDB condition expression makes the claim atomic.
-      - Inserting the occurrence hits a unique constraint for the second scheduler.
     alternatives:
       - Each shard has one scheduler that holds a lease, and its writes are fenced.
-    followUp:
-      - You run three schedulers for availability. What happens when a job comes due?
-      - How do several schedulers work on the same schedule?
     hints:
       - They can all see the same row.
       - Only one of them should succeed in changing it.
@@ -446,16 +317,6 @@ points:
     weight: must
     term: lease
     text: A worker holds a lease that it renews with heartbeats, and another worker takes the job if the lease expires.
-    examples:
-      - If the worker dies, the visibility timeout lapses and SQS redelivers.
-      - Workers heartbeat every 20 seconds, and a reaper requeues silent runs.
-      - Acknowledge the message only after the job finishes.
-      - Long jobs keep extending their claim.
-      - locked_until passes, so someone else picks it up.
-      - Missed heartbeats mean that we reassign the task.
-    followUp:
-      - A worker disappears in the middle of a job. What happens?
-      - How do you tell a crashed job from one that is still running?
     hints:
       - A dead worker can't report anything.
       - A live one can keep saying so.
@@ -480,16 +341,6 @@ points:
     level: 4
     term: fencing token
     text: Each attempt carries a fencing token, so a late result from a worker that was replaced is rejected.
-    examples:
-      - Number the attempts and accept a completion only from the latest.
-      - A zombie worker's write fails because its epoch is stale.
-      - The status update is conditional on the attempt ID.
-      - A monotonically increasing token goes with each lease.
-      - After a GC pause, the old owner can't overwrite the new owner's result.
-      - complete(runId, attempt) returns 409 if the run has been reassigned.
-    followUp:
-      - A worker that you gave up on comes back and reports success. What happens?
-      - What if a worker was only slow and not dead?
     hints:
       - Two workers now believe that they own the run.
       - The store needs a way to tell them apart.
@@ -513,16 +364,6 @@ points:
     level: 4
     term: outbox
     text: Treat claimed runs as an outbox and resend any that never started, so that a crash before enqueuing loses nothing.
-    examples:
-      - A sweeper re-enqueues runs that are stuck in the queued state.
-      - Updating the database and sending to SQS is a dual write, so use a transactional outbox.
-      - Stream the runs table into the queue with CDC.
-      - The claim expires if the scheduler dies before publishing.
-      - Mark it dispatched only after the queue confirms the send.
-      - A reconciler looks for claimed rows that have no message.
-    followUp:
-      - A scheduler crashes halfway through dispatching a job. What happens to the run?
-      - Where could a run get lost between your components?
     hints:
       - Dispatching writes to two systems.
       - The database still shows what should have happened.
@@ -545,13 +386,6 @@ points:
     weight: misconception
     term: exactly-once execution
     text: A FIFO queue or a distributed lock guarantees exactly-once execution of every job.
-    examples:
-      - SQS FIFO guarantees exactly-once, so jobs never repeat.
-      - Kafka's exactly-once semantics mean that we don't need idempotency.
-      - A Redis lock ensures that each job executes once and only once.
-      - With deduplication IDs there can be no double runs.
-      - We delete the message when done, so it can't run twice.
-      - ZooKeeper gives us exactly-once execution.
     advice: Promise at-least-once execution, because a worker can crash after a side effect and before recording it.
     learn: [question exactly-once-claim, run sqs/duplicate]
     check:
@@ -571,13 +405,6 @@ points:
     weight: misconception
     term: leader election
     text: With leader election, only one scheduler can ever be active, so dispatching needs no other protection.
-    examples:
-      - ZooKeeper picks one leader, so two schedulers can never fire the same job.
-      - Only the primary dispatches, so there's no race.
-      - With an etcd lease, split brain is impossible.
-      - Active-passive schedulers remove the need for conditional writes.
-      - The node checks that it's the leader first, and that's enough.
-      - One elected master means no duplicates.
     advice: Protect the write itself, because a paused leader can keep acting after it has been replaced.
     learn: [question scheduler-leader-pause]
     check:
@@ -598,16 +425,6 @@ points:
     weight: must
     term: dead-letter queue
     text: A job that keeps failing goes to a dead-letter queue after a few attempts, and its owner is notified.
-    examples:
-      - Retry three times with backoff, then mark it failed and alert the team.
-      - Poison jobs end up in a DLQ.
-      - Set maxReceiveCount so that a crashing task can't loop forever.
-      - Cap the attempts and park the run for a human.
-      - After the last retry we page the job's owner.
-      - Count each delivery, and quarantine the job at the limit.
-    followUp:
-      - One job crashes every worker that runs it. How does that end?
-      - What happens to a job that never succeeds?
     hints:
       - It comes back after each crash.
       - Something has to keep count.
@@ -631,16 +448,6 @@ points:
     weight: must
     term: backlog
     text: After an outage, drain the backlog at a limited rate and run each recurring job once, not once per missed occurrence.
-    examples:
-      - Coalesce missed runs into a single execution.
-      - Throttle the catch-up so that we don't flatten downstream systems.
-      - The misfire policy is fire once and then resume the schedule.
-      - Work off overdue jobs gradually while new ones stay on time.
-      - Skip to the latest occurrence and don't replay ten of them.
-      - Rate-limited recovery, no thundering herd.
-    followUp:
-      - The schedulers were down for ten minutes. What happens when they return?
-      - How do you deal with jobs that are overdue?
     hints:
       - Hundreds of thousands of jobs are late.
       - A job that runs every minute has missed ten runs.
@@ -664,16 +471,6 @@ points:
     weight: must
     term: scheduling lag
     text: The key metric is scheduling lag, the time between when a job is due and when it starts.
-    examples:
-      - Alarm on p99 of actual start minus scheduled time.
-      - Watch the age of the oldest overdue run.
-      - A canary job fires every minute, and we page if it's late.
-      - Our SLI is the share of jobs that start within 60 seconds.
-      - Track dispatch delay per shard.
-      - Lateness matters more than CPU or queue length.
-    followUp:
-      - How do you know that the scheduler is healthy?
-      - Which one number would you page on?
     hints:
       - Think about what you promised the teams.
       - A stalled scheduler produces no errors.
@@ -697,16 +494,6 @@ points:
     level: 5
     term: independent cells
     text: Divide teams among independent cells and deploy to one at a time, which limits how many teams one failure affects.
-    examples:
-      - Use a cell-based architecture, each with its own database, queue and workers.
-      - Shuffle sharding keeps one bad tenant from hurting everyone.
-      - Roll out scheduler changes cell by cell, with bake time over midnight.
-      - The largest teams get a dedicated stack.
-      - Limit the blast radius to a slice of customers.
-      - A thin routing layer maps each team to an isolated copy of the system.
-    followUp:
-      - The whole company depends on this. How do you keep one fault from stopping every job?
-      - How do you contain a bad release or a harmful tenant?
     hints:
       - More replicas would run the same bug.
       - Jobs from different teams don't need to share anything.
@@ -730,18 +517,8 @@ points:
     weight: must
     term: long-running jobs
     text: The weakest point is long-running jobs, which lose hours of work whenever they are retried.
-    examples:
-      - My biggest concern is a five-hour job restarting from zero.
-      - Long-running tasks make deploys and retries expensive.
-      - The weak spot is multi-hour work, so I'd add checkpoints next.
-      - The bottleneck is the job store at midnight.
-      - I'm least happy with how we handle jobs that run for hours.
-      - With more time I'd let big jobs resume after a crash.
     alternatives:
       - The weakest point is the midnight burst on the job store and the workers.
-    followUp:
-      - What is the weakest part of your design?
-      - Which workloads does it serve poorly?
     hints:
       - Consider what a retry costs.
       - Think about the jobs that take five hours.
@@ -764,16 +541,6 @@ points:
     weight: should
     term: duplicate runs
     text: The main trade-off is accepting occasional duplicate runs in order to avoid missed ones.
-    examples:
-      - I chose at-least-once over at-most-once.
-      - We'd rather run twice than never, and job owners bear that cost.
-      - I gave up exactly-once in exchange for reliability.
-      - Duplicates are the price of retrying after a crash.
-      - The design favors completeness over uniqueness.
-      - Never skipping a job means that we sometimes repeat one.
-    followUp:
-      - What did you trade away in this design?
-      - Who pays for the guarantee that you chose?
     hints:
       - After a crash, you don't know whether the work was done.
       - You can err in one of two directions.
@@ -796,16 +563,6 @@ points:
     level: 5
     term: flexible start window
     text: Offer a flexible start window that spreads jobs out, because the midnight peak and not the average sets the cost of the fleet.
-    examples:
-      - Let teams opt in to jitter, such as any time within 15 minutes.
-      - Hash the job ID to an offset, like Jenkins's H syntax.
-      - Charge more for exact start times to flatten the peak.
-      - Most nightly jobs don't care about midnight, so smear them over the hour.
-      - We pay for idle capacity unless we reshape the demand.
-      - Default new schedules to a randomized minute.
-    followUp:
-      - Your workers are idle most of the day. How would you reduce the cost?
-      - How would you evolve the product as the peak grows?
     hints:
       - The fleet is sized for a few seconds per day.
       - Ask whether all of those jobs really need that moment.
@@ -821,15 +578,3 @@ points:
         - option: 50,000
           why: That is what a one-minute window needs.
       explanation: 300,000 jobs over 600 seconds is 500 per second, and each runs for 10 seconds.
-
-twists:
-  - Jobs can now depend on each other, so B starts only when A has succeeded. What changes?
-  - A team needs to be sure that two runs of its job never overlap. How do you provide that?
-  - The scheduler has to move to another Region on Sunday without missing a run. How do you do it?
-principles:
-  - name: Ownership
-    question: Tell me about a time you took responsibility for a job or process that nobody owned.
-  - name: Earn Trust
-    question: Tell me about a time you had to tell other teams that a platform they depended on had failed.
-  - name: Learn and Be Curious
-    question: Tell me about a time something that looked simple turned out to be hard. What did you learn?

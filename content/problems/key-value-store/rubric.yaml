@@ -6,9 +6,6 @@ points:
     term: network partition
     text: Asks whether availability or consistency comes first during a network partition.
     facts: [partition-behavior, consistency, priorities]
-    followUp:
-      - What would you ask about the guarantees that the store gives?
-      - What do you need to know about behavior when machines can't reach each other?
     hints:
       - There are two guarantees that you cannot always have together.
       - A cart is not a bank account.
@@ -25,9 +22,6 @@ points:
     term: request rate
     text: Asks about the value size, the request rate and the latency target.
     facts: [traffic, data-size, latency, value-limits]
-    followUp:
-      - What would you ask about the workload?
-      - Which numbers do you need before you start?
     hints:
       - A store for photos looks different from a store for carts.
       - Think about size, volume and speed.
@@ -40,9 +34,6 @@ points:
     term: single-key operations
     text: Asks whether single-key operations are enough, or whether scans and conditional writes are needed.
     facts: [operations, features, out-of-scope]
-    followUp:
-      - What would you ask about how applications use the store?
-      - What do you need to know before you choose how to lay out the keys?
     hints:
       - Keeping keys in order has a cost.
       - Hashed keys cannot be listed by range.
@@ -55,13 +46,6 @@ points:
     learn: [lesson estimation]
     term: replicated storage
     text: With three-way replication, 100 TB becomes 300 TB of replicated storage, which takes 75 machines, or about 100 with headroom.
-    examples:
-      - 100 TB times three replicas is 300 TB.
-      - At 4 TB per box we need 75 nodes, so call it 100.
-      - RF=3 -> 300TB raw
-      - I'd run about a hundred servers to leave room for compaction and failures.
-      - Three copies triple the disk footprint to 0.3 PB.
-      - Seventy-five machines would be completely full.
     estimates:
       - name: replicated storage
         question: How much storage do you need, including all copies?
@@ -75,9 +59,6 @@ points:
         unit: count
         keywords: [machines, nodes, servers, hosts]
         calculation: 300 TB ÷ 4 TB = 75 machines.
-    followUp:
-      - How large does the cluster have to be?
-      - How much hardware would you order?
     hints:
       - Each value is stored more than once.
       - Leave room for the day when some machines are missing.
@@ -89,13 +70,6 @@ points:
     weight: should
     term: per-node load
     text: Each request reaches several replicas, so the per-node load is up to 15,000 operations per second.
-    examples:
-      - 500k times 3 over 100 nodes is 15k ops each.
-      - Every machine sees 10 to 15 thousand requests a second.
-      - It's 5,000 per server before replication and triple that after.
-      - 1.5M replica ops/s total, 15k/node
-      - Fan-out to the copies multiplies the per-host QPS by three.
-      - One box has to sustain about 15,000 reads and writes per second.
     estimates:
       - name: peak load per machine
         question: If you use all 100 machines and every request goes to every copy, how many operations per second does each machine run at the peak?
@@ -103,9 +77,6 @@ points:
         unit: per second
         keywords: [node, machine, server, host, each]
         calculation: 500,000 × 3 ÷ 100 = 15,000 per second.
-    followUp:
-      - How much traffic does one machine see?
-      - Can each machine keep up at the peak?
     hints:
       - A write goes to every copy.
       - Multiply by the copies, and divide by the machines.
@@ -118,16 +89,6 @@ points:
     weight: must
     term: version context
     text: A get returns the value with a version context, which the next put passes back to say what it replaces.
-    examples:
-      - get(key) returns values plus a context, and put(key, value, context) writes.
-      - The client echoes the version it read when it updates.
-      - Reads hand back an opaque causality token.
-      - GET /kv/k -> value + vclock header; PUT sends it back
-      - The API is get, put and delete, with version metadata on each.
-      - A write says which version it's based on, so we can tell an overwrite from a conflict.
-    followUp:
-      - What does the API look like?
-      - What do a read and a write each take and return?
     hints:
       - The store must tell an update from a conflicting write.
       - Only the client knows what it had seen.
@@ -152,16 +113,6 @@ points:
     level: 4
     term: timed-out write
     text: A timed-out write may still take effect, so updates must be safe to retry.
-    examples:
-      - A put that fails to reach quorum isn't rolled back.
-      - After a timeout the outcome is unknown, so retries must be idempotent.
-      - Set the quantity to 2 rather than add one, so a replay is harmless.
-      - error != not applied; use op IDs
-      - One replica may have the value even though the client saw a failure.
-      - Each cart change has a unique ID, which makes a duplicate a no-op.
-    followUp:
-      - What can a caller conclude when a put returns an error?
-      - What should a client do when it gets no response to a write?
     hints:
       - Some replicas may have stored it.
       - Nothing undoes a partial write.
@@ -187,19 +138,9 @@ points:
     learn: [lesson storage-engines]
     term: LSM tree
     text: Each node stores data in an LSM tree, with a write-ahead log, a memtable and sorted files that are compacted later.
-    examples:
-      - Append to a commit log, update the memtable, and flush to SSTables.
-      - I'd use RocksDB as the local engine.
-      - Writes are sequential on disk and merged in the background.
-      - WAL + memtable + compaction, bloom filters for reads
-      - A log-structured engine suits this write-heavy load.
-      - The node logs the change first, then buffers it in a sorted in-memory table.
     alternatives:
       - Use an append-only log with an in-memory hash index, as Bitcask does.
       - Use a B-tree with a write-ahead log.
-    followUp:
-      - What does one machine do with a write, all the way down to the disk?
-      - How is the data stored on each node?
     hints:
       - Disks are fastest when they write sequentially.
       - Think of a log, then memory, then files.
@@ -222,18 +163,8 @@ points:
     weight: must
     term: vector clocks
     text: Vector clocks detect concurrent writes, and both versions are kept for the application to merge.
-    examples:
-      - Use version vectors, and return siblings when neither dominates.
-      - The cart service merges the conflicting versions with a union.
-      - After the partition heals we keep both carts and reconcile on read.
-      - vclock per value; concurrent -> client resolves
-      - Model the cart as an OR-set CRDT so replicas converge.
-      - Per-node counters show that two updates didn't see each other, so neither is dropped.
     alternatives:
       - Store the cart as a CRDT, such as an observed-remove set.
-    followUp:
-      - Two people change one cart on opposite sides of a partition. What is in it afterward?
-      - What do you store with a value so that replicas can reconcile it?
     hints:
       - Neither write came after the other.
       - Keep both, and let something that understands carts combine them.
@@ -259,19 +190,9 @@ points:
     weight: must
     term: consistent hashing
     text: Keys are partitioned by consistent hashing with virtual nodes, so a new machine takes a little data from many others.
-    examples:
-      - Put nodes and keys on a hash ring and walk clockwise.
-      - Each server owns a few hundred vnodes to even out the load.
-      - Adding a machine moves only about 1/N of the keys.
-      - token ring + virtual nodes
-      - Hash into a fixed set of partitions and assign those to hosts.
-      - I'd shard with consistent hashing so rebalancing is incremental.
     alternatives:
       - Hash keys into many fixed partitions, and keep a map from partitions to nodes.
       - Use rendezvous hashing.
-    followUp:
-      - How do you decide which machine holds a key?
-      - What happens to the data when you add a machine?
     hints:
       - Most keys should stay where they are when the cluster grows.
       - Put keys and machines on the same circle.
@@ -298,16 +219,6 @@ points:
     weight: must
     term: replica placement
     text: Replica placement gives each key three replicas in different zones, and any of them can coordinate a request.
-    examples:
-      - Replicate every key to the next three distinct nodes, one per AZ.
-      - RF=3 with rack-aware placement.
-      - It's leaderless, so any node can act as coordinator and forward to the copies.
-      - preference list of 3, spread across zones
-      - Keep a copy in each data center so losing one loses nothing.
-      - The node that gets the request sends it to all the owners of that key.
-    followUp:
-      - Where is a cart after its machine is destroyed?
-      - How many copies do you keep, and where?
     hints:
       - The copies shouldn't share a building.
       - Continue around the ring, and skip machines that fail together.
@@ -330,16 +241,6 @@ points:
     weight: must
     term: quorum
     text: Reads and writes each use a quorum of two out of three replicas, so the two sets overlap.
-    examples:
-      - N=3, W=2, R=2.
-      - With R + W > N a read always includes a node that has the write.
-      - Acknowledge once a majority has stored it, and read from a majority too.
-      - QUORUM reads + writes, tunable per call
-      - We wait for two of the three copies in both directions.
-      - The read set and the write set must intersect.
-    followUp:
-      - How many copies must respond before you answer the client?
-      - How does a read find the most recent write?
     hints:
       - Waiting for all is slow, and waiting for one is often stale.
       - The readers should meet the writers.
@@ -365,13 +266,6 @@ points:
     weight: misconception
     term: modulo hashing
     text: Modulo hashing over the number of machines is a good way to place keys in a growing cluster.
-    examples:
-      - The node is hash(key) % N.
-      - Just mod by the server count, and bump N when we add one.
-      - With modulo hashing, a new machine only takes its own share.
-      - shard = crc32(k) mod numNodes
-      - We divide the hash by the number of servers and use the remainder.
-      - Mod N spreads keys evenly, so scaling out is easy.
     advice: Decouple placement from the machine count, because changing the modulus moves nearly every key.
     learn:
       - lesson sharding
@@ -394,16 +288,6 @@ points:
     weight: must
     term: last-writer-wins
     text: With last-writer-wins, concurrent updates and clock skew silently discard acknowledged writes.
-    examples:
-      - LWW would drop one of the two cart updates.
-      - Wall clocks drift, so the later timestamp isn't always the later write.
-      - A node with a fast clock overwrites newer data.
-      - timestamps = silent data loss, not OK for carts
-      - I wouldn't resolve conflicts by time, because a customer who was told it's saved loses an item.
-      - Cassandra's highest-timestamp rule is simple but throws away concurrent changes.
-    followUp:
-      - What is the simplest way to resolve a conflict, and would you use it?
-      - Why not just keep the newest version?
     hints:
       - Ask whose clock decides what is newest.
       - Both customers were told that their write succeeded.
@@ -427,16 +311,6 @@ points:
     weight: should
     term: hinted handoff
     text: With a sloppy quorum and hinted handoff, another node accepts a missing replica's writes and delivers them later.
-    examples:
-      - If a replica is down, the next node on the ring takes the write with a hint.
-      - Sloppy quorum keeps us writable.
-      - A stand-in holds the data and replays it when the owner is back.
-      - hints stored, handed off on recovery
-      - We write to the first three healthy nodes, not strictly the home ones.
-      - The coordinator queues the missed updates for the unavailable machine.
-    followUp:
-      - A replica is away for five minutes. What happens to its writes?
-      - How do you accept a write when most of a key's machines are unreachable?
     hints:
       - Another machine can stand in.
       - It needs to remember whom the data belongs to.
@@ -461,16 +335,6 @@ points:
     weight: should
     term: Merkle trees
     text: Replicas converge through read repair and through anti-entropy, which compares Merkle trees and sends only the differences.
-    examples:
-      - A background job compares Merkle trees per range.
-      - On a read, the coordinator writes the newest version back to stale replicas.
-      - Exchange hashes top-down and sync just the ranges that differ.
-      - read repair for hot keys, anti-entropy for cold
-      - We run a scheduled repair like nodetool repair.
-      - Copies compare digests so they don't have to ship all the data.
-    followUp:
-      - How does a replica that missed some writes catch up?
-      - How do you find the differences between two copies of several terabytes?
     hints:
       - Almost all of the data is already the same.
       - Compare hashes of whole ranges first.
@@ -495,13 +359,6 @@ points:
     weight: misconception
     term: quorum overlap
     text: With quorum overlap (R + W > N), the store is strongly consistent, so concurrent updates cannot be lost.
-    examples:
-      - R + W > N gives us strong consistency.
-      - With quorums there are no conflicts to resolve.
-      - Majority reads and writes make it linearizable.
-      - QUORUM/QUORUM = ACID, basically
-      - Because the sets overlap, read-modify-write is safe.
-      - Two out of three means two clients can never overwrite each other.
     advice: Say only that quorums overlap, because they neither order concurrent writes nor make a read and a write atomic.
     learn:
       - question quorum-is-not-linearizable
@@ -522,13 +379,6 @@ points:
     weight: misconception
     term: hot keys
     text: Consistent hashing spreads the load evenly, so hot keys are not a problem.
-    examples:
-      - Virtual nodes take care of hot keys.
-      - The hash function distributes traffic, so there are no hotspots.
-      - If one key gets popular we just add nodes.
-      - consistent hashing -> uniform load, always
-      - The ring automatically balances a busy key over the cluster.
-      - More vnodes will spread that cart's requests out.
     advice: Handle hot keys with caching or throttling, because hashing spreads keys and not the requests for one key.
     learn:
       - question hot-shard-share
@@ -550,18 +400,8 @@ points:
     weight: must
     term: gossip
     text: Nodes track membership through gossip, and a suspected failure reroutes requests without moving any data.
-    examples:
-      - Nodes exchange heartbeats with random peers.
-      - Use SWIM or a phi accrual detector to mark nodes as down.
-      - We don't rebalance on a blip; removing a node is an explicit step.
-      - gossip for liveness + ring state, no master
-      - Each server tells a few others who it has heard from, and that spreads.
-      - A machine that stops responding is only suspected, and we route around it.
     alternatives:
       - Keep membership in a small coordination service, and cache it on every node.
-    followUp:
-      - How does the cluster find out that a machine has failed, and what does it do then?
-      - What happens when a node stops responding?
     hints:
       - No single machine should have to be asked.
       - Most silent machines are back within minutes.
@@ -587,16 +427,6 @@ points:
     weight: must
     term: node failure
     text: After a node failure, the two remaining replicas still form a quorum, so clients notice nothing.
-    examples:
-      - Losing one of three is fine because we only need two acks.
-      - The other copies keep serving reads and writes.
-      - There's no failover step, since no node is special.
-      - 1 node down -> still have W=2, R=2
-      - If a machine dies mid-request, the coordinator answers from the other two.
-      - We can lose a whole AZ and every key still has a majority.
-    followUp:
-      - A machine dies in the middle of a request. What does the customer notice?
-      - How does the store behave with one node down?
     hints:
       - Count the answers that you wait for.
       - You ask three and need two.
@@ -622,18 +452,8 @@ points:
     level: 4
     term: tail latency
     text: A slow node hurts tail latency more than a dead one, so the coordinator asks all three replicas and takes the fastest two.
-    examples:
-      - Send to every replica and use the first two responses.
-      - Hedge the read after the p95 delay.
-      - A node in a GC pause shouldn't set our p99.9.
-      - speculative retry, skip stragglers
-      - Gray failures pass health checks, so I'd route by observed latency.
-      - We never wait for the slowest copy.
     alternatives:
       - Send a hedged request to the third replica after a short delay.
-    followUp:
-      - One machine responds, but only after half a second. Who is affected?
-      - How do you meet the latency target when a node is degraded?
     hints:
       - It still passes its health checks.
       - You don't have to wait for it.
@@ -659,16 +479,6 @@ points:
     level: 4
     term: tombstones
     text: Deletes are written as tombstones and kept longer than any replica can be away, or deleted data comes back.
-    examples:
-      - A delete writes a marker instead of removing the row.
-      - Keep tombstones for a grace period longer than the repair cycle.
-      - Otherwise a stale replica resurrects the cart.
-      - gc_grace > max downtime, else zombies
-      - A node that's been gone too long must be wiped before it rejoins.
-      - Deletion is just another versioned write that compaction purges later.
-    followUp:
-      - A cart is deleted while one replica is offline. What happens when it returns?
-      - How do deletes work in your store?
     hints:
       - The returning replica still has the data.
       - The absence of a value has to be recorded too.
@@ -693,16 +503,6 @@ points:
     level: 5
     term: zonal deployments
     text: Zonal deployments and rebalancing are throttled and proceed one zone at a time, so that no key loses two replicas.
-    examples:
-      - Roll out AZ by AZ, with bake time in between.
-      - Throttle streaming when adding nodes so foreground p99 holds.
-      - Never restart two replicas of the same range together.
-      - zone-aware rolling upgrade, halt on under-replication
-      - Add capacity well before the peak, because bootstrapping itself adds load.
-      - The deploy tool checks that the other two copies are healthy first.
-    followUp:
-      - How do you upgrade or expand this cluster while it serves traffic?
-      - Which routine operation is most likely to cause an outage?
     hints:
       - With virtual nodes, most pairs of machines share some keys.
       - Use the same failure domains that replica placement uses.
@@ -726,13 +526,6 @@ points:
     weight: misconception
     term: backups
     text: Three replicas make backups unnecessary.
-    examples:
-      - We have three copies, so we don't need backups.
-      - Replication is our backup.
-      - If data gets corrupted we restore it from another replica.
-      - RF=3 across AZs = can't lose data
-      - Snapshots would be redundant with this much replication.
-      - Any bad write can be undone from the other nodes.
     advice: Keep point-in-time backups, because replication copies mistakes as faithfully as good writes.
     learn:
       - question replica-is-no-backup
@@ -754,16 +547,6 @@ points:
     weight: must
     term: linearizability
     text: The store lacks linearizability, even with overlapping quorums, which is the price of always accepting writes.
-    examples:
-      - I chose availability over consistency, so reads can be stale.
-      - It's an AP system and wrong for account balances.
-      - Even quorum reads can go back in time here.
-      - eventual consistency, no strong guarantees
-      - We gave up a single order of writes in order to stay writable.
-      - The cost is that applications must cope with old or conflicting values.
-    followUp:
-      - What did you give up in this design?
-      - Which workloads would you keep out of this store?
     hints:
       - Think about what two successive reads can return.
       - Consider someone who wants to keep account balances in it.
@@ -790,16 +573,6 @@ points:
     level: 5
     term: consensus
     text: Workloads that need conditional writes call for consensus, with a leader for each range of keys.
-    examples:
-      - For compare-and-set I'd run a Raft group per partition.
-      - If they need strong consistency, use a leader-based design like DynamoDB or Spanner.
-      - Lightweight transactions use Paxos for that key.
-      - CAS -> multi-Raft, minority side unavailable
-      - Someone has to order the writes, so each shard would elect a leader.
-      - Inventory belongs in a CP store with majority-committed logs.
-    followUp:
-      - Another team needs "write only if nobody else has changed it." What do you offer?
-      - How would the design change for data that cannot be merged?
     hints:
       - Something has to decide the order of writes.
       - Each range can have its own leader, elected by a majority.
@@ -817,17 +590,3 @@ points:
         - option: No clients at all until the partition has healed
           why: Two of the three replicas can elect a leader and commit.
       explanation: Consensus provides conditional writes by giving up writes on the minority side.
-
-twists:
-  - A third data center opens on another continent. What does a quorum of two out of three mean now?
-  - One key is suddenly read by every customer. What happens, and what do you change?
-  - The law requires a customer's data to be gone from every copy within a day. How do you guarantee that?
-
-principles:
-  - name: Think Big
-    question: Tell me about a time you built a system for ten times its current load.
-  - name: Are Right, A Lot
-    question: Tell me about a time you changed your mind on a technical decision. What changed it?
-  - name: Dive Deep
-    question: Tell me about a time you found the real cause of a bug that everyone else had misdiagnosed.
-

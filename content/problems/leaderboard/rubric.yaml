@@ -6,9 +6,6 @@ points:
     term: number of players
     text: Asks about the number of players and the rate of score updates.
     facts: [users, traffic, read-write-ratio]
-    followUp:
-      - What would you ask about the load?
-      - Which numbers do you need before you start?
     hints:
       - One number sets the size of the board.
       - Another sets how often it changes.
@@ -21,9 +18,6 @@ points:
     term: individual rank
     text: Asks whether players need only the top scores or also an individual rank.
     facts: [features, rank-accuracy, board-scope]
-    followUp:
-      - What would you ask about what players see?
-      - Which questions must the board be able to answer?
     hints:
       - Most players are nowhere near the top.
       - One query is much harder than the other.
@@ -35,9 +29,6 @@ points:
     term: rank freshness
     text: Asks about rank freshness, or how close to real time the ranks must be.
     facts: [consistency, live-updates]
-    followUp:
-      - What would you ask about the moments after a match?
-      - Is there a word in the prompt that you would like to pin down?
     hints:
       - A player finishes a match and opens the board.
       - Seconds and hours lead to different designs.
@@ -49,9 +40,6 @@ points:
     term: scoring rules
     text: Asks about the scoring rules, including ties and resets.
     facts: [scoring, seasons, ties]
-    followUp:
-      - What would you ask about how the competition works?
-      - What do you need to know in order to put two players in order?
     hints:
       - Many players will have the same number of points.
       - A board may not last forever.
@@ -62,13 +50,6 @@ points:
     weight: must
     term: score update rate
     text: The score update rate is about 1,200 per second on average, and about 5,000 at the peak.
-    examples:
-      - 100 million matches a day is around 1,200 writes a second.
-      - 10M players times 10 games over 86,400 seconds is 1,157 per second.
-      - With a 4x peak I'd plan for 5,000 updates a second.
-      - ~1.2k wps avg, ~5k peak
-      - Score submissions average a little over a thousand QPS.
-      - We ingest roughly 4,600 results per second in the busiest hour.
     estimates:
       - name: average update rate
         question: How many score updates are there per second, on average?
@@ -76,9 +57,6 @@ points:
         unit: per second
         keywords: [write, update, score, submit, match]
         calculation: 10 million × 10 ÷ 86,400 seconds ≈ 1,200 per second.
-    followUp:
-      - How often does the board change?
-      - What write load do you need to handle?
     hints:
       - Each match gives a player one result.
       - A day has 86,400 seconds.
@@ -92,13 +70,6 @@ points:
     weight: should
     term: reads per second
     text: The board serves about 15,000 reads per second at the peak.
-    examples:
-      - Three views per match makes about 14,000 reads a second at peak.
-      - Rank lookups average 3,500 QPS.
-      - That's 300 million board views a day.
-      - 15k rps + 5k wps = 20k peak
-      - Reads are triple the writes, so fifteen thousand a second in the evening.
-      - I'd size the query path for roughly 15K per second.
     estimates:
       - name: peak read rate
         question: How many leaderboard reads are there per second at the peak?
@@ -106,9 +77,6 @@ points:
         unit: per second
         keywords: [read, view, lookup, query, check]
         calculation: 1,157 updates per second × 3 reads × 4 ≈ 14,000, or about 15,000 per second.
-    followUp:
-      - How often do players look at the board?
-      - What read load do you need to handle in the busiest hour?
     hints:
       - Start from the rate of matches.
       - Apply the reads per match and the peak factor.
@@ -119,13 +87,6 @@ points:
     weight: must
     term: memory footprint
     text: The whole board has a memory footprint of about 1 GB, so it fits on one node.
-    examples:
-      - 10 million entries at 100 bytes is 1 GB.
-      - The full ranking fits in RAM on a single Redis instance.
-      - It's only about a gigabyte, so there's no need to shard.
-      - 10M x 100B = 1GB
-      - Even with overhead the set is a couple of gigs.
-      - One season's standings are small enough for one machine's memory.
     estimates:
       - name: size of the board
         question: How much memory does one season's board take, before replication?
@@ -133,9 +94,6 @@ points:
         unit: bytes
         keywords: [memory, ram, board, set, entries]
         calculation: 10 million entries × 100 bytes = 1 GB.
-    followUp:
-      - How large is the board?
-      - What kind of machine does it take to hold the rankings?
     hints:
       - There is one entry per player.
       - Multiply 10 million by 100 bytes.
@@ -149,16 +107,6 @@ points:
     weight: must
     term: API endpoints
     text: There are API endpoints to submit a result, get the top players and get one player's rank with the neighbors around it.
-    examples:
-      - POST /scores, GET /leaderboard/top and GET /players/{id}/rank.
-      - "Three calls: record points, fetch the top N, and fetch my position."
-      - getRank(userId) returns the rank, the score and five players on each side.
-      - submitScore / topK / aroundMe
-      - The read API takes a season and a limit.
-      - One route returns the first 100, and another returns where a given user stands.
-    followUp:
-      - What does the API look like?
-      - Which calls do the game and the app make?
     hints:
       - There is one write and more than one read.
       - One read is the same for everyone, and another is personal.
@@ -180,18 +128,8 @@ points:
     weight: must
     term: server-authoritative scoring
     text: Server-authoritative scoring lets only the game server submit scores, because clients cannot be trusted.
-    examples:
-      - The score endpoint is internal and not callable from the app.
-      - Results come from the authoritative match server.
-      - If phones could post points, anyone could forge them.
-      - server-to-server only, mTLS/IAM
-      - Players can read the board but never write to it.
-      - We compute the outcome on our side to prevent cheating.
     alternatives:
       - Have the server verify a replay of the match before it accepts a client's result.
-    followUp:
-      - Who is allowed to change a score?
-      - How do you stop a player from awarding themselves a million points?
     hints:
       - Players control their own devices.
       - Something else already knows who won.
@@ -213,16 +151,6 @@ points:
     weight: should
     term: result deduplication
     text: Result deduplication uses the match ID and player, so a retry never adds points twice.
-    examples:
-      - Use the match ID as an idempotency key.
-      - A unique constraint on (match_id, player_id) rejects duplicates.
-      - Game servers retry, so applying a result has to be idempotent.
-      - dedupe on matchId in same txn as the increment
-      - ZINCRBY twice would double count, so we record which games we've seen.
-      - A replayed submission returns success without changing the total.
-    followUp:
-      - A score submission times out and is sent again. What happens?
-      - How do you make sure that each result counts once?
     hints:
       - The first attempt may have succeeded.
       - Every result already has a natural identity.
@@ -246,19 +174,9 @@ points:
     weight: must
     term: source of truth
     text: A durable database holds the results and totals as the source of truth, and the ranking is derived from it.
-    examples:
-      - Persist every score to Postgres before updating Redis.
-      - The in-memory board is just an index that we can recreate.
-      - A results table stores match, player, points and time.
-      - DynamoDB = system of record, zset = view
-      - We ack only once the result is in durable storage.
-      - Keep an append-only history of points for audits and recovery.
     alternatives:
       - Append results to a durable log and derive the board from it.
       - Use a durable in-memory database, such as MemoryDB.
-    followUp:
-      - What do you store, and where?
-      - Where does a score live once you have acknowledged it?
     hints:
       - An acknowledged score must never be lost.
       - The fastest store need not be the authoritative one.
@@ -282,16 +200,6 @@ points:
     weight: should
     term: season reset
     text: Each season has its own key, so a season reset is just a switch to a new, empty board.
-    examples:
-      - Name the set leaderboard:2025-06 and start a new one each month.
-      - We never zero out scores; we write to the next period's key.
-      - Archive the old board and let it expire.
-      - key per season/week + TTL
-      - The season ID is part of the primary key.
-      - A late result goes to the board for the month in which the match ended.
-    followUp:
-      - What happens when a new month begins?
-      - How do you reset the board?
     hints:
       - Updating 10 million entries at midnight is slow.
       - The old standings are still needed.
@@ -314,16 +222,6 @@ points:
     level: 4
     term: tie-breaking
     text: The sort value encodes both the points and the time at which they were reached, so tie-breaking favors the earlier player.
-    examples:
-      - Pack the score in the high bits and an inverted timestamp in the low bits.
-      - Redis orders equal scores by member name, so I need my own tiebreaker.
-      - Sort by points descending and then by achieved_at ascending.
-      - composite = pts * 2^22 + (maxT - t)
-      - Whoever got there first ranks higher, via a small time-based fraction.
-      - The combined value has to fit in a double's 53 bits.
-    followUp:
-      - Two players have the same total. Who ranks higher?
-      - How do you get the order right when many players have equal points?
     hints:
       - The store's default order for equal values is arbitrary for your purpose.
       - One number can carry two fields.
@@ -345,18 +243,8 @@ points:
     weight: must
     term: sorted set
     text: An in-memory sorted set keeps players in order, so updates and rank lookups take O(log n).
-    examples:
-      - Use a Redis ZSET with the player as member and points as score.
-      - ZADD to update, ZREVRANK for my position, ZRANGE for the top 100.
-      - A skip list with span counts gives the rank in logarithmic time.
-      - ElastiCache sorted set, log n ops
-      - I'd keep an order-statistics tree in memory.
-      - The structure stays ordered on every write, so we never sort at read time.
     alternatives:
       - Keep a count of players per score in a Fenwick tree, plus a small list of the top players.
-    followUp:
-      - How do you find one player's rank among 10 million?
-      - Which data structure holds the rankings?
     hints:
       - Counting everyone above a player is too slow.
       - Keep the players in order as the scores arrive.
@@ -378,18 +266,8 @@ points:
     weight: must
     term: stateless service
     text: A stateless service commits each result durably and then updates the ranking, from which all reads are served.
-    examples:
-      - Game server calls the score service, which writes the DB and then Redis.
-      - Reads go straight to the in-memory board and skip the database.
-      - API servers sit behind a load balancer and hold no state.
-      - match end -> LB -> svc -> store -> zset
-      - Results go onto Kafka, and a consumer applies them to the ranking.
-      - We save the points first and refresh the player's position afterward.
     alternatives:
       - Append each result to a durable stream, and have consumers update the totals and the ranking.
-    followUp:
-      - What happens between the end of a match and the player seeing a new rank?
-      - Can you walk me through a write and a read?
     hints:
       - The write has to reach two places.
       - Think about which one must come first.
@@ -413,16 +291,6 @@ points:
     weight: should
     term: top-100 cache
     text: The top 100 is the same for everyone, so a top-100 cache holds it for a second or two with the players' names.
-    examples:
-      - Cache the first page in each server with a 1-second TTL.
-      - Put the top list behind a CDN.
-      - Precompute the leaders with their avatars so we don't do 100 profile lookups per view.
-      - "topN: short TTL, shared response"
-      - Everyone requests the same front page, so build it once a second.
-      - Only the personal rank needs to reach the store on each request.
-    followUp:
-      - Which reads can you avoid doing over and over?
-      - How do you serve the first page of the board cheaply?
     hints:
       - Every player sees the same one.
       - It may be a couple of seconds old.
@@ -445,16 +313,6 @@ points:
     level: 4
     term: idempotent update
     text: The ranking receives each player's new total as an idempotent update through an outbox or change stream, so retries and reordering cannot corrupt it.
-    examples:
-      - Write the absolute score with ZADD GT instead of incrementing.
-      - CDC from the database feeds Redis, which avoids a dual write.
-      - If we crash between the two writes, an outbox worker finishes the job.
-      - set total + version, ignore older
-      - Updates to the board are idempotent, so we can replay them.
-      - A stream partitioned by player applies the totals in order.
-    followUp:
-      - How do the rankings stay in step with the stored scores?
-      - What if a crash happens halfway through recording a score?
     hints:
       - The second write may be lost, repeated or delayed.
       - Send something that is safe to apply twice.
@@ -479,13 +337,6 @@ points:
     weight: misconception
     term: SQL index
     text: A SQL index on the score makes any player's rank a fast lookup.
-    examples:
-      - Add an index on score and COUNT(*) the higher ones, which is O(log n).
-      - ORDER BY with an index gives us anyone's rank instantly.
-      - A RANK() window function will be fine at this scale.
-      - btree on points -> rank is free
-      - Postgres can jump to a row's position using the index.
-      - A GSI sorted by score tells us each player's place directly.
     advice: Distinguish finding a row from counting the rows before it, because an ordinary index does only the first quickly.
     check:
       question: A table of 10 million players has a B-tree index on score. You count the higher scores to rank a player in the middle. About how many index entries does the database read?
@@ -504,13 +355,6 @@ points:
     weight: misconception
     term: rank column
     text: Storing a rank column and updating it with each score keeps both reads and writes cheap.
-    examples:
-      - I'd save each player's rank in their row.
-      - When a score changes we just update that user's rank.
-      - Keep the position as a field so lookups are a single get.
-      - players(id, score, rank), update on write
-      - Overtaking someone only means swapping two ranks.
-      - Precomputed ranks are easy to maintain in real time.
     advice: Derive ranks when they are read, because one score can change the rank of many other players.
     check:
       question: Each player's row stores an exact rank. One win moves a player from rank 3,000,000 to rank 2,800,000. About how many rows must change?
@@ -529,16 +373,6 @@ points:
     weight: must
     term: read replicas
     text: The board is one key on one node, which is enough at this load, and read replicas can add capacity.
-    examples:
-      - A single Redis primary handles 20k ops a second, so I won't shard yet.
-      - The whole set lives on one shard, even in cluster mode.
-      - If reads grow, send rank queries to replicas.
-      - 1GB + 20k QPS = one box + replica
-      - Splitting the board would complicate ranks for no benefit today.
-      - Scale up first, and add read-only copies for the lookups.
-    followUp:
-      - How many machines does the ranking need?
-      - What would you do first if reads tripled?
     hints:
       - Compare your estimates with what one machine can do.
       - Ranks may be slightly stale.
@@ -563,18 +397,8 @@ points:
     level: 4
     term: sharded leaderboard
     text: To outgrow one node, use a sharded leaderboard, merge each shard's top players, and add up per-shard counts to get a rank.
-    examples:
-      - Hash players over N sets and scatter-gather the top 100.
-      - Global rank is the sum of ZCOUNT above my score on every shard.
-      - Partition by score range and add the sizes of the higher ranges.
-      - k-way merge of per-shard topK
-      - With range shards, players migrate as they earn points and the low range runs hot.
-      - At ten times the writes I'd split the ranking and combine the results at read time.
     alternatives:
       - Partition by score range, and add the sizes of the higher ranges to the local rank.
-    followUp:
-      - What changes when the board no longer fits on one machine?
-      - How would you compute ranks at ten times the write load?
     hints:
       - You can divide by player or by score.
       - A rank is the number of players who are ahead.
@@ -600,16 +424,6 @@ points:
     level: 5
     term: score histogram
     text: At a much larger scale, only the top players get exact ranks, and everyone else gets a percentile from a score histogram.
-    examples:
-      - Nobody cares whether they're 4,000,001st, so show "top 40%".
-      - Keep counts per score bucket and interpolate.
-      - Exact for the first 10,000 and approximate for the long tail.
-      - t-digest / quantile sketch, refreshed each minute
-      - A small cumulative distribution can be cached on every server.
-      - I'd negotiate the requirement and use leagues or percentiles to avoid the fan-out.
-    followUp:
-      - How would you serve ranks for 500 million players affordably?
-      - Which requirement would you relax at a far larger scale?
     hints:
       - Precision matters much more at the top.
       - A small summary of the scores can answer most queries.
@@ -631,16 +445,6 @@ points:
     weight: should
     term: final standings
     text: The final standings are computed from the durable results after late scores and corrections are in.
-    examples:
-      - Pay prizes from the database and not from the live board.
-      - Freeze the season after a grace period and snapshot the ranks.
-      - Run a batch job at month end to get the official order.
-      - close -> drain -> anti-cheat -> archive
-      - The real-time view can lag, so winners come from a recount.
-      - We wait for in-flight matches before declaring the result.
-    followUp:
-      - How do you decide who wins the prizes?
-      - What happens to the board after the season ends?
     hints:
       - The live board may be a few seconds behind.
       - Some results arrive late, and some are canceled.
@@ -664,13 +468,6 @@ points:
     weight: misconception
     term: top-K merge
     text: With ten shards, a top-K merge of each shard's top ten gives the global top 100.
-    examples:
-      - Take 10 from each of the 10 shards and merge them.
-      - Hashing is uniform, so each partition has an equal share of the leaders.
-      - We only need K divided by N rows per shard.
-      - top100 = concat(top10 x 10)
-      - Each node contributes its best few, and that's exact.
-      - There's no need to fetch a full hundred from every partition.
     advice: Fetch the full top K from each shard, because the leaders aren't spread exactly evenly.
     check:
       question: Players are hashed across ten shards. With one query per shard, how many top entries must each return to guarantee the exact global top 100?
@@ -689,16 +486,6 @@ points:
     weight: must
     term: ranking rebuild
     text: The ranking fails over to a replica, and if both copies are lost, a ranking rebuild restores it from the database.
-    examples:
-      - Run Redis with a replica in another AZ.
-      - If the set is wiped, scan the totals table and reload it.
-      - We can replay the score log to recreate the board.
-      - failover first; worst case rehydrate 10M rows in a minute or two
-      - Load into a fresh key and swap it in when it's complete.
-      - Losing the in-memory copy costs time but no data.
-    followUp:
-      - The machine that holds the rankings dies. What happens?
-      - How do you recover if the board is lost entirely?
     hints:
       - The ranking is derived data.
       - A half-loaded board gives wrong answers.
@@ -722,16 +509,6 @@ points:
     weight: must
     term: graceful degradation
     text: While the ranking is down, graceful degradation means that the service keeps accepting scores and shows a stale board instead of querying the database for ranks.
-    examples:
-      - Writes still go to the DB, and the board catches up later.
-      - Serve the last cached top 100 and hide the personal rank.
-      - Don't fall back to COUNT queries, or we'll take the database down too.
-      - "degrade: stale board, buffer updates"
-      - Gameplay must not depend on the leaderboard being up.
-      - We show "rank temporarily unavailable" while results queue up.
-    followUp:
-      - What do players see while the rankings are unavailable?
-      - How does a leaderboard outage affect the rest of the game?
     hints:
       - Scores matter more than ranks.
       - The obvious fallback is very expensive.
@@ -756,16 +533,6 @@ points:
     level: 4
     term: update lag
     text: Monitor the update lag, and reconcile the ranking with the database to catch drift.
-    examples:
-      - Alarm when the time from commit to visible rank exceeds a few seconds.
-      - A canary player posts a score and checks that it appears.
-      - A job samples totals and compares them with Redis.
-      - "metrics: consumer lag, ZCARD vs row count, p99"
-      - A frozen board returns 200s, so I'd track freshness.
-      - Nightly reconciliation repairs any entries that differ.
-    followUp:
-      - How would you know that the board is wrong?
-      - What would you monitor?
     hints:
       - A frozen board still responds quickly.
       - You have two copies that you can compare.
@@ -790,16 +557,6 @@ points:
     level: 5
     term: blocking operations
     text: Because one thread serves the whole board, large blocking operations such as exports and deletes run incrementally or away from the primary.
-    examples:
-      - Use UNLINK instead of DEL on last season's key.
-      - Cap the page size so nobody can ZRANGE the entire set.
-      - Run analytics exports against the database or a spare replica.
-      - "big key: no O(n) cmds on primary, ZSCAN in batches"
-      - Dropping ten million members at once would stall every request.
-      - I'd stagger season rollover and archiving so that they don't block live traffic.
-    followUp:
-      - Which routine tasks could hurt the live board?
-      - How do you archive and remove last season's data safely?
     hints:
       - Ten million entries are in one key.
       - Other commands wait while one runs.
@@ -821,13 +578,6 @@ points:
     weight: misconception
     term: Redis replication
     text: Redis replication never loses an acknowledged score, so no other storage is needed.
-    examples:
-      - Redis has replication, so we don't need a database.
-      - With Multi-AZ failover no writes are lost.
-      - Snapshots plus a replica make the sorted set fully durable.
-      - zset only, replica = durability
-      - Once ZINCRBY returns, the score is safe on both nodes.
-      - I'd keep scores just in the cache, since it fails over automatically.
     advice: Record scores in a durable store, because asynchronous replication loses the latest writes in a failover.
     learn:
       - question async-replication-loss
@@ -849,16 +599,6 @@ points:
     weight: must
     term: eventually consistent copy
     text: The ranking is an eventually consistent copy, which buys fast ranks at the cost of keeping two stores in sync.
-    examples:
-      - I traded a few seconds of staleness for fast reads.
-      - The price of Redis plus a database is that they can disagree.
-      - Scores are strongly durable, but ranks can lag.
-      - "derived view: speed vs sync complexity"
-      - I accepted a second system to avoid counting rows.
-      - A player may briefly see an old position, and that's fine for a game.
-    followUp:
-      - What is the main trade-off in your design?
-      - What did you give up to make ranks fast?
     hints:
       - The same score lives in two places.
       - They aren't updated at the same instant.
@@ -883,16 +623,6 @@ points:
     level: 4
     term: friends leaderboard
     text: Names the next limit or feature, such as a friends leaderboard that is computed on read, and how the design would absorb it.
-    examples:
-      - For friends, fetch their scores and sort them at request time.
-      - Next I'd add country boards as separate keys.
-      - The first thing to break at 10x is the single ranking node.
-      - friends = ZMSCORE + sort, no per-user zset
-      - Each extra board multiplies the writes, so I'd add them selectively.
-      - With more time I'd add leagues so that players compete in small groups.
-    followUp:
-      - What would you build next, and how would it fit?
-      - How would your design handle more kinds of boards?
     hints:
       - Some boards are shared by millions, and others are personal.
       - A small list is cheap to sort on demand.
@@ -910,17 +640,3 @@ points:
         - option: 200 score reads replace 200 board updates
           why: That counts only one of the ten matches.
       explanation: Scores change more often than this board is viewed, so computing it on read does a tenth of the operations.
-
-twists:
-  - The game grows to 500 million players. How do you still show everyone a rank?
-  - The board must now cover the last 24 hours as a rolling window. What changes?
-  - A bug awarded double points for three hours yesterday. How do you correct the board while people keep playing?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you changed a requirement after learning what customers really cared about.
-  - name: Invent and Simplify
-    question: Tell me about a time the right data structure or tool replaced a complicated design.
-  - name: Dive Deep
-    question: Tell me about a time two systems disagreed about the same number. How did you find out why?
-

@@ -5,9 +5,6 @@ points:
     term: request lengths
     text: Asks about the traffic and the request lengths in tokens.
     facts: [request-lengths, traffic, read-write-ratio]
-    followUp:
-      - What would you like to know about the load?
-      - What makes one request here different from another?
     hints:
       - Two requests can differ enormously in cost.
       - The model works through text piece by piece.
@@ -20,9 +17,6 @@ points:
     term: latency targets
     text: Asks about the latency targets and whether answers are streamed.
     facts: [latency, streaming]
-    followUp:
-      - What would you ask about the experience of someone who is waiting?
-      - What does "fast" mean for this product?
     hints:
       - A whole answer takes many seconds.
       - People can start reading before it ends.
@@ -35,9 +29,6 @@ points:
     term: model size
     text: Asks about the model size and the GPUs that are available.
     facts: [model, hardware, data-size]
-    followUp:
-      - What do you need to know about the thing that you are serving?
-      - What would you ask before you size a replica?
     hints:
       - The weights have to fit somewhere.
       - Whatever memory is left limits the requests.
@@ -49,9 +40,6 @@ points:
     term: customer limits
     text: Asks about customer limits and which work can wait.
     facts: [tenants, offline-jobs, overload]
-    followUp:
-      - What would you ask about the people who share this service?
-      - Is there anything about the kinds of work that would shape your design?
     hints:
       - Not every request has a person waiting for it.
       - One customer can send far more than the others.
@@ -62,13 +50,6 @@ points:
     weight: must
     term: output token rate
     text: The output token rate is about 400,000 per second at the peak.
-    examples:
-      - 1,000 requests times 400 tokens is 400k generated tokens a second.
-      - We have to decode about 400,000 tokens per second.
-      - Peak is 1.8M tokens in and 400K out each second.
-      - "output: 1000 x 400 = 400k tok/s"
-      - That is 24 million completion tokens a minute.
-      - I size by tokens and not QPS, so 0.4 million output tokens per second.
     estimates:
       - name: output tokens per second
         question: How many output tokens do we produce per second at the peak?
@@ -76,9 +57,6 @@ points:
         unit: per second
         keywords: [output, generated, decode, completion]
         calculation: 1,000 requests per second × 400 tokens = 400,000 tokens per second.
-    followUp:
-      - How much work does the model do at the peak?
-      - In which unit would you measure the load, and how large is it?
     hints:
       - Requests differ too much to be a useful unit.
       - Multiply the rate by the length of an answer.
@@ -90,13 +68,6 @@ points:
     weight: must
     term: GPU count
     text: The GPU count is about 100 for writing answers and 60 for reading prompts, before caching and headroom.
-    examples:
-      - 400k over 4k per GPU is 100 GPUs for decode.
-      - Prefill takes 1.8M / 30k = 60 more cards.
-      - About 160 accelerators at peak with no spare.
-      - decode 100 + prefill 60
-      - We need a hundred H100s just for generation.
-      - Roughly 160 GPUs, or 240 to survive losing a zone.
     estimates:
       - name: GPUs for output
         question: How many GPUs does writing the output tokens keep busy at the peak?
@@ -110,9 +81,6 @@ points:
         unit: count
         keywords: [prefill, input, prompt, GPU]
         calculation: 1.8 million input tokens per second ÷ 30,000 per GPU = 60 GPUs for prefill.
-    followUp:
-      - How large is the fleet?
-      - How much hardware does the peak need?
     hints:
       - Reading a prompt and writing an answer run at different speeds.
       - Divide each token rate by what one GPU can do.
@@ -124,13 +92,6 @@ points:
     weight: should
     term: memory per request
     text: The memory per request is about 4 GB at the maximum length, so a few long requests can fill a GPU.
-    examples:
-      - 32k tokens at 130 KB each is about 4.2 GB of KV cache.
-      - One full context eats 4 gigs of VRAM.
-      - Only 13 max-length sequences fit in 56 GB.
-      - A typical request holds 0.3 GB, and the longest over 4.
-      - kv = 32000 x 130 KB
-      - After the weights, there is room for about a dozen of the longest conversations.
     estimates:
       - name: memory of the longest request
         question: How much GPU memory does one request of the maximum length need, apart from the weights?
@@ -138,9 +99,6 @@ points:
         unit: bytes
         keywords: [memory, cache, KV, context, VRAM]
         calculation: 32,000 tokens × 130 KB ≈ 4.2 GB.
-    followUp:
-      - What limits how many requests one GPU can hold?
-      - How much room does the largest request take?
     hints:
       - Every token of a running request takes space.
       - Multiply that by the maximum length.
@@ -152,16 +110,6 @@ points:
     weight: must
     term: token streaming
     text: Use token streaming, with separate targets for the first token and for the pace of the rest.
-    examples:
-      - Return server-sent events, one per token.
-      - The response is chunked, so text shows up as it is generated.
-      - We track TTFT and inter-token latency separately.
-      - POST /completions with stream=true
-      - A gRPC server stream carries the deltas to the client.
-      - Push partial output over a WebSocket and finish with a done event.
-    followUp:
-      - What does a caller get back, and when?
-      - An answer takes ten seconds to write. What does your API do meanwhile?
     hints:
       - The user need not wait for all of it.
       - One HTTP response can arrive in pieces.
@@ -184,18 +132,8 @@ points:
     weight: must
     term: token quota
     text: Give each customer a token quota, reserve the prompt and the maximum output at admission, and refund the unused part.
-    examples:
-      - Rate limit on tokens per minute and not just RPM.
-      - Each API key has a TPM bucket, and we return 429 when it is empty.
-      - Debit input plus max_tokens up front, then settle with actual usage.
-      - Per-tenant budgets are counted in tokens.
-      - A huge prompt uses more of the allowance than a short one.
-      - Redis token bucket per org, weighted by request size.
     alternatives:
       - Cap each customer's tokens in flight, and schedule fairly between customers by the tokens served.
-    followUp:
-      - How do you keep one customer from using the whole fleet?
-      - What do the limits in your API count?
     hints:
       - Ten requests can be tiny or huge.
       - You know only part of the cost when a request arrives.
@@ -218,16 +156,6 @@ points:
     weight: should
     term: usage records
     text: Bill from durable usage records that are keyed by request ID, separately from the approximate counters for limits.
-    examples:
-      - Emit a usage event with input and output counts to Kafka.
-      - The metering pipeline dedupes on request id.
-      - Billing reads an append-only log and not the Redis counters.
-      - usage(request_id, tenant, model, tokens_in, tokens_out)
-      - Aggregate token consumption per customer asynchronously for invoices.
-      - One idempotent metering row per completion.
-    followUp:
-      - What do you store in order to send a bill?
-      - Which data must be exact in this system?
     hints:
       - The counters for limits may be lost or slightly wrong.
       - An event can be delivered twice.
@@ -250,16 +178,6 @@ points:
     weight: must
     term: KV cache
     text: The KV cache of each running request lives in GPU memory and is allocated in blocks as it grows, which limits the batch.
-    examples:
-      - Attention keys and values for every token stay in VRAM.
-      - PagedAttention hands out small blocks so that memory is not fragmented.
-      - What is left after the weights bounds the concurrent sequences.
-      - Admit a request only if there are enough free KV blocks.
-      - Per-sequence state grows with the context length.
-      - vLLM pages the cache like virtual memory.
-    followUp:
-      - What state does a running request have, and where is it?
-      - What is in the memory of a GPU while it serves traffic?
     hints:
       - Each new token looks at all of the earlier ones.
       - Recomputing them at every step would be wasteful.
@@ -282,16 +200,6 @@ points:
     weight: must
     term: continuous batching
     text: Use continuous batching, so that requests share each pass over the weights and join or leave at every step.
-    examples:
-      - The scheduler adds new sequences between decode iterations.
-      - In-flight batching, as in vLLM or TensorRT-LLM.
-      - A finished request frees its slot at once and does not wait for the longest.
-      - Iteration-level scheduling keeps the GPU full.
-      - Many streams share one forward pass, and the set changes with each token.
-      - Rolling batches rather than fixed ones.
-    followUp:
-      - How do many requests share one GPU?
-      - How do you get good throughput from a single replica?
     hints:
       - Each step reads all of the weights, whoever it is for.
       - Answers have very different lengths.
@@ -314,18 +222,8 @@ points:
     weight: must
     term: load-aware routing
     text: A separate gateway uses load-aware routing, based on each replica's queued tokens and free memory.
-    examples:
-      - The router picks the replica with the fewest outstanding tokens.
-      - Replicas report queue depth and KV usage to the balancer.
-      - Round robin is bad here because request costs vary so much.
-      - A stateless CPU tier does auth and sends work to the least loaded GPU.
-      - Power of two choices on pending prefill work.
-      - gateway -> scheduler -> whichever model server has room
     alternatives:
       - Replicas pull requests from a short shared queue whenever they have free memory.
-    followUp:
-      - How does a request get to a particular GPU?
-      - What sits between the customer and the model servers?
     hints:
       - One replica may have drawn several huge prompts.
       - The replicas know how busy they are.
@@ -349,16 +247,6 @@ points:
     level: 4
     term: prefix caching
     text: Use prefix caching, and prefer the replica that already holds the start of a prompt unless it is overloaded.
-    examples:
-      - Sticky routing by conversation reuses the KV blocks of earlier turns.
-      - Hash the system prompt to pick a replica, with bounded load.
-      - Prompt caching skips prefill for the shared beginning.
-      - Cache-aware routing with a radix tree of prefixes.
-      - Session affinity, spilling over when that GPU is hot.
-      - Only the new message has to be processed on each turn.
-    followUp:
-      - The tenth turn of a chat arrives. How much of that work is new?
-      - How would you use the fact that prompts repeat themselves?
     hints:
       - Some replica processed the first nine turns a moment ago.
       - That helps only if the request goes there.
@@ -381,16 +269,6 @@ points:
     weight: should
     term: offline queue
     text: Keep deferred jobs in a durable offline queue that uses spare capacity and yields to interactive requests.
-    examples:
-      - Batch jobs run at low priority and get preempted by chat.
-      - Async requests go to SQS and drain overnight.
-      - Backfill the troughs with bulk work.
-      - Two priority classes, and realtime always wins.
-      - Store the job file in S3 and feed it in when GPUs are free.
-      - Pause background prompts when latency rises.
-    followUp:
-      - A customer submits a million prompts that are due tomorrow. What happens to them?
-      - How do urgent and patient work share the fleet?
     hints:
       - The fleet is sized for a peak that is rare.
       - Some work can be interrupted and repeated.
@@ -413,13 +291,6 @@ points:
     weight: misconception
     term: one request per GPU
     text: Running one request per GPU at a time is efficient, because a request keeps the GPU fully busy.
-    examples:
-      - Each worker takes one prompt off the queue and runs it to the end.
-      - One inference per GPU, so we need a GPU per concurrent user.
-      - The card is at 100% with a single request, so batching gains nothing.
-      - We lock a GPU for the duration of the generation.
-      - Process prompts serially on each device.
-      - No batching, since it would multiply the latency.
     advice: Share each GPU among many requests, because a single stream spends its time waiting for memory.
     learn: [question llm-serving-decode-bottleneck]
     check:
@@ -439,19 +310,9 @@ points:
     weight: must
     term: chunked prefill
     text: Use chunked prefill or a separate pool, so that a long prompt does not stall the streams on its GPU.
-    examples:
-      - Break a big prompt into pieces and interleave them with decode.
-      - Disaggregate prefill and decode onto different GPUs.
-      - Cap the tokens per iteration so that nobody stutters.
-      - Long-context requests get their own pool.
-      - Prefill is compute-bound and blocks generation, so slice it.
-      - A 30k prompt goes in 512 tokens at a time.
     alternatives:
       - Run prefill and decode on separate GPUs, and transfer the KV cache between them.
       - Route long prompts to replicas of their own.
-    followUp:
-      - Someone sends a 30,000-token prompt. What do the other users on that GPU see?
-      - How do very long and very short requests coexist?
     hints:
       - Reading that prompt takes over a second.
       - It does not have to happen in one step.
@@ -474,16 +335,6 @@ points:
     weight: must
     term: admission control
     text: Use admission control with a short, bounded queue, and reject early when a request would miss its target.
-    examples:
-      - Return 429 or 503 with Retry-After when the queue is full.
-      - Shed load before TTFT blows up.
-      - Drop requests whose expected wait exceeds the deadline.
-      - Backpressure at the gateway, lowest tier first.
-      - Fail fast instead of queueing forever.
-      - Bound the waiting tokens per replica.
-    followUp:
-      - More requests arrive than the GPUs can serve. What happens?
-      - What do you do in the minutes before new capacity arrives?
     hints:
       - Waiting counts against the first token.
       - A quick refusal lets the caller do something else.
@@ -506,16 +357,6 @@ points:
     weight: should
     term: cancellation
     text: Propagate cancellation to the GPU when a client disconnects, so that its slot and memory are freed.
-    examples:
-      - If the user hits stop, abort the sequence.
-      - A closed connection cancels generation on the model server.
-      - Free the KV blocks as soon as the client goes away.
-      - Pass the deadline and the abort signal downstream.
-      - Do not decode tokens that no one will read.
-      - The gateway sends abort(request_id) on disconnect.
-    followUp:
-      - A user closes the tab after the first sentence. What happens in your system?
-      - Where could your GPUs be doing work that has no value?
     hints:
       - The model server may not know that anyone left.
       - The request still holds memory and a place in the batch.
@@ -538,16 +379,6 @@ points:
     level: 4
     term: cache isolation
     text: Keep cache isolation between customers, because a shared prefix cache reveals through timing what another has sent.
-    examples:
-      - Salt the prefix hash with the tenant ID.
-      - No KV reuse across organizations.
-      - A shared prompt cache is a timing side channel.
-      - Scope cached blocks to the account.
-      - cache_salt per customer
-      - An attacker could probe TTFT to guess other prompts, so partition the cache.
-    followUp:
-      - What could one customer learn about another on a shared GPU?
-      - Which of your optimizations affects confidentiality?
     hints:
       - Nobody sees the text of another answer.
       - Anyone can measure how long their own request takes.
@@ -569,13 +400,6 @@ points:
     weight: misconception
     term: response cache
     text: A response cache that matches similar prompts can safely answer most requests without a GPU.
-    examples:
-      - Put Redis in front and most prompts will be hits.
-      - A semantic cache removes 80% of the GPU load.
-      - If the embedding is close, return the stored completion.
-      - Users ask the same things, so we serve saved answers.
-      - Cache responses in the CDN by the last message.
-      - Similar questions can share one output across customers.
     advice: Cache prefixes rather than answers, because conversations rarely repeat and similar prompts can need different answers.
     check:
       question: A cache stores answers under the customer ID and a hash of the last message. Two users of one customer, in different chats, each send "Summarize that." What does the second get?
@@ -594,16 +418,6 @@ points:
     weight: must
     term: replica failure
     text: After a replica failure, resend the prompt and the delivered tokens to another replica, or end the stream with an error.
-    examples:
-      - If a GPU dies mid-stream, the gateway resumes on another with the partial output.
-      - The KV cache is lost, so we prefill again elsewhere.
-      - Health checks eject the node, and in-flight requests are retried.
-      - Retry transparently before the first token, and send an error event after it.
-      - Model servers hold nothing that cannot be rebuilt.
-      - Replay prompt + generated text to continue.
-    followUp:
-      - A GPU dies halfway through an answer. What does the user see?
-      - What is lost when a model server crashes?
     hints:
       - The user has already read part of it.
       - Its memory was computed from text that you still have.
@@ -625,16 +439,6 @@ points:
     weight: must
     term: warm headroom
     text: Keep warm headroom for a spike or a lost zone, and scale on queue length or cache usage.
-    examples:
-      - Run 50% extra so that two AZs can carry the peak.
-      - Keep a pool of replicas with the weights already loaded.
-      - Autoscale on waiting requests and KV occupancy, ahead of the daily curve.
-      - Reserve GPU capacity, since cold starts take five minutes.
-      - N+1 zones, statically stable.
-      - Pre-warm before the morning ramp.
-    followUp:
-      - You lose an Availability Zone at the peak. What happens?
-      - How do you decide how many replicas to have running?
     hints:
       - New replicas take minutes.
       - Everyone else wants GPUs at that moment too.
@@ -657,13 +461,6 @@ points:
     weight: misconception
     term: GPU utilization
     text: GPU utilization shows how full a replica is, so autoscaling on it will absorb spikes.
-    examples:
-      - Scale out when the GPUs pass 70% busy.
-      - An HPA on nvidia-smi utilization handles the bursts.
-      - We just autoscale on GPU load, like CPU.
-      - At 100% utilization the card has no room left.
-      - No spare capacity is needed, because scaling is elastic.
-      - Add nodes when the duty cycle is high.
     advice: Watch queues and cache usage, because the usual utilization metric says only that the GPU was doing something.
     learn: [question scaling-comes-late]
     check:
@@ -684,16 +481,6 @@ points:
     level: 4
     term: model rollout
     text: A model rollout starts with a small share of traffic, watches quality and answer length, and drains old replicas.
-    examples:
-      - Run evals, then canary the new weights at 1%.
-      - Let open streams finish before stopping a replica.
-      - Compare output length and ratings between versions.
-      - Customers pin a model version while we shift capacity.
-      - Shadow traffic to the new checkpoint first.
-      - Blue-green for models, with the old pool kept warm.
-    followUp:
-      - A new version of the model is ready. How does it reach customers?
-      - What could go wrong when you replace the weights?
     hints:
       - Every request may still return 200.
       - The same prompts may now produce more tokens.
@@ -715,16 +502,6 @@ points:
     weight: should
     term: batch size
     text: The main trade-off is the batch size, which lowers the cost per token but slows every stream.
-    examples:
-      - Bigger batches are cheaper per token and slower per user.
-      - I traded some inter-token latency for throughput.
-      - We pick the largest batch that meets the TPOT target.
-      - It is latency versus GPU efficiency.
-      - Offline pools can run much fuller than chat.
-      - Faster streams would mean more GPUs.
-    followUp:
-      - What did you trade away in this design?
-      - Which setting would you change to cut the bill, and who would notice?
     hints:
       - More requests per step share the same read of the weights.
       - Each of them also makes the step longer.
@@ -747,16 +524,6 @@ points:
     level: 5
     term: cost per token
     text: Manage the cost per token across the whole day, by pricing cached and deferred work lower and filling idle GPUs.
-    examples:
-      - Discount batch traffic to fill the night.
-      - Track dollars per million tokens at real utilization.
-      - Charge less for cached input so that customers structure their prompts.
-      - Sell provisioned throughput to the largest accounts.
-      - Unit economics depend on average load and not on the benchmark.
-      - Reserve for the baseline and move flexible demand off the peak.
-    followUp:
-      - Finance says that the GPUs cost too much. Where do you look?
-      - How would you change the product to improve its margin?
     hints:
       - You pay for the peak all day.
       - Customers respond to prices.
@@ -779,16 +546,6 @@ points:
     level: 5
     term: capacity planning
     text: Treat capacity planning as a business decision, with GPUs reserved months ahead and an agreed order for degrading service.
-    examples:
-      - Forecast tokens by quarter and commit to reservations.
-      - GPU supply is the biggest risk, so qualify a second type.
-      - Decide with the business which tiers get cut first.
-      - Do not sell more guaranteed throughput than survives a zone loss.
-      - Spill to another Region where contracts allow it.
-      - Lead times for hardware drive the roadmap.
-    followUp:
-      - Demand triples next year, and GPUs are scarce. What is your plan?
-      - What is the greatest long-term risk to this service?
     hints:
       - The cloud may have nothing to sell you that day.
       - Some promises to customers are firmer than others.
@@ -804,15 +561,3 @@ points:
         - option: 210 GPUs
           why: That ignores both the lost zone and the unused guarantees.
       explanation: Only 200 survive a lost zone, and 180 are promised. Sell the idle remainder as work that can be preempted.
-
-twists:
-  - The next model has 70 billion parameters and does not fit on one GPU. What changes?
-  - A thousand customers each want their own fine-tuned version of the model. How do you serve them?
-  - Customers want prompts of 128,000 tokens. What breaks first?
-principles:
-  - name: Frugality
-    question: Tell me about a time you got much more out of a scarce or expensive resource.
-  - name: Customer Obsession
-    question: Tell me about a time you had to decide which customers to serve first.
-  - name: Learn and Be Curious
-    question: Tell me about a time you had to learn an unfamiliar technology in order to design a system.

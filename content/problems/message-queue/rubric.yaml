@@ -9,9 +9,6 @@ points:
       - delivery
       - ordering
       - consistency
-    followUp:
-      - What would you ask about what the queue promises?
-      - Which behavior do applications rely on?
     hints:
       - Messages can be lost or repeated.
       - They can also overtake each other.
@@ -27,9 +24,6 @@ points:
       - consumers
       - processing-time
       - backlog
-    followUp:
-      - What would you ask about the receiving side?
-      - What do you need to know about the workers?
     hints:
       - They don't all run at one speed.
       - They can stop.
@@ -40,16 +34,6 @@ points:
     weight: must
     term: message rate
     text: The average message rate is about 4,600 per second.
-    examples:
-      - 400M a day is 4,600 a second.
-      - Roughly 5k sends per second.
-      - ~4.6k msg/s
-      - Four hundred million over 86,400 is about 4,630.
-      - Producers average under 5,000 messages each second.
-      - That's 280,000 messages a minute.
-    followUp:
-      - How quickly do messages arrive?
-      - What load do producers create?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -74,16 +58,6 @@ points:
     weight: should
     term: ingress bandwidth
     text: The average ingress bandwidth is about 9 MB per second.
-    examples:
-      - 4,600 times 2 KB is 9 MB/s.
-      - Under 10 megabytes a second comes in.
-      - ~9 MB/s ingress
-      - We take in 800 GB a day.
-      - That's about 75 Mbps.
-      - Bytes are no problem at 9 MB per second.
-    followUp:
-      - How many bytes come in?
-      - Is the network a limit?
     hints:
       - Start from the message rate.
       - Multiply by the size.
@@ -105,16 +79,6 @@ points:
     weight: should
     term: worst-case backlog
     text: The worst-case backlog is about 3.2 TB before replication.
-    examples:
-      - 800 GB a day for four days is 3.2 TB.
-      - If nobody consumes, we hold about 3 TB.
-      - ~3.2 TB max backlog
-      - Three copies of full retention take 9.6 TB.
-      - 1.6 billion messages need 3.2 terabytes.
-      - Plan disks for 3,200 GB of unread data.
-    followUp:
-      - How much might you have to store?
-      - What if every consumer stops?
     hints:
       - Messages expire eventually.
       - Work out one day first.
@@ -136,16 +100,6 @@ points:
     weight: must
     term: explicit acknowledgment
     text: The API has send, receive and an explicit acknowledgment that deletes a processed message.
-    examples:
-      - SendMessage, ReceiveMessage, DeleteMessage.
-      - Consumers ack when they are done.
-      - send / receive / ack
-      - Receiving doesn't remove the message.
-      - Delete takes a receipt handle.
-      - It's not a pop, since the worker confirms later.
-    followUp:
-      - What does the API look like?
-      - How does a message leave the queue?
     hints:
       - A consumer can crash.
       - Getting a message is not finishing it.
@@ -171,18 +125,8 @@ points:
     level: 4
     term: long polling
     text: Consumers use long polling, so idle queues are cheap and delivery is prompt.
-    examples:
-      - Hold the receive open for 20 seconds.
-      - Return as soon as a message arrives.
-      - WaitTimeSeconds=20
-      - Pull with a wait instead of spinning.
-      - Park the request until there is work.
-      - That avoids a flood of empty receives.
     alternatives:
       - Push over a stream, with credits that the consumer grants.
-    followUp:
-      - How does a consumer learn of new work?
-      - What do idle consumers cost you?
     hints:
       - Most queues are empty.
       - A response need not be immediate.
@@ -204,16 +148,6 @@ points:
     weight: must
     term: per-message state
     text: Bodies go in an append-only log, with per-message state for visibility and deletion.
-    examples:
-      - Append to segments and index what is in flight.
-      - Track visible-at and a receive count.
-      - log + ack state per message
-      - Acks can come in any order.
-      - A single offset isn't enough.
-      - Each message is ready, in flight or deleted.
-    followUp:
-      - What does a storage node keep?
-      - How do you know which messages are done?
     hints:
       - Consumers finish at different times.
       - Bodies never change.
@@ -236,16 +170,6 @@ points:
     level: 4
     term: segment compaction
     text: Disk space is reclaimed by dropping finished segments and by segment compaction.
-    examples:
-      - Delete a file once all of it is acked.
-      - Copy the stragglers forward.
-      - tombstones + GC of segments
-      - Deletes are markers, not in-place edits.
-      - Drop old segments at the retention limit.
-      - Compact files that are mostly dead.
-    followUp:
-      - How do you get disk space back?
-      - What does a delete do on disk?
     hints:
       - A log is not edited in place.
       - A few messages linger.
@@ -267,16 +191,6 @@ points:
     weight: must
     term: queue partitions
     text: Stateless front ends spread a busy queue over several queue partitions.
-    examples:
-      - Shard each queue across storage nodes.
-      - Send to any partition.
-      - front end -> partition by hash or random
-      - Add partitions as a queue gets hot.
-      - Receives sample the shards.
-      - One queue isn't limited to one server.
-    followUp:
-      - How does one queue outgrow a server?
-      - Where does a message go?
     hints:
       - Queues differ greatly in load.
       - Most need no ordering.
@@ -298,16 +212,6 @@ points:
     weight: must
     term: synchronous replication
     text: A send is acknowledged after synchronous replication to a majority of zones.
-    examples:
-      - Write to two of three AZs before the 200.
-      - Each partition is a Raft group.
-      - quorum ack, RF=3
-      - The leader waits for a follower's fsync.
-      - Never confirm from one disk.
-      - Store copies in several zones first.
-    followUp:
-      - When do you tell a producer that you have its message?
-      - What makes a message safe?
     hints:
       - The producer will forget it.
       - A zone can fail.
@@ -332,16 +236,6 @@ points:
     level: 4
     term: control plane
     text: A separate control plane owns queue settings and placement, which front ends cache.
-    examples:
-      - A metadata service maps queues to nodes.
-      - Keep etcd off the data path.
-      - cached routing table
-      - CreateQueue is separate from send and receive.
-      - A placement manager assigns partitions.
-      - Existing queues work if metadata is down.
-    followUp:
-      - How does a request find the right server?
-      - Where do queue settings live?
     hints:
       - They change rarely.
       - Every call needs them.
@@ -365,13 +259,6 @@ points:
     weight: misconception
     term: global message order
     text: A partitioned queue still preserves the global message order.
-    examples:
-      - It's a queue, so it's FIFO.
-      - Timestamps keep the partitions in order.
-      - more shards, same ordering
-      - First in, first out across the cluster.
-      - Consumers always see the send order.
-      - Ordering comes for free.
     advice: Promise order only within a group, because partitions advance independently.
     check:
       question: A producer sends "create," waits for the acknowledgment and sends "cancel." They land on different partitions. One consumer polls the partitions at random. What must it be ready for?
@@ -390,16 +277,6 @@ points:
     weight: must
     term: visibility timeout
     text: A visibility timeout hides a received message and redelivers it unless it is deleted.
-    examples:
-      - Lease the message for 30 seconds.
-      - If there is no ack, it reappears.
-      - in flight until deadline
-      - Workers heartbeat to extend the lease.
-      - A crashed consumer's work goes to another.
-      - Mark it invisible on receive.
-    followUp:
-      - What if a consumer dies while it holds a message?
-      - How do you keep two workers off the same job?
     hints:
       - You can't tell slow from dead.
       - A claim can expire.
@@ -424,16 +301,6 @@ points:
     weight: must
     term: at-least-once delivery
     text: The queue offers at-least-once delivery, so consumers must be idempotent.
-    examples:
-      - Duplicates can happen, so dedupe downstream.
-      - A lost ack means redelivery.
-      - at least once + idempotent handler
-      - Store processed IDs with the result.
-      - I prefer repeats to losses.
-      - Handlers must be safe to run twice.
-    followUp:
-      - What do you guarantee to consumers?
-      - What if a delete never arrives?
     hints:
       - The work may already be done.
       - The queue can't see that.
@@ -458,16 +325,6 @@ points:
     level: 4
     term: message groups
     text: Ordered queues use message groups, each on one partition with one delivery in flight.
-    examples:
-      - Hash the group ID to a partition.
-      - Order per key, parallel across keys.
-      - FIFO per MessageGroupId
-      - Lock the group until the ack.
-      - One account's messages go out one at a time.
-      - A stuck message blocks only its group.
-    followUp:
-      - How would you offer ordering?
-      - What does ordering cost?
     hints:
       - Not all messages are related.
       - Two workers can finish in either order.
@@ -491,16 +348,6 @@ points:
     weight: must
     term: dead-letter queue
     text: A message moves to a dead-letter queue after too many receives.
-    examples:
-      - After five attempts, send it to the DLQ.
-      - Count receives to catch poison messages.
-      - maxReceiveCount + redrive
-      - Park failures for inspection.
-      - Don't retry a bad message forever.
-      - Owners replay them after a fix.
-    followUp:
-      - What if a message fails every time?
-      - When do retries stop?
     hints:
       - It wastes a worker on each attempt.
       - Its owner still wants it.
@@ -524,13 +371,6 @@ points:
     weight: misconception
     term: exactly-once processing
     text: Deduplication in the broker guarantees exactly-once processing.
-    examples:
-      - FIFO queues give exactly-once processing.
-      - Dedup IDs mean no idempotent consumers.
-      - broker dedupes, so no repeats
-      - The lock guarantees a single run.
-      - We'll just turn on exactly once.
-      - A message can't be handled twice.
     advice: Make the effect idempotent, because the broker cannot see what a consumer did.
     learn:
       - question exactly-once-claim
@@ -551,16 +391,6 @@ points:
     weight: must
     term: leader failover
     text: A leader failover promotes an up-to-date replica and fences the old leader.
-    examples:
-      - Elect a new leader with a higher epoch.
-      - The follower with the full log takes over.
-      - Raft election, fencing token
-      - A stale leader can't reach a quorum.
-      - Sends go to other partitions meanwhile.
-      - Re-replicate after losing a node.
-    followUp:
-      - What happens when a storage node dies?
-      - How does a partition recover?
     hints:
       - Replicas may not be equal.
       - The old leader may return.
@@ -584,16 +414,6 @@ points:
     weight: must
     term: age of the oldest message
     text: Alarms on the age of the oldest message show when consumers fall behind.
-    examples:
-      - Watch ApproximateAgeOfOldestMessage.
-      - Depth alone is misleading.
-      - alarm on queue age, scale workers
-      - Measure how long messages wait.
-      - Warn before retention deletes anything.
-      - Expose lag for each queue.
-    followUp:
-      - How does an owner know that something is wrong?
-      - What would you monitor?
     hints:
       - A deep queue can be healthy.
       - Users feel waiting time.
@@ -616,16 +436,6 @@ points:
     level: 5
     term: shuffle sharding
     text: Quotas and shuffle sharding keep one tenant from harming the others.
-    examples:
-      - Rate limit each account.
-      - Give each queue a random subset of nodes.
-      - cells + per-tenant throttles
-      - Noisy neighbors get 429s.
-      - Few customers share all of their servers.
-      - Limit the blast radius of a hot queue.
-    followUp:
-      - What if one customer floods the service?
-      - How do you protect tenants from each other?
     hints:
       - Spreading everyone everywhere shares every problem.
       - Overlap can be partial.
@@ -651,13 +461,6 @@ points:
     weight: misconception
     term: backlog recovery
     text: Backlog recovery is quick as long as consumers can match the average rate.
-    examples:
-      - The queue will soak it up.
-      - We'll catch up eventually.
-      - size workers for the mean
-      - Backlogs clear by themselves.
-      - With a queue we need no backpressure.
-      - Outages are free since messages wait.
     advice: Keep spare consumer capacity, because only the surplus drains a backlog.
     learn:
       - question backlog-after-outage
@@ -678,16 +481,6 @@ points:
     weight: must
     term: ordering trade-off
     text: The ordering trade-off gives up strict order and uniqueness for availability and scale.
-    examples:
-      - I chose at-least-once and best-effort order.
-      - Unordered sends can go to any healthy node.
-      - durability > availability > order
-      - FIFO is opt-in because it costs throughput.
-      - Duplicates are the price of never losing data.
-      - Weaker guarantees let us scale out.
-    followUp:
-      - What is your main trade-off?
-      - Which guarantee did you give up, and for what?
     hints:
       - Think about a partition that is down.
       - Some messages have only one place to go.
@@ -710,16 +503,6 @@ points:
     level: 5
     term: request batching
     text: The cost follows calls more than bytes, so request batching is the main saving.
-    examples:
-      - Send ten messages per call.
-      - Group commit amortizes the fsync.
-      - batch send/receive/delete
-      - Per-request overhead dominates small messages.
-      - Price by request to encourage batches.
-      - Trade a few milliseconds for fewer calls.
-    followUp:
-      - Where does the money go?
-      - How would you serve ten times the traffic cheaply?
     hints:
       - Messages are small.
       - Each takes three calls.
@@ -735,15 +518,3 @@ points:
         - option: 30 times as much
           why: All three kinds of calls are still needed.
       explanation: The cost per message falls from 110 µs to 20 µs for each kind of call.
-
-twists:
-  - Customers want to delay a message by up to a week. What changes?
-  - A queue must survive the loss of the Region. What can you promise?
-  - Someone needs to send 1 GB messages. What do you offer?
-
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you refused to accept a small risk of losing data.
-  - name: Think Big
-    question: Tell me about a time you turned one team's solution into a platform for many.
-

@@ -6,9 +6,6 @@ points:
     term: linearizable reads
     text: Asks whether clients need linearizable reads or accept stale ones.
     facts: [consistency, stale-reads]
-    followUp:
-      - What would you ask about the answers that this service gives?
-      - Which guarantee do you need to pin down first?
     hints:
       - Machines will use an answer to decide who is in charge.
       - Two of them must never both hear "you are."
@@ -24,9 +21,6 @@ points:
     term: fault tolerance
     text: "Asks about fault tolerance: which failures the service must survive and what it should do beyond them."
     facts: [fault-tolerance, availability]
-    followUp:
-      - What would you ask about things going wrong?
-      - What do you need to know before you choose the number of servers?
     hints:
       - Count the zones.
       - Past some point, the service must either go silent or guess.
@@ -41,9 +35,6 @@ points:
     term: read and write rates
     text: Asks about the data size and the read and write rates.
     facts: [traffic, read-write-ratio, data-size]
-    followUp:
-      - What would you ask about the load?
-      - Which numbers would shape your design?
     hints:
       - The entries are small, and they are requested often.
       - Reads and writes scale very differently here.
@@ -56,9 +47,6 @@ points:
     term: watches and locks
     text: Asks whether clients need watches and locks.
     facts: [watches, locks]
-    followUp:
-      - What might clients want besides reading and writing?
-      - What would you ask about the way that machines use these entries?
     hints:
       - Imagine 10,000 machines asking every second whether anything changed.
       - One of them wants to own something for as long as it lives.
@@ -70,13 +58,6 @@ points:
     weight: must
     term: group commit
     text: One leader can handle 1,000 writes per second if it uses group commit to share each disk sync.
-    examples:
-      - A single leader is fine for 1,000 writes a second with batching.
-      - At 5 ms per fsync we get 200 flushes a second, so we batch about five writes in each.
-      - The write rate is low enough for one Raft group.
-      - 1k wps OK, batch the fsyncs
-      - We don't need to shard, since appends are grouped on their way to disk.
-      - One node can order all the updates if several share a flush.
     estimates:
       - name: unbatched write limit
         question: If a server syncs each write to disk separately, one after another, how many writes per second can it commit?
@@ -84,9 +65,6 @@ points:
         unit: per second
         keywords: [fsync, sync, flush, unbatched]
         calculation: 1 ÷ 5 ms = 200 per second, so 1,000 writes per second need batches of about five.
-    followUp:
-      - Can one machine put all the writes in order?
-      - What limits your write throughput?
     hints:
       - Each write must reach the disk before it counts.
       - Several writes can share one sync.
@@ -102,13 +80,6 @@ points:
     learn: [lesson estimation]
     term: follower reads
     text: 100,000 reads per second are too many for the leader, so follower reads or client caches must serve them.
-    examples:
-      - Four followers take 25,000 reads a second each.
-      - The leader alone can't serve 100k QPS.
-      - Spread reads over all five replicas, 20k per node.
-      - 100k rps -> follower reads + client cache
-      - Reads are the scaling problem, so I'd add learners for them.
-      - Most lookups have to be answered somewhere other than the primary.
     estimates:
       - name: reads per server
         question: If the reads are spread evenly over the four servers, how many does each answer per second?
@@ -116,9 +87,6 @@ points:
         unit: per second
         keywords: [follower, replica, server, node, each]
         calculation: 100,000 ÷ 4 = 25,000 per second.
-    followUp:
-      - What does the read rate mean for your design?
-      - How many reads would each server have to answer?
     hints:
       - Not every read has to go to the same server.
       - Other servers have the same data.
@@ -129,13 +97,6 @@ points:
     weight: should
     term: write history
     text: The write history grows by about 86 GB per day, which dwarfs the few gigabytes of live data.
-    examples:
-      - 1 KB times 1,000 a second is 86 GB of log a day.
-      - The log grows at 1 MB/s.
-      - That's over 30 TB of history a year for a few gigs of state.
-      - ~86M entries/day, ~86GB
-      - We append about 3.6 GB an hour.
-      - Keeping every change would fill a disk in weeks.
     estimates:
       - name: history per day
         question: If you kept every write, how much data would one server add per day?
@@ -143,9 +104,6 @@ points:
         unit: bytes per day
         keywords: [log, day, history, disk]
         calculation: 1,000 per second × 1 KB × 86,400 seconds ≈ 86 GB per day.
-    followUp:
-      - How much does each server write to disk over time?
-      - How does the record of changes compare with the live data?
     hints:
       - Every write is appended somewhere.
       - A day has 86,400 seconds.
@@ -156,16 +114,6 @@ points:
     weight: must
     term: compare-and-swap
     text: Every entry has a version, and writes can use compare-and-swap on it.
-    examples:
-      - put(key, value, expectedVersion) fails if someone else got there first.
-      - The API is get, put, delete and watch, with conditional updates.
-      - Reads return a revision that you pass back when writing.
-      - CAS on mod_revision, like etcd txn
-      - Create-if-absent lets exactly one client claim a key.
-      - Clients use optimistic concurrency and retry on a version mismatch.
-    followUp:
-      - What does the API look like?
-      - How do two clients safely update the same entry?
     hints:
       - A read followed by a write is a race.
       - The write can say what it expects to find.
@@ -190,16 +138,6 @@ points:
     weight: should
     term: watches
     text: Clients cache entries and use watches to learn of changes instead of polling.
-    examples:
-      - Clients subscribe to a prefix and get pushed updates.
-      - Keep a local copy and invalidate it when the service notifies you.
-      - A long-lived gRPC stream delivers change events from a given revision.
-      - watch(key, fromRev), no polling
-      - ZooKeeper-style watchers tell machines when the leader entry changes.
-      - The library holds the value in memory until it hears that it's been modified.
-    followUp:
-      - Ten thousand machines need to know who leads a shard. How do they stay up to date?
-      - How do clients find out that an entry has changed?
     hints:
       - The entry changes about once a week.
       - Let the service tell them.
@@ -224,18 +162,8 @@ points:
     weight: must
     term: sequence number
     text: Each write carries a client ID and a sequence number, so a retry after a timeout is applied only once.
-    examples:
-      - Tag requests with a session ID and serial number, and dedupe in the state machine.
-      - The leader may commit and die before replying, so retries have to be idempotent.
-      - We remember the last response per client and return it for a duplicate.
-      - (clientId, seq) table, replicated
-      - An idempotency token stops the same increment from being applied twice.
-      - If the client resends a command, the new leader recognizes it.
     alternatives:
       - Make every write a compare-and-swap on a version, so that a duplicate fails.
-    followUp:
-      - A client sends a write and hears nothing. May it send the write again?
-      - What happens to a request that was in flight when a server crashed?
     hints:
       - The write may have committed just before the crash.
       - The service can remember who asked for what.
@@ -258,16 +186,6 @@ points:
     weight: must
     term: lease
     text: Locks are tied to a session with a lease, so they are released when the holder stops sending heartbeats.
-    examples:
-      - Ephemeral nodes vanish when the client's session expires.
-      - A lock is a key attached to a TTL that the owner keeps renewing.
-      - If keepalives stop for 10 seconds, we delete that client's entries.
-      - "session table: id, ttl, owned keys"
-      - A crashed holder can't block everyone forever, because its lease runs out.
-      - The leader commits the expiry through the log so all replicas agree.
-    followUp:
-      - How do you represent a lock?
-      - What happens to a lock when its holder crashes?
     hints:
       - A dead client cannot release anything.
       - Ownership can be something that has to be renewed.
@@ -294,16 +212,6 @@ points:
     level: 4
     term: snapshots
     text: The log is compacted with periodic snapshots, which bounds disk usage and restart time.
-    examples:
-      - Snapshot the state machine and truncate the log before that index.
-      - A restart loads the latest checkpoint and replays only the tail.
-      - A follower that's too far behind gets InstallSnapshot.
-      - log compaction every N entries
-      - We can't keep 30 billion entries, so we dump the tree to disk and drop old segments.
-      - Periodically write out the full state so history can be discarded.
-    followUp:
-      - What is on each server's disk after a year?
-      - How long does a server take to restart?
     hints:
       - Nobody needs every old value.
       - The current state is only a few gigabytes.
@@ -328,16 +236,6 @@ points:
     weight: must
     term: replicated log
     text: A leader appends each write to a replicated log, and the write commits once a majority has stored it.
-    examples:
-      - "Use Raft: the leader replicates entries and commits on a majority."
-      - It's a replicated state machine on Multi-Paxos.
-      - Writes go through one elected node and are acknowledged after three of five fsync them.
-      - consensus group, quorum commit, apply in order
-      - Like ZooKeeper's Zab, every change is ordered by the leader.
-      - All replicas apply the same sequence of commands, agreed on by more than half.
-    followUp:
-      - How do several machines agree on one state?
-      - Can you walk me through a write?
     hints:
       - Something has to put the changes in order.
       - More than half of the servers must have recorded a change.
@@ -363,16 +261,6 @@ points:
     weight: must
     term: voter placement
     text: A voter placement of two, two and one across three zones lets five voters tolerate two failures or the loss of any zone.
-    examples:
-      - 2f+1 nodes survive f failures, so five gives us two.
-      - An odd number, because a sixth node adds no fault tolerance.
-      - Spread them 2-2-1 so no AZ holds a majority.
-      - 5 replicas / 3 zones, quorum 3
-      - With three we couldn't handle a crash during maintenance.
-      - Losing a data center still leaves at least three of the five.
-    followUp:
-      - How many servers do you run, and where?
-      - Why that number of machines and not one more or one fewer?
     hints:
       - Work out how many make a majority.
       - Place them in zones, and then take one zone away.
@@ -398,18 +286,8 @@ points:
     weight: must
     term: ReadIndex
     text: A read is current only if the leader confirms that it is still the leader, with ReadIndex or a lease.
-    examples:
-      - The leader does a heartbeat round before answering a read.
-      - Use leader leases so it can serve reads locally.
-      - A deposed leader could return stale data unless it checks with a quorum.
-      - "ReadIndex: get commit idx, wait for apply, then read"
-      - Followers ask the leader for the commit index and wait until they've caught up.
-      - Reading from memory isn't safe until you know that no newer leader exists.
     alternatives:
       - Put reads through the log like writes.
-    followUp:
-      - How do you guarantee that a read sees the latest write?
-      - Could the server that answers a read be out of date?
     hints:
       - A leader may have been replaced without knowing it.
       - It can ask the others, or rely on a promise with a time limit.
@@ -435,18 +313,8 @@ points:
     level: 4
     term: non-voting replicas
     text: Read capacity grows by adding non-voting replicas, which leave the write quorum unchanged.
-    examples:
-      - Add learners to serve reads and watches.
-      - ZooKeeper observers scale reads without slowing commits.
-      - I'd keep five voters and put read-only replicas around them.
-      - more readers != more voters
-      - A proxy tier can fan out one watch to thousands of clients.
-      - Extra nodes receive the log but don't count toward the majority.
     alternatives:
       - Put a tier of proxies in front that coalesces reads and watches.
-    followUp:
-      - What would you do if reads grew tenfold?
-      - How do you add capacity without hurting writes?
     hints:
       - Every voter adds work to each commit.
       - A server can have the data without having a vote.
@@ -471,13 +339,6 @@ points:
     weight: misconception
     term: standby failover
     text: Two servers are enough, with a standby failover when the standby stops hearing from the primary.
-    examples:
-      - Run a primary and a backup, and the backup promotes itself on missed heartbeats.
-      - Active-passive with automatic failover is all we need.
-      - If the secondary can't ping the master, it becomes master.
-      - 2 nodes + heartbeat = HA
-      - A longer timeout makes sure the primary is really dead before we switch.
-      - One hot standby gives us both consistency and availability.
     advice: Require a majority for failover, because a standby cannot tell a dead primary from a broken link.
     learn:
       - question split-brain-primary
@@ -498,13 +359,6 @@ points:
     weight: misconception
     term: write throughput
     text: Adding servers to a consensus group increases its write throughput.
-    examples:
-      - If writes get heavy we just add more Raft nodes.
-      - The cluster scales horizontally, so nine servers write faster than five.
-      - More replicas share the write load.
-      - autoscale the ZooKeeper ensemble for throughput
-      - Each extra member takes a portion of the updates.
-      - I'd run 50 voters so that it can handle more changes.
     advice: Scale writes by batching or by splitting into groups, because every server in a group processes every write.
     learn:
       - question raft-more-voters-slower
@@ -526,16 +380,6 @@ points:
     weight: must
     term: leader election
     text: If the leader is cut off, a leader election in the majority picks a new one with a higher term, and the old leader can no longer commit.
-    examples:
-      - Followers time out and vote for a new leader.
-      - The isolated leader can't reach a quorum, so its writes never commit.
-      - When the partition heals it sees a newer epoch and steps down.
-      - minority side stalls, majority re-elects
-      - There may briefly be two leaders, but only one can make progress.
-      - The old leader's uncommitted entries get overwritten.
-    followUp:
-      - The network cuts off the zone that is handling writes. What does each side do?
-      - How do you prevent split brain?
     hints:
       - For a moment, two servers may believe that they are in charge.
       - Ask which of them can finish a write.
@@ -561,16 +405,6 @@ points:
     weight: must
     term: fencing token
     text: Each lock grant carries an increasing fencing token, and the protected resource rejects older tokens.
-    examples:
-      - Hand out a monotonically increasing number with the lock.
-      - The storage layer refuses writes from a lower epoch.
-      - A client can pause past its lease, so the resource must check the token.
-      - fence w/ revision or zxid
-      - Chubby's sequencers let the downstream server reject a former holder.
-      - After a long GC pause the old owner's request fails, because a newer generation has been seen.
-    followUp:
-      - A client takes a lock, freezes for a minute and then keeps writing. What happens?
-      - What does a lock from your service actually protect?
     hints:
       - By then, someone else has the lock.
       - The lock service cannot stop that write, but something else can.
@@ -596,16 +430,6 @@ points:
     level: 4
     term: election restriction
     text: Under the election restriction, servers vote only for a candidate with an up-to-date log, so a new leader has every committed write.
-    examples:
-      - A node refuses its vote if the candidate's log is behind its own.
-      - Any two majorities overlap, so the winner has all committed entries.
-      - Voters compare the last term and then the last index.
-      - election restriction -> leader completeness
-      - A lagging follower can't get elected, so failover loses nothing.
-      - In Paxos the new leader first learns the accepted values from a quorum.
-    followUp:
-      - Why can't a failover lose an acknowledged write?
-      - Which servers are able to take over after a crash?
     hints:
       - Some servers may not have the latest entries.
       - The servers that commit and the servers that vote overlap.
@@ -629,13 +453,6 @@ points:
     weight: misconception
     term: client-side cache
     text: A client that watches its entries can treat its client-side cache as always current.
-    examples:
-      - With a watch set, the local cache is always up to date.
-      - Notifications are instant, so cached reads are strongly consistent.
-      - If I haven't received an event, nothing has changed.
-      - watch = linearizable cache
-      - A node knows it's still the leader as long as its watcher hasn't fired.
-      - Push invalidation means clients never see stale data.
     advice: Treat a watched cache as slightly stale, because a notification arrives after the write has completed.
     learn:
       - question zookeeper-told-by-phone
@@ -656,13 +473,6 @@ points:
     weight: misconception
     term: mutual exclusion
     text: A lock from a consensus service guarantees mutual exclusion, so that only one client at a time acts as its holder.
-    examples:
-      - ZooKeeper guarantees a single holder, so no other protection is needed.
-      - Because it's built on Raft, two workers can never both think they're leader.
-      - Once I have the lock I can write safely until I release it.
-      - etcd lock = mutual exclusion, full stop
-      - A long enough TTL makes double ownership impossible.
-      - The client will always know when it has lost its lease.
     advice: Separate what the service records from what clients believe, because a paused client acts on old knowledge.
     learn:
       - question scheduler-leader-pause
@@ -684,16 +494,6 @@ points:
     weight: must
     term: static stability
     text: Without a majority, the service refuses requests, and static stability lets clients keep running on their last known values.
-    examples:
-      - If three of five are gone we stop serving rather than risk a wrong answer.
-      - Clients keep using their cached config during the outage.
-      - The data plane must not depend on us for each request.
-      - no quorum -> unavailable; callers use last known good
-      - Existing traffic continues, and only changes are blocked.
-      - We fail closed, but machines carry on with what they already know.
-    followUp:
-      - Two zones are lost. What do the service and its clients do?
-      - What happens when more servers fail than you planned for?
     hints:
       - An error is better than a wrong answer.
       - The clients don't all have to stop just because they cannot ask.
@@ -719,18 +519,8 @@ points:
     weight: must
     term: membership change
     text: In a membership change, servers are replaced one at a time, and a new one catches up as a learner before it votes.
-    examples:
-      - Add the new node as a non-voter and promote it when it's in sync.
-      - Membership changes go through the log, a single server per step.
-      - Use joint consensus so the old and new majorities overlap.
-      - remove dead, add learner, catch up, promote
-      - Swapping several members at once could create two quorums.
-      - A blank machine gets a snapshot first and only then counts toward the majority.
     alternatives:
       - Use joint consensus, which requires majorities of both the old and the new membership.
-    followUp:
-      - A server has failed permanently. How do you replace it?
-      - How do you change the set of servers while the service is running?
     hints:
       - The meaning of a majority changes during the replacement.
       - A newcomer knows nothing and shouldn't decide anything yet.
@@ -757,16 +547,6 @@ points:
     level: 4
     term: commit latency
     text: Monitor commit latency, disk sync time and the number of leader elections.
-    examples:
-      - Alarm on frequent leader changes.
-      - I'd watch fsync p99, because a slow disk looks like a dead leader.
-      - Track how far each follower lags.
-      - "metrics: proposal latency, elections/hr, healthy voters"
-      - Page when we're one failure away from losing quorum.
-      - Rising write times are the early sign of trouble.
-    followUp:
-      - Which numbers tell you that trouble is coming?
-      - What would you alarm on?
     hints:
       - A slow disk can look like a dead server.
       - Count how often leadership moves.
@@ -791,16 +571,6 @@ points:
     level: 5
     term: per-client quotas
     text: Per-client quotas, prioritized session renewals and jittered reconnects keep one client or a thundering herd from taking the service down.
-    examples:
-      - Rate limit each team and cap its watches and storage.
-      - After a failover 10,000 clients reconnect at once, so add backoff with jitter.
-      - Keepalives get priority over ordinary reads under load.
-      - admission control + per-tenant limits
-      - A new leader extends all leases so an outage doesn't expire every session.
-      - One buggy client listing the whole tree mustn't starve everyone else.
-    followUp:
-      - What could clients do that would take this service down?
-      - What happens when the whole fleet reconnects at once?
     hints:
       - Late heartbeats expire sessions, which creates more work.
       - Some requests matter more than others.
@@ -825,16 +595,6 @@ points:
     weight: must
     term: intended workload
     text: The service's intended workload is small metadata that changes rarely, and not large values or high write rates.
-    examples:
-      - This isn't a general-purpose database.
-      - Every write goes through one leader, so write throughput doesn't scale.
-      - Put blobs in S3 and store only the pointer here.
-      - consistency over throughput; KBs, not MBs
-      - I wouldn't let a team keep shopping carts in it.
-      - The trade-off is that the whole data set must fit on each node.
-    followUp:
-      - What are the limits of this design?
-      - Which uses of the service would you turn down?
     hints:
       - Every write passes through one machine and several disks.
       - Every server holds all of the data.
@@ -860,16 +620,6 @@ points:
     level: 5
     term: blast radius
     text: Everything depends on this service, so its blast radius is the main risk, and independent cells reduce it.
-    examples:
-      - It's a single point of failure for the whole company.
-      - I'd run a separate cluster per cell or per team.
-      - The biggest risk is that every system relies on it.
-      - shared dependency -> split into many small groups
-      - A bad deploy here takes everyone down, so isolate tenants and roll out by cell.
-      - We must avoid circular dependencies so it can boot when everything else is down.
-    followUp:
-      - What happens to the company if this service is down for an hour?
-      - What is the greatest remaining risk in your design?
     hints:
       - Think about who has it in the path of every request.
       - Replicas don't help against a bug that they all run.
@@ -888,17 +638,3 @@ points:
         - option: 0%
           why: Cells hold different data, so the others can't stand in for cell 1.
       explanation: A shared dependency restores the full blast radius, so clients should keep their cell assignment locally.
-
-twists:
-  - The service must now span three Regions. What does a write cost, and what would you change?
-  - A buggy client opens 100,000 watches. What happens to everyone else?
-  - A team needs several entries to change atomically. How do you support that?
-
-principles:
-  - name: Are Right, A Lot
-    question: Tell me about a time you made a decision that couldn't be reversed.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time you said no to a request in order to protect other users.
-  - name: Success and Scale Bring Broad Responsibility
-    question: Tell me about a time you owned something that many other teams depended on.
-

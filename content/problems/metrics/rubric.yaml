@@ -6,9 +6,6 @@ points:
     term: number of hosts and metrics
     text: Asks about the number of hosts and metrics and how often they report.
     facts: [traffic, users, resolution]
-    followUp:
-      - What would you like to know about the load?
-      - What do you need in order to size this?
     hints:
       - Three numbers multiply to give the write rate.
       - One of them is a frequency.
@@ -21,9 +18,6 @@ points:
     term: retention
     text: Asks about retention and the resolution that old data needs.
     facts: [retention, resolution]
-    followUp:
-      - What would you ask about older data?
-      - What determines how much you store?
     hints:
       - The data never stops arriving.
       - Last year's graph doesn't need every point.
@@ -35,9 +29,6 @@ points:
     term: query patterns
     text: Asks about query patterns and how quickly alerts need the data.
     facts: [queries, alerts, latency]
-    followUp:
-      - What would you like to know about how the data is used?
-      - Who reads these metrics, and what would you ask about them?
     hints:
       - There are two kinds of readers.
       - Think about time ranges and urgency.
@@ -50,9 +41,6 @@ points:
     term: tag cardinality
     text: Asks about tag cardinality.
     facts: [tags, tenants]
-    followUp:
-      - What would you ask about the shape of a metric?
-      - Besides the point rate, what could make this large?
     hints:
       - A metric is more than a name.
       - Teams decide what they attach to it.
@@ -63,13 +51,6 @@ points:
     weight: must
     term: points per second
     text: Ten million series produce a million points per second.
-    examples:
-      - 100K hosts times 100 metrics is 10M time series.
-      - Ten million every ten seconds is 1M writes a second.
-      - About a million samples per second, steady.
-      - "Ingest: 1M datapoints/s."
-      - We have 10 million active series.
-      - Each host sends ten points a second, so a million in total.
     estimates:
       - name: number of time series
         question: How many time series are active?
@@ -84,9 +65,6 @@ points:
         keywords: [points, writes, samples, datapoints, ingest]
         calculation: 10 million series ÷ 10 seconds = 1 million points per second.
     learn: [lesson estimation, question telemetry-ingest-numbers]
-    followUp:
-      - How heavy is the write load?
-      - How many things are you tracking, and how fast does data arrive?
     hints:
       - Multiply the hosts by their metrics.
       - Then divide by the interval.
@@ -98,13 +76,6 @@ points:
     learn: [lesson estimation]
     term: compressed storage
     text: The points are 100 MB per second on the wire but only about 170 GB of compressed storage per day.
-    examples:
-      - A million points at 100 bytes is 100 MB/s.
-      - 86 billion points a day at 2 bytes is about 170 GB.
-      - Uncompressed, it would be 8.6 TB daily.
-      - A week of raw data is just 1.2 TB compressed.
-      - "Storage: ~170 GB/day before replication."
-      - The network sees about 800 Mbps.
     estimates:
       - name: ingest bandwidth
         question: How many bytes arrive per second on the wire, before any batching or compression?
@@ -118,9 +89,6 @@ points:
         unit: bytes
         keywords: [storage, compressed, disk, day]
         calculation: 86.4 billion points × 2 bytes ≈ 170 GB per day.
-    followUp:
-      - How much data is that?
-      - What crosses the network, and what ends up on disk?
     hints:
       - A point is much smaller at rest than in transit.
       - A day has 86,400 seconds.
@@ -131,18 +99,8 @@ points:
     weight: must
     term: idempotent batches
     text: Agents send idempotent batches of points, each with a name, tags, a timestamp and a value, so resending a batch is safe.
-    examples:
-      - POST /metrics takes an array of samples.
-      - Each point has a metric name, labels, a timestamp and a value.
-      - The agent flushes once every ten seconds.
-      - Writes are idempotent on series and timestamp.
-      - Use a compressed protobuf payload like remote write.
-      - One request per host, not one per point.
     alternatives:
       - Collectors scrape all of a host's metrics from one endpoint and timestamp them.
-    followUp:
-      - What does a host send you?
-      - Describe the write interface.
     hints:
       - A request per point is mostly overhead.
       - Think about what a retry does.
@@ -164,16 +122,6 @@ points:
     weight: should
     term: range query
     text: A range query names a metric, tag filters, a time range, a step and an aggregation, and the server does the aggregating.
-    examples:
-      - GET /query?metric=cpu&service=api&from=..&to=..&step=60.
-      - Something like PromQL, with sum by zone.
-      - The caller passes the range, the resolution and a group-by.
-      - Return a few hundred points per line.
-      - Aggregate on the server rather than in the browser.
-      - query(name, filters, start, end, interval, fn).
-    followUp:
-      - How does a dashboard ask for a graph?
-      - What are the parameters of a read?
     hints:
       - A screen is only so many pixels wide.
       - The caller can say how much detail it wants.
@@ -195,17 +143,7 @@ points:
     weight: must
     term: time series
     text: A time series is identified by its name and tags, and its points are partitioned by series and time range.
-    examples:
-      - Series id is a hash of the metric name and sorted labels.
-      - Partition key is series plus day, clustered by timestamp.
-      - Use a TSDB that stores each series in time-ordered chunks.
-      - Store the tags once and not with every point.
-      - Wide rows in Cassandra, bucketed by time.
-      - Shard by series hash so that writes spread evenly.
     learn: [question shard-key-choice]
-    followUp:
-      - How do you lay out the points in storage?
-      - What is the key of your data?
     hints:
       - Queries read a range of time for one thing.
       - All the writes are for the current moment.
@@ -229,16 +167,6 @@ points:
     level: 4
     term: inverted index
     text: An inverted index maps each tag value to the series that have it.
-    examples:
-      - Keep posting lists from label to series ids.
-      - Intersect service=api with zone=a to find the series.
-      - A separate metadata index resolves the tag filters.
-      - Look up the matching series first, then fetch their chunks.
-      - Index the series, not the individual points.
-      - Put the tags in Elasticsearch and the values in the TSDB.
-    followUp:
-      - How do you find the data for "service=checkout in zone a"?
-      - How does a filter turn into reads?
     hints:
       - You can't scan ten million series.
       - Search engines have the same problem.
@@ -260,18 +188,8 @@ points:
     weight: must
     term: collection agent
     text: A collection agent on each host gathers metrics and pushes them to stateless collectors, or the collectors scrape it.
-    examples:
-      - A daemon on every host pushes to a load-balanced ingest tier.
-      - Prometheus-style pull with service discovery.
-      - Push suits short-lived jobs, and pull tells you who is down.
-      - The OpenTelemetry collector runs as a sidecar.
-      - Applications send to a local StatsD that aggregates and forwards.
-      - The agent buffers locally when we're unreachable.
     alternatives:
       - Sharded scrapers find hosts through service discovery and pull their metrics.
-    followUp:
-      - How do the numbers get from a host into your system?
-      - Which side starts the transfer, and why?
     hints:
       - Either side could.
       - Think about jobs that live for only seconds.
@@ -293,19 +211,9 @@ points:
     weight: must
     term: durable log
     text: A durable log between the collectors and the store absorbs bursts and outages.
-    examples:
-      - Collectors write to Kafka, and consumers load the TSDB.
-      - A queue decouples ingestion from storage.
-      - If the database is slow, the points wait in Kinesis.
-      - Ack once the log has replicated the batch.
-      - Partition the topic by series id.
-      - Kafka acts as our write-ahead log.
     alternatives:
       - Ingesters replicate each write to three nodes with write-ahead logs, and agents buffer and retry.
     learn: [question what-a-queue-buys, lesson kinesis]
-    followUp:
-      - What happens to incoming points when the store is slow?
-      - When is it safe to acknowledge a write?
     hints:
       - The hosts don't stop sending.
       - Put something simple and durable in between.
@@ -327,16 +235,6 @@ points:
     weight: must
     term: write-optimized store
     text: Writers store points in large batches in a write-optimized store.
-    examples:
-      - Buffer in memory and flush chunks to an LSM store.
-      - Bulk insert 500 points at a time.
-      - A time-series database like InfluxDB or M3 handles append-heavy loads.
-      - Sequential appends instead of a row per point.
-      - Keep a head block in RAM and write immutable blocks.
-      - Batching amortizes the per-write overhead.
-    followUp:
-      - How does your storage keep up with the writes?
-      - What does one write to the store contain?
     hints:
       - Most of a small write's cost is overhead.
       - You have a minute of freshness to spend.
@@ -358,18 +256,8 @@ points:
     weight: should
     term: rule evaluators
     text: Sharded rule evaluators check recent data on a schedule and notify only when an alert changes state.
-    examples:
-      - An alerting service runs each rule's query every minute.
-      - Fire only after the condition holds for five minutes.
-      - An alert manager dedupes and routes to PagerDuty.
-      - Evaluate thresholds on the stream with Flink.
-      - Rules move from OK to pending to firing.
-      - Spread the rules across workers by hash.
     alternatives:
       - A stream processor evaluates rules directly on the incoming points.
-    followUp:
-      - How does a bad value become a page?
-      - Where do the alert rules run?
     hints:
       - Something has to look even when no person does.
       - It needs to remember what it saw last time.
@@ -391,16 +279,6 @@ points:
     weight: must
     term: downsampling
     text: Downsampling turns old data into rollups, which move to cheaper storage.
-    examples:
-      - Keep raw for a week, one-minute rollups for a month and hourly for a year.
-      - Tier old blocks to S3.
-      - Store min, max, sum and count for each interval.
-      - Long-range queries read the coarse resolution.
-      - A compaction job rolls up and expires the raw points.
-      - Hot data in memory, warm on SSD and cold in object storage.
-    followUp:
-      - How do you keep a year of data affordable and fast to graph?
-      - What happens to a point as it ages?
     hints:
       - Nobody needs 10-second detail from last spring.
       - Choose what to keep about each interval.
@@ -422,16 +300,6 @@ points:
     weight: must
     term: cardinality limit
     text: Each combination of tags is a new series, so each team has a cardinality limit.
-    examples:
-      - A user id label would explode the series count.
-      - Enforce a quota on active series per tenant.
-      - Reject or drop unbounded tags at ingestion.
-      - High cardinality blows up the index and memory.
-      - Request ids belong in logs or traces.
-      - Alert when a metric's number of series jumps.
-    followUp:
-      - A team adds a customer ID tag to a metric. What happens?
-      - What is the easiest way for one team to hurt this system?
     hints:
       - Count the distinct combinations.
       - Each one needs memory and an index entry.
@@ -453,16 +321,6 @@ points:
     weight: should
     term: delta-of-delta timestamps
     text: Points are compressed per series with delta-of-delta timestamps and XOR-encoded values.
-    examples:
-      - Gorilla compression gets to under 2 bytes a point.
-      - Timestamps are regular, so store only the change in the delta.
-      - XOR each float with the previous one.
-      - Columnar chunks with delta encoding.
-      - Neighboring values are similar, so they take a few bits.
-      - Compress two-hour blocks for each series.
-    followUp:
-      - How does a point shrink to about two bytes?
-      - What is special about this data that you can exploit?
     hints:
       - Look at consecutive points of one series.
       - Store only what is surprising.
@@ -485,17 +343,7 @@ points:
     level: 4
     term: mergeable histograms
     text: Latency is recorded as mergeable histograms or sketches, so percentiles can be computed across hosts.
-    examples:
-      - Ship histogram buckets and compute p99 at query time.
-      - Use DDSketch or t-digest.
-      - Add up the bucket counts from all the hosts.
-      - Percentiles don't aggregate, so keep the distribution.
-      - HDR histograms merge across time as well.
-      - Store distributions rather than precomputed quantiles.
     learn: [question fleet-percentile]
-    followUp:
-      - How do you show the p99 latency of a service with 500 hosts?
-      - What does a host report about latency?
     hints:
       - Some statistics can be combined, and some can't.
       - Counts can always be added.
@@ -518,17 +366,7 @@ points:
     level: 4
     term: expensive queries
     text: Expensive queries are precomputed or limited, and they can't take capacity from alerts.
-    examples:
-      - Recording rules pre-aggregate the popular dashboards.
-      - Cache the old part of a range and compute only the newest.
-      - Cap the series that one query may touch.
-      - Give alert evaluation its own query pool.
-      - Everyone opens the same dashboard in an incident, so coalesce the requests.
-      - Apply timeouts and per-team query quotas.
     learn: [run bulkhead/isolated]
-    followUp:
-      - During an incident, 500 engineers open heavy dashboards. What happens?
-      - How do you keep reads from hurting the system?
     hints:
       - They mostly ask for the same thing.
       - Some readers matter more than others.
@@ -550,17 +388,7 @@ points:
     weight: must
     term: cross-zone replication
     text: Data has cross-zone replication, and writers commit offsets only after storing, so a crash causes a replay and no loss.
-    examples:
-      - Replication factor three across AZs.
-      - If a writer dies, another resumes from the committed offset.
-      - Replay the WAL to rebuild the in-memory chunks.
-      - Replays are harmless because the writes are idempotent.
-      - Quorum writes survive the loss of a node.
-      - Commit to Kafka only after the flush.
     learn: [question kinesis-checkpoint-first]
-    followUp:
-      - A machine dies while holding recent points in memory. What is lost?
-      - How do you keep the promise not to lose acknowledged data?
     hints:
       - The points may still exist somewhere else.
       - The order of two steps matters.
@@ -582,17 +410,7 @@ points:
     weight: must
     term: meta-monitoring
     text: For meta-monitoring, a separate, small monitor watches the pipeline's lag and heartbeat, and the system shares no dependencies with what it monitors.
-    examples:
-      - Who monitors the monitor? A second stack in another account.
-      - Use a dead man's switch for alerting.
-      - Write a canary metric and check that it can be read back.
-      - Alarm on consumer lag from outside the system.
-      - Don't run on the same Kafka as production.
-      - Keep monitoring in its own failure domain.
     learn: [lesson observability, question silent-alarm]
-    followUp:
-      - How do you find out that the monitoring system is broken?
-      - What happens to alerts when your pipeline stalls?
     hints:
       - A stalled system looks calm.
       - It can't be the one to report that.
@@ -615,17 +433,7 @@ points:
     level: 4
     term: outage backlog
     text: During recovery, fresh points take priority over the outage backlog, and agents resend with backoff and jitter.
-    examples:
-      - Process the live data first and backfill later.
-      - Agents buffer on disk and drain at a limited rate.
-      - Add jitter so that 100K hosts don't reconnect at once.
-      - Keep spare capacity for catching up.
-      - Send old points through a separate low-priority lane.
-      - Alerts need the present, so skip ahead and fill the gap afterward.
     learn: [question backlog-after-outage]
-    followUp:
-      - The store comes back after an hour. What happens next?
-      - How do you recover from a long outage?
     hints:
       - An hour of data is waiting.
       - Which points do alerts need?
@@ -648,17 +456,7 @@ points:
     level: 5
     term: independent cells
     text: Teams are assigned to independent cells in each Region, which limits the blast radius of an overload or a bad release.
-    examples:
-      - Split it into cells, each with its own Kafka and storage.
-      - Shuffle shard the tenants across ingesters.
-      - Keep data in its Region and federate the queries.
-      - Deploy one cell at a time.
-      - A poison workload should only take out one slice.
-      - Give the largest tenants dedicated stacks.
     learn: [lesson cells, question cells-for-tenants, question shuffle-shard-overlap]
-    followUp:
-      - How do you keep one failure from blinding the whole company?
-      - How would you structure this at ten times the size?
     hints:
       - Quotas only stop the problems that you predicted.
       - Consider how many nodes one team's data touches.
@@ -680,16 +478,6 @@ points:
     weight: must
     term: resolution trade-off
     text: The resolution trade-off exchanges some freshness and the resolution of old data for throughput and cost.
-    examples:
-      - Batching adds seconds of delay but saves most of the CPU.
-      - We lose fine detail after a week to keep storage cheap.
-      - I chose availability and throughput over read-after-write.
-      - The trade-off is precision against cost.
-      - Kafka adds lag and one more system to run.
-      - Limiting tags costs flexibility but keeps it stable.
-    followUp:
-      - What did you give up in this design?
-      - What can't an engineer do with your system?
     hints:
       - Think about the newest data and the oldest.
       - Each saving discarded or delayed something.
@@ -712,17 +500,7 @@ points:
     level: 5
     term: cost attribution
     text: With cost attribution, teams see the cost of their series, and unused metrics are aggregated or dropped.
-    examples:
-      - Charge back by active series.
-      - Most metrics are never queried, so find and drop them.
-      - Aggregate away the host tag when nobody uses it.
-      - Show each team its monitoring bill.
-      - Series growth is the long-term cost driver.
-      - Track usage per metric to decide what to keep.
     learn: [question bill-grew-faster]
-    followUp:
-      - The system's bill grows faster than the fleet. What do you do?
-      - How do you keep this affordable for five years?
     hints:
       - Adding a metric is free for the team that adds it.
       - Compare what is written with what is read.
@@ -744,13 +522,6 @@ points:
     weight: misconception
     term: averaging percentiles
     text: Averaging percentiles across hosts gives the service's percentile.
-    examples:
-      - Take the mean of each host's p99.
-      - Roll up p99 by averaging the minutes.
-      - Each server reports its p95, and we average them.
-      - The fleet percentile is just the average across instances.
-      - Weight the p99s by traffic and it's exact.
-      - Percentiles aggregate like any other gauge.
     learn: [question fleet-percentile]
     advice: Merge distributions and then take the percentile, because an average of percentiles can be far off.
     check:
@@ -770,13 +541,6 @@ points:
     weight: misconception
     term: cost of tags
     text: The cost of tags is negligible, because each one adds only a few bytes.
-    examples:
-      - Tag every metric with the user id so that we can drill down.
-      - Labels are only metadata, so add as many as you like.
-      - Put the request id in a tag.
-      - More dimensions don't change the number of series.
-      - The full URL makes a good label.
-      - Extra tags grow the storage just a little.
     advice: Multiply the tags' value counts before adding one, because each combination is a separate series.
     check:
       question: A metric has tags for 1,000 hosts and 20 endpoints. You add a status tag with 5 values, and every combination occurs. How many series does the metric have now?
@@ -795,13 +559,6 @@ points:
     weight: misconception
     term: relational database
     text: A relational database with one row per point can handle the load if you add read replicas.
-    examples:
-      - Insert each sample into a Postgres table.
-      - MySQL with an index on the timestamp is enough.
-      - Add read replicas when the metrics table gets slow.
-      - One row per data point keeps it simple and scales fine.
-      - A single big RDS instance can take the writes.
-      - Put a cache in front of the SQL database to handle ingestion.
     learn: [question replicas-and-writes]
     advice: Shard and batch the writes, because replicas and caches only help reads.
     check:
@@ -821,13 +578,6 @@ points:
     weight: misconception
     term: threshold alert
     text: A threshold alert will fire when a host dies.
-    examples:
-      - If the host goes down, the CPU alert catches it.
-      - Threshold rules cover crashes too.
-      - No data means that nothing is wrong.
-      - A dead server will show up as a high error count.
-      - We don't need a separate liveness check.
-      - The agent will tell us when its machine fails.
     advice: Alert on absent data, because a dead host sends nothing that could cross a threshold.
     check:
       question: Hosts push their metrics, and the only rule fires when a host's reported error count exceeds 100. A host loses power. What happens?
@@ -840,17 +590,3 @@ points:
         - option: The rule stays quiet at first, and fires once the last value expires
           why: A missing value doesn't satisfy a comparison.
       explanation: A threshold needs data, so detecting a dead host takes a rule about absence.
-
-twists:
-  - The company moves to containers that live for minutes, so series come and go a hundred times as often. What changes?
-  - You now sell this to outside customers. How do you isolate and bill them?
-  - One team needs one-second resolution and alerts within five seconds. How do you support that?
-
-principles:
-  - name: Dive Deep
-    question: Tell me about a time a metric misled you and how you found the truth.
-  - name: Frugality
-    question: Tell me about a time you cut the cost of storing or processing data.
-  - name: Ownership
-    question: Tell me about a time you improved the monitoring of a system that you didn't own.
-

@@ -7,9 +7,6 @@ points:
     term: read-to-write ratio
     text: Asks how often people read and post, which gives the read-to-write ratio.
     facts: [traffic, read-write-ratio, users]
-    followUp:
-      - What would you like to know about how people use it?
-      - Which numbers do you need before you design anything?
     hints:
       - People do two things here.
       - They do one far more often than the other.
@@ -23,9 +20,6 @@ points:
     term: follower counts
     text: Asks how many accounts people follow and about the follower counts of the largest accounts.
     facts: [followers]
-    followUp:
-      - Are all the accounts on this network alike?
-      - What would you ask about the relationships between users?
     hints:
       - The average and the maximum are different questions.
       - Think of a famous singer.
@@ -38,9 +32,6 @@ points:
     term: feed freshness
     text: Asks about feed freshness and ordering.
     facts: [freshness, feed-order, consistency]
-    followUp:
-      - What would you ask about what appears in the feed, and when?
-      - What do users expect after someone posts?
     hints:
       - Followers don't know exactly when you posted.
       - Work that may be late can be done in the background.
@@ -53,13 +44,6 @@ points:
     learn: [lesson estimation]
     term: request rate
     text: A billion feed loads a day are a request rate of about 12,000 per second, and 20 million posts are about 230 per second.
-    examples:
-      - 100M users times 10 is a billion reads a day, roughly 12K QPS.
-      - Writes are only about 230 posts a second.
-      - Reads 11.6k/s, writes 230/s, so 50 to 1.
-      - Twenty million uploads daily is a couple of hundred each second.
-      - Feed requests average ten thousand or so a second, and triple that at peak.
-      - 1B / 86,400 ≈ 12,000 timeline fetches per second.
     estimates:
       - name: average feed load rate
         question: How many feed loads are there per second on average?
@@ -73,9 +57,6 @@ points:
         unit: per second
         keywords: [posts, post, uploads, writes]
         calculation: 100 million users ÷ 5 days ÷ 86,400 seconds ≈ 230 per second.
-    followUp:
-      - How many requests of each kind do you get?
-      - What are the read and write rates?
     hints:
       - Multiply the users by what each does in a day.
       - A day has 86,400 seconds.
@@ -88,13 +69,6 @@ points:
     learn: [lesson estimation]
     term: fan-out writes
     text: Delivering each post to 200 followers adds up to about 46,000 small fan-out writes per second.
-    examples:
-      - 230 posts a second times 200 followers is 46K timeline inserts a second.
-      - Write amplification is 200x, so about 4 billion feed entries a day.
-      - Copying to every follower costs around 50,000 writes per second.
-      - "Fan-out: 46k/s on average and 140k/s at peak."
-      - Each post turns into two hundred cache updates, tens of thousands a second overall.
-      - 20M posts × 200 = 4B deliveries daily.
     estimates:
       - name: average fan-out rate
         question: If every post is added to every follower's feed, how many inserts is that per second on average?
@@ -102,9 +76,6 @@ points:
         unit: per second
         keywords: [fan-out, fanout, inserts, followers, timeline, copies]
         calculation: 230 posts per second × 200 followers ≈ 46,000 inserts per second.
-    followUp:
-      - How much work does posting cause in total?
-      - What does it cost to get each post to everyone who should see it?
     hints:
       - One post concerns many people.
       - Multiply the post rate by the average audience.
@@ -116,13 +87,6 @@ points:
     weight: should
     term: storage
     text: Photos dominate storage, at about 10 TB per day.
-    examples:
-      - 20 million photos at 500 KB is 10 TB a day.
-      - Media grows by about 3.6 petabytes a year.
-      - Metadata is tiny next to the images, which add ten terabytes daily.
-      - At 1 MB a picture we'd store 20 TB/day.
-      - "Blob storage: 20M × 0.5 MB = 10 TB per day."
-      - The bytes are in the pictures, terabytes every day, and not in the feeds.
     estimates:
       - name: photo storage per day
         question: How much storage do new photos take per day, before replication and resizing?
@@ -130,9 +94,6 @@ points:
         unit: bytes
         keywords: [storage, photos, images, media, pictures]
         calculation: 20 million photos × 500 KB = 10 TB per day.
-    followUp:
-      - What fills your disks, and how fast?
-      - How much data do you add each day?
     hints:
       - It isn't the lists of posts.
       - Multiply the daily posts by the size of what they contain.
@@ -144,18 +105,8 @@ points:
     weight: must
     term: cursor pagination
     text: The feed uses cursor pagination, which names the last post seen, because new posts would shift an offset.
-    examples:
-      - GET /feed?cursor=…&limit=20 returns posts and a next cursor.
-      - The client passes max_id, and we return older posts.
-      - Keyset pagination instead of page numbers.
-      - Offsets give duplicates when new items arrive, so I page from the last post ID.
-      - The response has an opaque nextToken that encodes the timestamp and ID.
-      - For infinite scroll, ask for the twenty before the oldest one on the screen.
     alternatives:
       - The server keeps a snapshot of the feed for each scrolling session and pages through that.
-    followUp:
-      - How does the client get the next page?
-      - What are the parameters of your feed endpoint?
     hints:
       - The list grows at the top while someone scrolls.
       - Say where you were rather than how many you saw.
@@ -178,18 +129,8 @@ points:
     weight: should
     term: presigned URL
     text: The client uploads the photo to object storage with a presigned URL and then creates the post.
-    examples:
-      - POST /uploads returns a signed S3 URL, and the app PUTs the image there.
-      - Photo bytes bypass our API servers.
-      - "Two steps: upload the media directly to the bucket, then create the post with its media ID."
-      - We hand out short-lived upload credentials for one object key.
-      - Direct-to-blob upload, and the post goes live once the file exists.
-      - createPost takes a reference to an already uploaded file rather than the bytes.
     alternatives:
       - A separate upload service streams the photo to storage and returns a media ID.
-    followUp:
-      - Which calls does the app make to publish a photo?
-      - What does your API for creating a post look like?
     hints:
       - A photo is 500 times larger than the rest of the post.
       - Your API servers don't have to touch it.
@@ -212,18 +153,8 @@ points:
     weight: must
     term: follow graph
     text: The follow graph is indexed in both directions, so that listing followers and listing followed accounts are both single queries.
-    examples:
-      - Follows table keyed by follower, with a GSI on the followee.
-      - I store each edge twice, once in followers and once in following.
-      - follows(follower_id, followee_id) with an index each way.
-      - Adjacency lists for who I follow and who follows me.
-      - Fan-out needs the reverse lookup, so there's a second table partitioned by the followed user.
-      - One row per relationship, queryable from either end.
     alternatives:
       - A graph service that serves both edge lists from a cache.
-    followUp:
-      - How do you store who follows whom?
-      - Which queries do you run on the relationships between users?
     hints:
       - Posting and reading ask opposite questions.
       - One partition key answers only one of them.
@@ -247,16 +178,6 @@ points:
     weight: should
     term: inactive users
     text: Timelines keep only the latest few hundred entries, and none are maintained for inactive users.
-    examples:
-      - Cap each feed at 500 post IDs and trim the rest.
-      - Skip fan-out for people who haven't logged in for a month.
-      - Feed keys have a TTL, and we regenerate when a dormant user returns.
-      - LTRIM to the newest 800, and go to the database for anything older.
-      - Only active users get a cached timeline.
-      - Nobody scrolls that far, so I keep just the recent window in memory.
-    followUp:
-      - How do you keep the feed data from growing without limit?
-      - What do you store for someone who hasn't visited in a year?
     hints:
       - You may be writing lists that nobody reads.
       - A feed can be built when someone comes back.
@@ -279,18 +200,8 @@ points:
     weight: must
     term: fan-out on write
     text: With fan-out on write, each new post's ID is added to a precomputed timeline for every follower.
-    examples:
-      - When someone posts, we push the post ID into each follower's Redis list.
-      - Precompute the feeds so that a read is one lookup.
-      - "Push model: every user has an inbox of post references."
-      - A sorted set per user, filled at publish time.
-      - I materialize the home timeline on write because reads dominate.
-      - The feed is built ahead of time, as posts come in, rather than on request.
     alternatives:
       - Fan-out on read from an in-memory index of each author's recent posts, sized for the lookups that it takes.
-    followUp:
-      - When is my feed put together?
-      - What work happens when I open the app, and what was done earlier?
     hints:
       - One of the two events is 50 times as frequent.
       - A list that is ready takes one read.
@@ -314,16 +225,6 @@ points:
     weight: must
     term: hybrid fan-out
     text: A hybrid fan-out skips celebrities and merges their posts into the feed at read time.
-    examples:
-      - Push for normal users and pull for celebrities.
-      - Above 100K followers we don't fan out; readers fetch those posts and merge them.
-      - Big accounts use fan-out on read.
-      - The feed service combines my precomputed list with recent posts from the stars I follow.
-      - 50 million writes per post is too many, so those authors are queried on demand.
-      - Flag high-follower accounts and mix their cached posts in when the timeline loads.
-    followUp:
-      - An account with 50 million followers posts. What does your design do?
-      - Does your design treat every author the same way?
     hints:
       - Count the writes for that one post.
       - Each reader follows only a few such accounts.
@@ -348,16 +249,6 @@ points:
     learn: [lesson cdn]
     term: CDN
     text: Photos live in object storage behind a CDN, and posts hold only their URLs.
-    examples:
-      - Images go in S3 and are served through CloudFront.
-      - The database has just the media key, and the blob store has the bytes.
-      - The feed response contains links, and the app loads pictures from the edge.
-      - Static media on a CDN, with several sizes generated at upload.
-      - Photos never pass through the feed service.
-      - Object store for files, cached close to users.
-    followUp:
-      - Where are the photos themselves, and how do they reach a phone?
-      - What serves most of the bytes in this system?
     hints:
       - They are too large for the database.
       - They never change, and many people view the same ones.
@@ -380,16 +271,6 @@ points:
     weight: should
     term: fan-out queue
     text: Delivery runs in the background through a fan-out queue, so the author doesn't wait for it.
-    examples:
-      - The post service saves the post, publishes an event to Kafka and returns.
-      - Fan-out workers consume from SQS.
-      - Distribution to followers is asynchronous.
-      - We respond 201 right after the write, and a background job updates the timelines.
-      - A change stream on the posts table triggers the feed updaters.
-      - A message broker decouples publishing from delivery and absorbs bursts.
-    followUp:
-      - I tap Share. What do I wait for?
-      - What has happened by the time the author gets a response?
     hints:
       - It shouldn't depend on the number of followers.
       - Once the post is safe, the rest can follow.
@@ -413,13 +294,6 @@ points:
     weight: misconception
     term: read-time join
     text: A read-time join of posts and follows on every feed load is fast enough at this scale.
-    examples:
-      - SELECT from posts JOIN follows ORDER BY time LIMIT 20 on each request.
-      - With the right indexes, the database can build the feed on the fly.
-      - Each time the user opens the app, we query the posts table for everyone they follow.
-      - A SQL join is fine, and we'll shard if it gets slow.
-      - No precomputation, just WHERE author IN (followees).
-      - Adding shards scales the feed query linearly.
     advice: Avoid a database join for each load, because it touches every shard and repeats work for feeds that haven't changed.
     check:
       question: Posts are sharded by author over 8 databases. A user follows 200 accounts, and each feed load sends one query to every shard that holds any of them. You double to 16 shards. What happens to the number of queries that each shard receives?
@@ -439,16 +313,6 @@ points:
     weight: must
     term: read-your-writes consistency
     text: Authors get read-your-writes consistency, so they see their own post at once even when the fan-out lags.
-    examples:
-      - Insert the post into the author's own timeline synchronously.
-      - The app optimistically shows my new photo at the top.
-      - At read time, merge in the user's own recent posts.
-      - Followers can lag, but the poster must see it immediately.
-      - Read-after-write for the author, eventual consistency for everyone else.
-      - Serve my latest posts from the primary so I don't think the upload failed.
-    followUp:
-      - I post and refresh right away. What do I see?
-      - Is a delay equally acceptable for everyone who might see a post?
     hints:
       - One person knows exactly when the post was made.
       - That person's posts can take a shortcut.
@@ -472,18 +336,8 @@ points:
     weight: should
     term: idempotent inserts
     text: Timelines use idempotent inserts, so a fan-out job that runs twice adds no duplicates.
-    examples:
-      - ZADD with the post ID as the member, so a replay is a no-op.
-      - The queue is at least once, and the feed is a set.
-      - If a worker crashes halfway it simply starts over, since re-adding changes nothing.
-      - The key (userId, postId) makes duplicate deliveries harmless.
-      - Upsert the entry rather than append it.
-      - Dedupe by post ID when a fan-out message is redelivered.
     alternatives:
       - Duplicates are allowed in the stored list and removed when the feed is read.
-    followUp:
-      - A background worker dies halfway through a post's followers. What do they see?
-      - What happens when the same job runs twice?
     hints:
       - Some followers already have the post.
       - Consider what adding the same ID again does.
@@ -507,16 +361,6 @@ points:
     level: 4
     term: hot key
     text: A viral post is a hot key, so it is cached on each feed server or replicated across cache nodes.
-    examples:
-      - Everyone reads the same celebrity post, so keep it in local memory for a second or two.
-      - Replicate hot entries over several cache nodes.
-      - Pulling moves the celebrity problem to one Redis shard, so I add an in-process cache.
-      - Coalesce concurrent requests for a trending post.
-      - Use a redundant post cache where any node can serve any popular item.
-      - Suffix the key for viral content to spread reads.
-    followUp:
-      - Millions of people load the same post within a minute. Which machine suffers?
-      - How evenly is your read load spread?
     hints:
       - Sharding spreads keys, not requests.
       - The feed servers have memory too.
@@ -539,13 +383,6 @@ points:
     weight: misconception
     term: celebrity fan-out
     text: A queue and more workers make celebrity fan-out on write work too.
-    examples:
-      - The fan-out is async, so follower count doesn't matter.
-      - Kafka can absorb a celebrity's 50 million writes with no delay.
-      - We push to all followers for everyone and just autoscale the workers.
-      - A queue solves the celebrity problem.
-      - Big accounts need no special handling because Redis is fast.
-      - Since the author doesn't wait, a huge fan-out hurts nobody.
     advice: Calculate how long the largest fan-out takes, because a queue postpones work without reducing it.
     learn: [question what-a-queue-buys]
     check:
@@ -565,13 +402,6 @@ points:
     weight: misconception
     term: full post copies
     text: Each follower's timeline should hold full post copies.
-    examples:
-      - We copy the full post, caption and all, into every follower's feed.
-      - Denormalize everything into the timeline, since there's no downside.
-      - Each feed entry has the text, author name and like count.
-      - Storing only IDs is too slow, so I store complete post objects per user.
-      - Cache the rendered JSON in all the followers' lists.
-      - Duplicating post bodies costs about the same as storing references.
     advice: Store IDs and hydrate them from a shared cache, because copies multiply memory and make every edit a fan-out.
     check:
       question: You keep 500 entries in memory for each of 100 million users. A post is 1 KB without its photo, and an ID is 8 bytes. What changes if timelines hold whole posts instead of IDs?
@@ -591,16 +421,6 @@ points:
     weight: must
     term: timeline rebuild
     text: A timeline rebuild restores a lost or lagging timeline from posts and follows, and users get a slower or staler feed in the meantime.
-    examples:
-      - If the feed cache dies, fall back to pulling from the posts table.
-      - Timelines are derived data, so we regenerate them on demand.
-      - Serve a stale feed rather than an error.
-      - On a miss, recompute the list from the people I follow, with a rate limit to protect the database.
-      - Degrade gracefully to the last page that the app has cached.
-      - Losing Redis loses nothing permanent, because we can reconstruct every feed.
-    followUp:
-      - The machine that holds my feed is gone. What do I see?
-      - How do you recover from losing part of your feed storage?
     hints:
       - The posts themselves are somewhere else.
       - Slow or stale is better than empty.
@@ -624,16 +444,6 @@ points:
     weight: must
     term: fan-out backlog
     text: An alarm watches the age of the fan-out backlog, and active users are served first when it grows.
-    examples:
-      - Alarm on Kafka consumer lag for the fan-out workers.
-      - I track the time from post to appearing in feeds.
-      - During a spike, deliver to online followers first.
-      - Watch the oldest message's age and scale workers on it.
-      - When the queue falls behind, prioritize recently active people and defer the rest.
-      - Feed freshness is the SLI that pages us on New Year's Eve.
-    followUp:
-      - It is New Year's Eve, and everyone posts at once. What happens, and how do you know?
-      - What falls behind during a burst of posts, and who should be protected?
     hints:
       - Multiply the posts by the followers.
       - Some people are looking right now, and most aren't.
@@ -657,16 +467,6 @@ points:
     weight: should
     term: read-time filtering
     text: Read-time filtering removes deleted or blocked posts, so the timelines need no cleanup.
-    examples:
-      - Mark the post deleted and drop it during hydration.
-      - Feeds hold only IDs, so a removed post just fails to resolve.
-      - Check visibility and blocks when serving the page.
-      - Tombstone it instead of touching ten thousand lists.
-      - "Lazy deletion: stale references are skipped and age out."
-      - After an unfollow, I filter that author's entries as the feed loads.
-    followUp:
-      - Someone deletes a photo that is in ten thousand feeds. What do you do?
-      - How does a takedown reach everyone?
     hints:
       - Look at what the lists actually contain.
       - Every post is looked up before it is shown.
@@ -689,16 +489,6 @@ points:
     level: 5
     term: per-Region fan-out
     text: To go global, replicate posts and follows, and run a separate per-Region fan-out.
-    examples:
-      - Ship the post across regions once and fan out locally.
-      - Timelines are regional and never replicated.
-      - Each region consumes the global post stream and builds feeds for its own users.
-      - Replicate the source data rather than 200 derived writes.
-      - After a regional failover, feeds are cold, so I plan rebuild capacity there.
-      - Only posts and the graph cross the ocean, and feed caches stay local.
-    followUp:
-      - You expand to three Regions. Which data crosses between them?
-      - How would this design work on several continents?
     hints:
       - Some of your data can be derived from the rest.
       - Compare the post rate with the insert rate.
@@ -721,16 +511,6 @@ points:
     weight: must
     term: write amplification
     text: The main trade-off is write amplification and extra memory in exchange for one fast read.
-    examples:
-      - I'm paying with write amplification to get cheap reads.
-      - We spend storage and background work for low feed latency.
-      - Precomputing wastes effort on feeds nobody opens, but reads are O(1).
-      - The cost of fast timelines is 200 writes per post and a few seconds of lag.
-      - Push versus pull is write cost versus read cost, and I favored reads.
-      - I gave up some freshness and RAM so the page opens quickly.
-    followUp:
-      - What did you pay for a fast feed?
-      - What is the biggest compromise in your design?
     hints:
       - Some work is done for nobody.
       - Name what you gained as well as what you spent.
@@ -754,16 +534,6 @@ points:
     level: 4
     term: push-pull threshold
     text: The weak point is the push-pull threshold, where midsize accounts are costly either way and can switch sides.
-    examples:
-      - The celebrity cutoff is a tuning knob that I'd set from data.
-      - Accounts with around 100K followers are the awkward middle.
-      - When someone crosses the limit, we must not lose or duplicate their posts.
-      - Add hysteresis so authors don't flap between modes.
-      - Lowering the cutoff makes reads merge more lists, and raising it makes fan-outs bigger.
-      - My weakest spot is deciding who counts as a star.
-    followUp:
-      - Where is your design weakest?
-      - Which accounts does your design handle least well?
     hints:
       - Somewhere you drew a line.
       - Think about an account that crosses it.
@@ -786,16 +556,6 @@ points:
     level: 5
     term: feed ranking
     text: Feed ranking can be added as a read-time stage that treats the timeline as a candidate set and falls back to time order.
-    examples:
-      - Later, the precomputed list becomes candidate generation for an ML ranker.
-      - Score the top 500 at request time, with a timeout that falls back to chronological.
-      - Keep retrieval separate from ranking so models can ship independently.
-      - I'd A/B test a relevance service behind the same API.
-      - With a ranked feed, the cursor points into a per-session snapshot.
-      - Don't bake scores into the fan-out, because engagement changes after posting.
-    followUp:
-      - How would this design evolve over the next two years?
-      - What would you keep if the feed were no longer in time order?
     hints:
       - A post's appeal changes after it is published.
       - The list that you have could be an input to something else.
@@ -811,17 +571,3 @@ points:
         - option: It appears at its old position
           why: The request uses the new score.
       explanation: Scores move between requests, so page through a saved ranking or exclude the posts already shown.
-
-twists:
-  - The feed is now ranked by what each person is likely to enjoy. What changes?
-  - People can share a post with only some of their followers. How do you enforce that?
-  - Every tenth item must be an ad. Where do you insert it?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you took on extra work or cost to make something faster for customers.
-  - name: Are Right, A Lot
-    question: Tell me about a time an average misled you. How did you find out?
-  - name: Hire and Develop the Best
-    question: Tell me about a time you helped someone improve their design without taking it over.
-

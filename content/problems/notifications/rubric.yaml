@@ -7,9 +7,6 @@ points:
     term: notification priority
     text: "Asks about notification priority: whether some notifications are urgent while others can wait."
     facts: [urgency, latency]
-    followUp:
-      - What would you like to know about the messages themselves?
-      - Would you treat everything that the teams send alike?
     hints:
       - Compare a login code with a newsletter.
       - One of them is worthless after five minutes.
@@ -23,9 +20,6 @@ points:
     term: delivery channels
     text: Asks which delivery channels are needed and how many notifications they carry.
     facts: [channels, traffic, campaigns]
-    followUp:
-      - What would you ask about how much we send, and how?
-      - What do you need to know to size this?
     hints:
       - There are several ways to reach a customer.
       - A campaign looks very different from a normal day.
@@ -38,9 +32,6 @@ points:
     term: duplicate notifications
     text: Asks whether duplicate notifications are worse than lost ones.
     facts: [duplicates, durability]
-    followUp:
-      - What would you ask about the guarantees that we give?
-      - Which mistakes can this service afford?
     hints:
       - After a timeout, you either send again or you don't.
       - One risks too many messages, and the other too few.
@@ -53,9 +44,6 @@ points:
     term: opt-outs
     text: Asks whether customers can set opt-outs and quiet hours.
     facts: [preferences]
-    followUp:
-      - What would you ask from the recipient's point of view?
-      - Does the customer have any say in this?
     hints:
       - Some messages are unwanted, and others are unwanted right now.
       - It may be 3 a.m. where they live.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: average send rate
     text: Three hundred million notifications a day give an average send rate of about 3,500 per second.
-    examples:
-      - 300M over 86,400 is about 3,500 a second.
-      - Baseline is roughly 3.5K TPS.
-      - On a normal day we send three to four thousand each second.
-      - 300 million / 100k seconds ≈ 3k QPS on average.
-      - "Steady state: 3,472 notifications/s."
-      - That's about 12.5 million an hour, or 3,500 per second.
     estimates:
       - name: average rate
         question: How many notifications are sent per second on average on a day without a campaign?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [average, normal, baseline, steady, day]
         calculation: 300 million ÷ 86,400 seconds ≈ 3,500 per second.
-    followUp:
-      - What is the load on a normal day?
-      - What rate does the service handle most of the time?
     hints:
       - Start from the daily total.
       - A day has 86,400 seconds.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: peak send rate
     text: A campaign sets the peak send rate, because 50 million in an hour adds about 14,000 per second.
-    examples:
-      - 50M in an hour is about 14K a second on top of the baseline.
-      - The marketing blast is four times the normal load.
-      - Peak = 3,500 + 14,000 = 17,500/s.
-      - 50,000,000 / 3,600 ≈ 13,900 per second during a bulk send.
-      - Campaigns dominate, so I size for roughly 18 thousand a second.
-      - The burst from a promotion adds around 14k TPS.
     estimates:
       - name: campaign rate
         question: How many notifications per second does a campaign add by itself?
@@ -111,9 +82,6 @@ points:
         unit: per second
         keywords: [campaign, marketing, bulk, blast, burst]
         calculation: 50 million ÷ 3,600 seconds ≈ 14,000 per second.
-    followUp:
-      - When is the load highest, and how high is it?
-      - What do you size the system for?
     hints:
       - The daily average hides one event.
       - An hour has 3,600 seconds.
@@ -125,13 +93,6 @@ points:
     weight: should
     term: SMS cost
     text: At a cent each, the SMS cost is about $30,000 per day, so choosing the channel is a cost decision.
-    examples:
-      - 3 million texts at a cent each is $30K a day.
-      - SMS is 1% of the volume and most of the bill.
-      - Texting runs about 11 million dollars a year, so prefer push.
-      - Push is nearly free while text messages are expensive.
-      - The carrier fees dwarf our server costs.
-      - 300M × 1% × $0.01 = $30,000 daily.
     estimates:
       - name: SMS cost per day
         question: How many dollars do text messages cost on a normal day?
@@ -139,9 +100,6 @@ points:
         unit: dollars
         keywords: [sms, text, texts, cost, bill]
         calculation: 300 million × 1% × $0.01 = $30,000 per day.
-    followUp:
-      - What does a day of this cost?
-      - Where does the money go in this system?
     hints:
       - Two of the channels are cheap.
       - Multiply the third one's volume by its price.
@@ -153,16 +111,6 @@ points:
     weight: must
     term: idempotency key
     text: Each notification has an idempotency key that is recorded with a conditional write, so retries and redeliveries rarely send it twice.
-    examples:
-      - The caller passes an event ID, and we put it only if it doesn't exist.
-      - Dedupe on notification ID with SETNX before sending.
-      - The worker checks whether this ID is already marked sent and skips it.
-      - A unique constraint on the request key makes retries safe.
-      - At-least-once queue plus an idempotent consumer, and we pass the same key to the provider.
-      - If the order service retries, it gets back the original notification rather than a second one.
-    followUp:
-      - The same notification reaches you twice. What does the customer get?
-      - What happens when a caller or a worker retries?
     hints:
       - Callers time out, and queues redeliver.
       - You need to recognize it, even when two copies arrive at once.
@@ -185,16 +133,6 @@ points:
     weight: should
     term: 202 Accepted
     text: The API returns 202 Accepted with a notification ID, and callers learn the outcome from a status endpoint or an event.
-    examples:
-      - POST /notifications responds 202 and an ID.
-      - GET /notifications/{id} shows queued, sent, delivered or failed.
-      - Callers subscribe to status events for the final result.
-      - Provider webhooks update the delivery state, which teams can query.
-      - The response means accepted rather than delivered.
-      - We return a tracking handle and call back on a bounce.
-    followUp:
-      - What does a calling team get back, and what does it mean?
-      - How does a team find out what became of its message?
     hints:
       - The outcome isn't known when you respond.
       - Give them something to ask about later.
@@ -217,16 +155,6 @@ points:
     weight: must
     term: customer preferences
     text: Addresses and customer preferences are kept in one place and checked before every send.
-    examples:
-      - A user preferences table has opt-outs per category and channel.
-      - Workers look up device tokens and consent right before sending.
-      - Teams pass a user ID, and we resolve the email address and phone number.
-      - Check the unsubscribe list centrally so no team can skip it.
-      - Contact info and settings live in one store with a short-lived cache.
-      - If the customer has opted out, we suppress the message.
-    followUp:
-      - Who knows that this customer wants no email?
-      - What do you store about each customer, and when do you read it?
     hints:
       - It shouldn't be the twenty teams.
       - It can change while a message is waiting.
@@ -249,18 +177,8 @@ points:
     level: 4
     term: partition key
     text: Delivery records use the notification ID as their partition key and expire, so a campaign doesn't create a hot partition.
-    examples:
-      - Status table keyed by notification_id with a 30-day TTL.
-      - Don't partition by campaign, or all the writes hit one shard.
-      - One row per message in DynamoDB with its state and attempts.
-      - The delivery log is sharded by a hash of the message ID.
-      - Campaign totals come from a stream rather than one counter row.
-      - notifications(id, user, channel, status), spread evenly by ID.
     alternatives:
       - Partition the records by customer ID, which spreads a campaign just as well.
-    followUp:
-      - How do you store what happened to each message?
-      - What is the key of your busiest table?
     hints:
       - A campaign writes 14,000 records per second.
       - All of them have some attributes in common.
@@ -284,18 +202,8 @@ points:
     weight: must
     term: priority queues
     text: Urgent and bulk notifications have separate priority queues and workers, so a login code never waits behind a campaign.
-    examples:
-      - OTPs get their own high-priority queue and worker pool.
-      - Transactional and marketing traffic use different Kafka topics.
-      - A bulkhead between campaigns and security alerts.
-      - Reserve capacity for urgent messages so a blast can't starve them.
-      - "Priority lanes: critical, normal and bulk."
-      - Password resets skip the promotional backlog entirely.
     alternatives:
       - A scheduler that always takes urgent work first and reserves provider capacity for it.
-    followUp:
-      - A campaign of 50 million is under way, and someone asks for a login code. When does it arrive?
-      - How do different kinds of messages affect each other?
     hints:
       - A queue serves the oldest messages first.
       - The code must not stand behind the ads.
@@ -319,18 +227,8 @@ points:
     weight: must
     term: asynchronous delivery
     text: With asynchronous delivery, callers hand over a notification and return, while a queue and workers for each channel do the sending.
-    examples:
-      - The API validates, enqueues to SQS and returns.
-      - One queue per channel, with push, email and SMS workers behind them.
-      - Services publish an event to Kafka, and senders consume it asynchronously.
-      - SNS fans out to per-channel queues.
-      - Decouple producers from providers with a message broker.
-      - Each channel has its own consumer fleet, so a slow vendor only backs up its own lane.
     alternatives:
       - A durable table of pending notifications that workers for each channel poll.
-    followUp:
-      - What happens between a team's call and the customer's phone?
-      - What does a calling team wait for?
     hints:
       - Nobody should wait for a mail server.
       - The providers fail independently of each other.
@@ -354,16 +252,6 @@ points:
     weight: should
     term: checkpointed batches
     text: A campaign is expanded in checkpointed batches, at a pace that the providers can take.
-    examples:
-      - A campaign job pages through the audience a thousand users at a time.
-      - Chunk the recipient list and save progress after each chunk.
-      - Throttle the bulk fan-out to the provider's rate.
-      - Drip the 50 million into the queue over the hour.
-      - Split the segment into shards that workers expand and can resume.
-      - Marketing submits one request, and we unfold it gradually.
-    followUp:
-      - How does one campaign become 50 million messages?
-      - What produces a campaign's messages, and how fast?
     hints:
       - It can't be one loop in one machine's memory.
       - Think about a restart halfway through.
@@ -387,13 +275,6 @@ points:
     weight: misconception
     term: synchronous provider calls
     text: The service can make synchronous provider calls while the calling team's request waits.
-    examples:
-      - The API calls Twilio directly and returns the result.
-      - Checkout makes a REST call, and we send the email inline.
-      - Providers are fast, so no queue is needed.
-      - We just loop over the users and call SES for each in the request.
-      - Sending synchronously is more reliable because the caller knows it went out.
-      - If the vendor is slow, we add more threads to the API.
     advice: Enqueue and return, because otherwise every caller inherits the provider's latency and outages.
     learn: [question slow-partner-threads]
     check:
@@ -414,16 +295,6 @@ points:
     weight: must
     term: exponential backoff
     text: Senders stay within each provider's rate limit and retry with exponential backoff and jitter.
-    examples:
-      - A token bucket per provider, shared by the workers.
-      - On a 429 we back off exponentially with some randomness.
-      - Retry transient errors after 1, 2 and 4 seconds, plus jitter.
-      - Cap the concurrency toward each vendor so we never exceed the quota.
-      - Honor Retry-After and requeue with a growing delay.
-      - Drain the queue only as fast as SES allows.
-    followUp:
-      - The email provider answers "too many requests." What does a sender do?
-      - How do you treat a provider that can't keep up?
     hints:
       - Trying again at once makes it worse.
       - So does every worker trying again at the same moment.
@@ -447,16 +318,6 @@ points:
     weight: should
     term: quiet hours
     text: A message that falls in quiet hours is scheduled for later in the customer's time zone rather than dropped.
-    examples:
-      - Store it with a not-before time and release it in the morning.
-      - Defer non-urgent sends until 8 a.m. local time.
-      - A scheduler table indexed by due time holds the night's messages.
-      - Do-not-disturb delays the notification, except for OTPs.
-      - Use the user's time zone to compute the next allowed window.
-      - Park it until they wake up, and spread out the release.
-    followUp:
-      - It is 3 a.m. where the customer lives. What becomes of the message?
-      - How do you handle a message that shouldn't go out yet?
     hints:
       - Later is different from never.
       - It needs somewhere durable to wait.
@@ -479,13 +340,6 @@ points:
     weight: misconception
     term: exactly-once delivery
     text: A FIFO queue or a deduplication table guarantees exactly-once delivery of each notification to the customer.
-    examples:
-      - SQS FIFO gives us exactly-once delivery to the user.
-      - Kafka transactions mean an SMS can never be sent twice.
-      - With a dedupe table, duplicates are impossible.
-      - We mark it sent in the same transaction as the Twilio call.
-      - I guarantee exactly-once end to end.
-      - A distributed lock around the send rules out both loss and duplicates.
     advice: Promise at-least-once delivery with rare duplicates, because you can't commit a provider's send and your record together.
     learn: [question exactly-once-claim]
     check:
@@ -505,13 +359,6 @@ points:
     weight: misconception
     term: unlimited retries
     text: Every failed send should get unlimited retries until it succeeds.
-    examples:
-      - We keep retrying until the provider accepts it.
-      - Any error goes back on the queue, so nothing is ever lost.
-      - Unlimited retries guarantee delivery.
-      - Treat 4xx and 5xx the same and try again.
-      - A hard bounce just gets retried with backoff.
-      - With exponential backoff it's safe to retry forever.
     advice: Retry only transient errors, because permanent ones waste quota and can damage your reputation as a sender.
     learn: [question which-errors-to-retry]
     check:
@@ -532,16 +379,6 @@ points:
     level: 4
     term: per-team quotas
     text: Callers have per-team quotas, so one team's bug can't use up the capacity or the SMS budget of the others.
-    examples:
-      - Rate limit per producer so a noisy neighbor can't flood us.
-      - Every tenant gets its own token bucket and spending cap.
-      - Fair queuing across the twenty teams.
-      - A retry loop in one service should only throttle that service.
-      - Only approved templates may use the urgent lane, with per-client limits.
-      - Charge SMS back to each team and cut it off at its budget.
-    followUp:
-      - One team ships a bug that calls you in a loop. Who is affected?
-      - How do twenty teams share this service safely?
     hints:
       - The loop may create a new key each time.
       - Count by who is calling.
@@ -565,16 +402,6 @@ points:
     weight: must
     term: circuit breaker
     text: When a provider is down, a circuit breaker sends urgent messages through another provider or channel while the rest wait.
-    examples:
-      - Fail over to a secondary SMS vendor.
-      - Trip the breaker and route OTPs by email or push instead.
-      - Keep two providers per channel and shift traffic on errors.
-      - If Twilio is down, codes go through the backup and marketing stays queued.
-      - Stop calling the failing vendor, probe it, and use a fallback meanwhile.
-      - Multi-vendor routing based on health.
-    followUp:
-      - The SMS provider is down, and people want to log in. What do you do?
-      - How does an outage at a provider affect customers?
     hints:
       - There is more than one way to reach a customer.
       - Not everything needs to take that way.
@@ -598,16 +425,6 @@ points:
     weight: must
     term: dead-letter queue
     text: Expired messages are dropped, and those that keep failing go to a dead-letter queue.
-    examples:
-      - Each notification has a TTL, and stale OTPs are discarded.
-      - After five attempts it moves to the DLQ.
-      - Don't send a twenty-minute-old code when the provider recovers.
-      - Poison messages get parked for inspection instead of retried forever.
-      - Check expiresAt before sending.
-      - Permanent failures such as invalid tokens are set aside and the token is removed.
-    followUp:
-      - The provider comes back after twenty minutes. What do you send?
-      - Does every accepted message eventually go out?
     hints:
       - Some messages are worthless by now.
       - Others will never succeed.
@@ -631,16 +448,6 @@ points:
     weight: should
     term: kill switch
     text: Delivery time is monitored for each type of message, and a kill switch can stop a campaign that is under way.
-    examples:
-      - Alarm on event-to-delivery latency per priority and channel.
-      - Operators can pause a campaign with a flag that workers check.
-      - Watch queue age, bounce rate and provider errors.
-      - We need a big red button for a bad template.
-      - Dashboards per category, so slow OTPs aren't hidden by bulk traffic.
-      - Cancel by campaign ID, and the queued messages are dropped at send time.
-    followUp:
-      - The wrong text has gone to a million people, and it is still going out. What do you wish you had built?
-      - What does the on-call engineer need to see and control?
     hints:
       - You want to know before customers tell you.
       - Many messages are already in the queues.
@@ -663,16 +470,6 @@ points:
     level: 5
     term: backup provider
     text: The backup provider carries some real traffic all the time, so that failover is proven before it is needed.
-    examples:
-      - Run both vendors active-active at 90/10.
-      - Keep the secondary's IPs warm with a steady share of mail.
-      - An untested fallback won't work, so we exercise it continuously.
-      - Contract enough quota at the second vendor and run game days.
-      - Always send a slice through the standby and compare delivery rates.
-      - Failover should just change weights on paths that are already live.
-    followUp:
-      - How do you know that your contingency plans will work on the day?
-      - What could go wrong the first time you switch vendors in an emergency?
     hints:
       - Credentials, quotas and reputation all decay when they are unused.
       - A path that runs every day is a tested path.
@@ -696,16 +493,6 @@ points:
     weight: must
     term: traffic isolation
     text: The core of the design is traffic isolation between urgent and bulk messages, at the price of more queues and idle capacity.
-    examples:
-      - The key idea is that marketing can never delay a login code.
-      - I traded utilization for keeping critical traffic apart.
-      - "In one sentence: separate lanes, with reserved capacity that mostly sits idle."
-      - The cost of the bulkheads is more things to operate.
-      - The weak point is whatever urgent and bulk still share, like the provider account.
-      - To sum up, we let campaigns be late so that transactional messages never are.
-    followUp:
-      - How would you summarize this design in one sentence?
-      - What matters most in your design, and what does it cost?
     hints:
       - Think about what must never wait behind what.
       - Also say what the two still share.
@@ -728,16 +515,6 @@ points:
     weight: should
     term: frequency caps
     text: The next step is fewer and better messages, through frequency caps and digests for each customer.
-    examples:
-      - Limit each user to a few promotions a day across all teams.
-      - Combine several updates into one digest.
-      - Per-recipient rate limiting to avoid notification fatigue.
-      - Collapse similar alerts into a single summary.
-      - A counter per customer stops us from spamming them.
-      - Next I'd batch low-priority items into a daily email.
-    followUp:
-      - Customers say that they get too many messages. What would you add?
-      - What would you build next for the people who receive all this?
     hints:
       - Twenty teams write to the same person.
       - Count by recipient, and combine what you can.
@@ -760,16 +537,6 @@ points:
     level: 5
     term: incremental migration
     text: In an incremental migration, teams move one message type at a time, with opt-outs imported first and a shadow run before the cutover.
-    examples:
-      - Import every team's unsubscribe list before sending anything.
-      - Run in shadow mode, rendering but not delivering, and compare.
-      - Move one low-risk template at a time behind a flag.
-      - Ramp by customer percentage so exactly one system sends each message.
-      - Login codes move last, with the old path kept for rollback.
-      - Strangler pattern for the twenty legacy senders.
-    followUp:
-      - How do you get twenty teams off their own senders?
-      - What is your rollout plan?
     hints:
       - The old systems know things that yours doesn't.
       - Running both in full has a visible side effect.
@@ -785,17 +552,3 @@ points:
         - option: Its address lookup returns old addresses
           why: The recipients would have differed.
       explanation: A shadow run tests decisions but not delivery, so the cutover should still start with a small share.
-
-twists:
-  - A bank wants proof that each message was delivered. What can you offer?
-  - A customer gets a new phone, and the old push token stops working. How do you find out?
-  - One customer has forty devices. What changes?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time the business wanted something that customers didn't. What did you do?
-  - name: Earn Trust
-    question: Tell me about a time a wrong message went out to customers. What did you do next?
-  - name: Frugality
-    question: Tell me about a time you significantly reduced a bill.
-

@@ -6,9 +6,6 @@ points:
     term: durability
     text: Asks about durability and about what readers see after a write.
     facts: [durability, consistency]
-    followUp:
-      - What would you ask about the promises that the service makes?
-      - Which guarantees would a customer want in writing?
     hints:
       - One promise is about years, and another is about milliseconds.
       - Is the object still there, and is it the newest one?
@@ -24,9 +21,6 @@ points:
     term: object count and size
     text: Asks about the object count and size.
     facts: [data-size, object-sizes]
-    followUp:
-      - What would you ask about the objects themselves?
-      - Which numbers do you need before you choose a layout?
     hints:
       - A short note and a movie are both objects.
       - You need a count, an average and a maximum.
@@ -39,9 +33,6 @@ points:
     term: immutability
     text: Asks about immutability, or whether objects can be changed in place.
     facts: [mutability, versioning]
-    followUp:
-      - What would you ask about the life of an object after it is uploaded?
-      - Which operations would you like to rule out?
     hints:
       - Data that never changes is easy to copy.
       - Think of someone changing ten bytes in a terabyte.
@@ -53,13 +44,6 @@ points:
     weight: must
     term: raw storage
     text: The objects take 100 PB of raw storage before any redundancy.
-    examples:
-      - 100 billion times 1 MB is 100 petabytes.
-      - That's 10^17 bytes of customer data.
-      - We store about 100,000 TB before replication.
-      - 1e11 x 1MB = 100PB logical
-      - A tenth of an exabyte, and copies come on top.
-      - The raw data alone would fill 5,000 20 TB drives.
     estimates:
       - name: total object data
         question: How much object data is there, before any redundancy?
@@ -67,9 +51,6 @@ points:
         unit: bytes
         keywords: [storage, total, data, logical]
         calculation: 100 billion × 1 MB = 100 PB.
-    followUp:
-      - How much data is there in all?
-      - What scale of storage are you designing for?
     hints:
       - Multiply the count by the average size.
       - That is 10¹¹ times 10⁶ bytes.
@@ -84,13 +65,6 @@ points:
     weight: must
     term: storage overhead
     text: Three full copies add a storage overhead of 200%, while erasure coding can survive a zone loss for about 50%.
-    examples:
-      - Triple replication would be 300 PB, which is too expensive.
-      - Reed-Solomon 10+5 needs only 1.5x.
-      - With parity shards we store 150 petabytes instead of 300.
-      - EC 8+4 = 50% overhead vs 200%
-      - Splitting objects into data and parity fragments halves the disk bill.
-      - I'd erasure code it, for about the same protection at far less space.
     estimates:
       - name: storage with erasure coding
         question: If each object is stored as 10 data fragments and 5 parity fragments of the same size, how much disk space do all the objects take?
@@ -98,9 +72,6 @@ points:
         unit: bytes
         keywords: [erasure, parity, coding, solomon, fragments]
         calculation: 100 PB × 15 ÷ 10 = 150 PB with erasure coding, compared with 300 PB for three copies.
-    followUp:
-      - What does it cost to never lose anything?
-      - How much disk do you need once the data is protected?
     hints:
       - Three copies are the simple way.
       - Imagine 15 pieces, any 10 of which are enough.
@@ -114,13 +85,6 @@ points:
     weight: should
     term: metadata size
     text: The metadata size is about 50 TB, which is too much for one database server.
-    examples:
-      - 500 bytes for each of 100 billion keys is 50 TB.
-      - The index alone is tens of terabytes, so it has to be sharded.
-      - Object records come to about fifty terabytes on SSD.
-      - "meta: 1e11 x 500B = 50TB"
-      - The names won't fit on a single machine.
-      - At 1 TB per partition the catalog needs around 50 of them.
     estimates:
       - name: metadata size
         question: How much metadata is there, before replication?
@@ -128,9 +92,6 @@ points:
         unit: bytes
         keywords: [metadata, index, names, catalog]
         calculation: 100 billion × 500 bytes = 50 TB.
-    followUp:
-      - Besides the objects' contents, what do you have to store?
-      - How much does it take to keep track of all the objects?
     hints:
       - Each object has a name and a location.
       - Multiply 500 bytes by the number of objects.
@@ -141,13 +102,6 @@ points:
     weight: should
     term: bandwidth
     text: Reads need about 50 GB per second of bandwidth at the peak.
-    examples:
-      - 50,000 GETs a second at 1 MB each is 50 GB/s.
-      - Egress peaks at around 400 Gbps.
-      - We serve fifty gigabytes every second.
-      - 50k x 1MB = 50GB/s out
-      - Download throughput needs dozens of front-end NICs.
-      - The network has to carry 400 gigabits a second of reads.
     estimates:
       - name: peak read bandwidth
         question: If reads are of average-sized objects, how many bytes per second do customers download at the peak?
@@ -155,9 +109,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, egress, throughput, network, download]
         calculation: 50,000 per second × 1 MB = 50 GB per second.
-    followUp:
-      - How much data moves through the system?
-      - What does the request rate mean for the network?
     hints:
       - Requests here aren't small.
       - Multiply the read rate by the average size.
@@ -168,16 +119,6 @@ points:
     weight: must
     term: object API
     text: The object API offers PUT, GET and DELETE on a bucket and key, plus a paginated listing by prefix.
-    examples:
-      - PUT /bucket/key uploads, and GET /bucket/key downloads.
-      - PutObject, GetObject, DeleteObject and ListObjects.
-      - Listing takes a prefix and a continuation token.
-      - "REST: put/get/head/delete + list(prefix, cursor)"
-      - Downloads accept a Range header and return an ETag.
-      - Clients address an object by its bucket and name over HTTP.
-    followUp:
-      - What does the API look like?
-      - Which calls does a customer use to work with objects?
     hints:
       - An object has a two-part address.
       - One of the calls can have billions of results.
@@ -202,18 +143,8 @@ points:
     weight: must
     term: multipart upload
     text: Large objects use multipart upload, in which parts are sent independently and the object appears only on completion.
-    examples:
-      - Split the file into numbered parts and upload them in parallel.
-      - If the connection drops, only the failed chunk is retried.
-      - Initiate, upload parts, then complete to make it visible.
-      - uploadId + partNumber, commit manifest at end
-      - Uploads are resumable, so nobody restarts a terabyte from zero.
-      - The pieces can arrive in any order, and a final call stitches them together.
     alternatives:
       - Use a resumable upload session that continues from the last acknowledged offset.
-    followUp:
-      - A 2 TB upload over a bad connection breaks at 90%. What happens next?
-      - How do customers upload very large objects?
     hints:
       - Nobody wants to start over.
       - Number the pieces.
@@ -239,16 +170,6 @@ points:
     weight: must
     term: metadata index
     text: A metadata index maps each key to the location of its bytes, which are stored in a separate system.
-    examples:
-      - Separate the metadata service from the data nodes.
-      - A table maps bucket and key to a list of chunk locations.
-      - A GET first looks up where the object is, then reads from those disks.
-      - names in KV store on SSD, blobs on HDD fleet
-      - The object record has the size, checksum, version and pointers to the fragments.
-      - Keeping names apart from contents lets each scale independently.
-    followUp:
-      - I ask for photos/beach.jpg. How do you find it?
-      - What do you store about an object, and where?
     hints:
       - First you have to find out where it is.
       - One kind of data is small and busy, and the other is large and mostly idle.
@@ -272,18 +193,8 @@ points:
     level: 4
     term: range partitioning
     text: The index uses range partitioning by key, and a range splits when it grows large or hot.
-    examples:
-      - Range-shard the metadata on bucket and key so that listing is a scan.
-      - Split a partition automatically when a prefix gets busy.
-      - Hashing would scatter a prefix over every shard.
-      - ordered tablets, split on size/heat
-      - One huge bucket spans many partitions, each a contiguous slice of names.
-      - Like Bigtable, keep keys sorted and divide them at boundaries that can move.
     alternatives:
       - Hash-partition the object records, and keep a separate sorted index for listing.
-    followUp:
-      - How do you spread 100 billion names over many machines?
-      - How does your metadata scale when one bucket is enormous?
     hints:
       - Customers list names that start alike.
       - Use pieces that can be divided again.
@@ -309,18 +220,8 @@ points:
     level: 5
     term: small objects
     text: Small objects are packed into large append-only extents, because disk seeks and per-file overhead would otherwise dominate.
-    examples:
-      - Batch tiny files into big segments and record the offset and length.
-      - Like Haystack, append many blobs to one volume file.
-      - Erasure coding a 1 KB object alone wastes IOPS.
-      - replicate first, seal extent, then EC
-      - Very small values could be inlined in the index.
-      - One file per object would run out of inodes and seeks long before space.
     alternatives:
       - Store very small objects inline in the index.
-    followUp:
-      - How does your design handle billions of tiny objects?
-      - What limits a hard disk besides its capacity?
     hints:
       - A hard disk makes only about 100 seeks per second.
       - Many objects can share one large file.
@@ -345,18 +246,8 @@ points:
     weight: must
     term: fragment placement
     text: Fragment placement spreads each object across zones and machines, so losing a whole zone loses no data.
-    examples:
-      - Put a third of the shards in each AZ.
-      - No two fragments share a disk or a rack.
-      - Replicate every chunk to three data centers.
-      - "placement by failure domain: disk < rack < zone"
-      - Any two zones hold enough pieces to rebuild the object.
-      - The placement service picks nodes in different buildings for the copies.
     alternatives:
       - Keep a full replica in each of three zones.
-    followUp:
-      - A whole building burns down. What is lost?
-      - How do you choose where an object's bytes go?
     hints:
       - Count the pieces that are in one building.
       - It must be no more than you can afford to lose.
@@ -381,16 +272,6 @@ points:
     weight: must
     term: write acknowledgment
     text: A write acknowledgment comes only after enough fragments are on disk and the index entry has then been committed atomically.
-    examples:
-      - Write the data first and the metadata last, then return 200.
-      - We don't ack until the shards are fsynced in all zones.
-      - The index update is the commit point.
-      - blobs durable -> flip pointer -> ack
-      - A crash in the middle leaves orphan chunks but never a dangling name.
-      - The object becomes visible only once its bytes are safely stored.
-    followUp:
-      - At what moment do you tell the customer that an object is saved?
-      - What are the steps of an upload, in order?
     hints:
       - The power may fail right after any step.
       - A name must never point to bytes that aren't there.
@@ -415,16 +296,6 @@ points:
     level: 4
     term: read-after-write consistency
     text: Each index partition is synchronously replicated and strongly consistent, which gives read-after-write consistency.
-    examples:
-      - Run Raft or Paxos for each metadata shard.
-      - Reads go to the partition's leader, so they see the latest version.
-      - Only the key-to-version lookup needs consistency, since the blobs never change.
-      - linearizable metadata => read-after-write
-      - Any metadata cache has to be validated before it's used.
-      - An async replica of the index could return the old object, so I won't read from one.
-    followUp:
-      - How does every reader see an overwrite as soon as it is acknowledged?
-      - Which part of the system provides your consistency guarantee?
     hints:
       - The stored bytes never change.
       - Only one small lookup has to be current.
@@ -448,13 +319,6 @@ points:
     weight: misconception
     term: asynchronous replication
     text: It is safe to acknowledge an upload after one copy and rely on asynchronous replication for the others.
-    examples:
-      - Write to one node, return success, and replicate asynchronously.
-      - The other zones will catch up eventually, so nothing is lost.
-      - Once it's fsynced on the primary it's durable.
-      - ack on 1st copy, async fan-out, still 11 nines
-      - A queue copies the object to the replicas later, which is just as safe.
-      - The replication window is so short that we can ignore it.
     advice: Acknowledge only after the data can survive a zone loss, because at this scale something always fails inside the window.
     learn:
       - question async-replication-loss
@@ -476,16 +340,6 @@ points:
     weight: must
     term: concurrent writes
     text: In concurrent writes to one key, each upload stores its own fragments, and the index decides which one wins.
-    examples:
-      - Each PUT gets a unique version ID, and the last metadata commit wins.
-      - Writers never overwrite each other's chunks, so you can't get a mix.
-      - Use If-Match for a conditional put when they care.
-      - new blob per upload, atomic pointer swap
-      - There's no lock; the index serializes the two updates.
-      - Readers see one complete object or the other.
-    followUp:
-      - Two clients upload to the same key at the same time. What does a reader get?
-      - How do you handle overlapping overwrites?
     hints:
       - It must not be half of each.
       - There is one place where the name changes.
@@ -511,16 +365,6 @@ points:
     weight: should
     term: checksums
     text: End-to-end checksums are verified on upload and on every read, because hardware corrupts data silently.
-    examples:
-      - The client sends a CRC, and we verify it before acknowledging.
-      - Store a hash with each chunk and check it when reading.
-      - On a mismatch, rebuild from the other fragments.
-      - "e2e checksum: client -> disk -> client"
-      - Bit rot gives no error, so we need our own integrity check.
-      - Content-MD5 catches corruption on the way in.
-    followUp:
-      - One bit flips somewhere between the customer and the disk. Who notices?
-      - How do you know that the bytes you return are the bytes you were given?
     hints:
       - The disk will report that all is well.
       - Record something about the data at the very start.
@@ -543,16 +387,6 @@ points:
     weight: should
     term: garbage collection
     text: A delete removes the index entry, and garbage collection reclaims the fragments later, when no reader can need them.
-    examples:
-      - Write a delete marker and reclaim the space in the background.
-      - A sweeper removes chunks that no metadata refers to.
-      - Wait out a grace period so in-flight downloads finish.
-      - tombstone now, GC + compaction later
-      - Abandoned uploads and overwritten versions get cleaned up asynchronously.
-      - The name disappears at once, but the bytes are freed lazily.
-    followUp:
-      - An object is deleted while someone is downloading it. What happens?
-      - How and when do you get disk space back?
     hints:
       - The name goes first.
       - The bytes can wait until nobody can reach them.
@@ -576,13 +410,6 @@ points:
     weight: misconception
     term: erasure coding
     text: Compared with replication, erasure coding saves space and has no downside.
-    examples:
-      - Erasure coding is strictly better than replication.
-      - It's cheaper and just as fast, so use it for everything.
-      - Rebuilding a fragment costs the same as copying a replica.
-      - EC = free savings
-      - Parity shards have no effect on latency or repair traffic.
-      - There's no reason to ever keep full copies.
     advice: Name the costs of erasure coding, because it saves space by spending I/O, network and CPU on reads and repairs.
     check:
       question: A 20 TB disk fails. Its fragments use a Reed-Solomon code with 10 data and 5 parity fragments. About how much must be read from other disks to rebuild it?
@@ -601,13 +428,6 @@ points:
     weight: misconception
     term: renaming a folder
     text: In an object store, renaming a folder is one cheap, atomic operation.
-    examples:
-      - To move a directory we just update the parent's name.
-      - Folders are real entries, like in a file system.
-      - Renaming a prefix is O(1).
-      - mv dir = single metadata write
-      - Jobs can publish results atomically by renaming the temp folder.
-      - The slash in a key creates a directory that we can move.
     advice: Treat folders as key prefixes, because a flat index has no directory entry to rename.
     learn:
       - question s3-publish-many-files
@@ -629,16 +449,6 @@ points:
     weight: must
     term: parallel repair
     text: When a disk fails, a parallel repair automatically rebuilds its fragments from many other disks.
-    examples:
-      - A repair service reconstructs the missing shards onto healthy drives.
-      - Every node rebuilds a little, so recovery takes hours and not days.
-      - Fix the objects with the fewest surviving pieces first.
-      - missed heartbeat -> re-replicate, declustered
-      - Durability depends on repairing faster than disks fail.
-      - We regenerate lost chunks from parity without waiting for a replacement drive.
-    followUp:
-      - Disks fail all the time in a fleet this size. What does the system do about it?
-      - What happens after a storage server dies?
     hints:
       - You are racing the next failure.
       - A thousand disks that each do a little are faster than one.
@@ -661,16 +471,6 @@ points:
     weight: must
     term: scrubbing
     text: Background scrubbing finds damaged fragments, and alarms track how many objects lack full redundancy and for how long.
-    examples:
-      - Continuously reread all data and verify it.
-      - Alarm on the count and age of under-replicated objects.
-      - An auditor checks that every index entry has its fragments.
-      - scrubber + repair backlog metric
-      - Cold data can rot unnoticed, so we scan each disk every few weeks.
-      - I'd put a durability dashboard up that shows stripes by missing pieces.
-    followUp:
-      - How do you know today that you aren't losing data?
-      - What would you monitor to protect durability?
     hints:
       - Loss is silent, and most objects are rarely read.
       - Read everything again, all the time.
@@ -694,16 +494,6 @@ points:
     level: 4
     term: zonal deployments
     text: Zonal deployments update one zone at a time, because a bug is a correlated failure that redundancy doesn't cover.
-    examples:
-      - Canary the storage node release and bake it in one AZ first.
-      - The biggest durability risk is our own code hitting all copies.
-      - Never roll out to more fragments than we can afford to lose.
-      - staged deploys, zonal waves, auto rollback
-      - The eleven nines math assumes independent failures, and a bad push isn't one.
-      - New firmware goes to a small slice of drives before the rest.
-    followUp:
-      - Your data is in three zones. What could still destroy it?
-      - How do you change the software on the storage fleet safely?
     hints:
       - All the copies have one thing in common.
       - They run the same program.
@@ -728,16 +518,6 @@ points:
     level: 5
     term: repair traffic
     text: During a zone outage, reads reconstruct from the surviving zones, and repair traffic is prioritized and throttled so that it doesn't overload them.
-    examples:
-      - Don't rebuild a third of the fleet for a temporary outage.
-      - Serve degraded reads from parity, and keep spare capacity for it.
-      - Rate limit recovery so a repair storm doesn't starve customers.
-      - "AZ down: wait, fix only at-risk stripes"
-      - New writes use a wider code across the two remaining zones.
-      - Distinguish unreachable from destroyed before moving petabytes.
-    followUp:
-      - A zone loses power for a few hours. What does your system do?
-      - How does automatic recovery behave when a third of the fleet disappears?
     hints:
       - The data in that zone is probably intact.
       - Recovery competes with customers for the same disks.
@@ -761,13 +541,6 @@ points:
     weight: misconception
     term: accidental deletes
     text: With eleven nines of durability, customers are also safe from accidental deletes and overwrites.
-    examples:
-      - At eleven nines nobody needs versioning or backups.
-      - If someone deletes a file by mistake, we recover it from another zone.
-      - Redundancy protects against every kind of data loss.
-      - 3 AZs = safe from fat fingers
-      - The parity lets us restore an overwritten object.
-      - Replicas double as the customer's backup.
     advice: Offer versioning and retention locks, because the store carries out a mistaken delete as reliably as any other request.
     learn:
       - question s3-eleven-nines-cover
@@ -789,16 +562,6 @@ points:
     weight: must
     term: in-place updates
     text: The design gives up in-place updates, atomic renames and transactions across keys in exchange for scale and durability.
-    examples:
-      - It's not a file system, so there are no appends or partial writes.
-      - We don't support transactions over several objects.
-      - Immutability is the trade-off that keeps everything simple.
-      - no rename, no locks, whole-object only
-      - Changing one byte means uploading the object again.
-      - I gave up POSIX semantics and low latency for cheap, durable storage.
-    followUp:
-      - What will customers ask for that your design can't do?
-      - What did you give up to reach this scale?
     hints:
       - They know these features from their own disks.
       - Think about changing a few bytes, or two objects together.
@@ -824,16 +587,6 @@ points:
     level: 4
     term: critical dependency
     text: The index is the most critical dependency, because every request needs it and the bytes are useless without it.
-    examples:
-      - The metadata layer is my weakest point.
-      - If we lose the index, we have 100 PB of anonymous chunks.
-      - The bottleneck will be the key lookup tier and not the disks.
-      - biggest risk = metadata; back it up + keep a change log
-      - I'd store the key with each fragment so the catalog can be rebuilt.
-      - Next I'd harden the namespace service, since everything goes through it.
-    followUp:
-      - Which part of your design worries you most?
-      - Which component could you least afford to lose?
     hints:
       - Imagine bytes without names.
       - It needs its own replicas and its own history.
@@ -851,17 +604,3 @@ points:
         - option: Rebuild the entries from parity
           why: Parity covers the objects' bytes and not the index.
       explanation: The fragments now look unreferenced, so the collector would make the loss permanent before you restore the index.
-
-twists:
-  - A customer must prove that a file hasn't changed for seven years, and that not even they could have changed it. How do you support that?
-  - Half of all objects turn out to be smaller than a kilobyte. What changes?
-  - A second Region must have every object within 15 minutes. How do you build and monitor that?
-
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you were responsible for a promise that couldn't be broken even once.
-  - name: Think Big
-    question: Tell me about a time you made a decision for the benefit of people who would come years later.
-  - name: Ownership
-    question: Tell me about a time you were responsible for important data and found that it was at risk.
-

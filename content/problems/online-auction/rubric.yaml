@@ -6,9 +6,6 @@ points:
     text: Asks about the bidding rules, including ties and how an auction ends.
     learn: [lesson interview-method]
     facts: [bidding-rules, ties, ending]
-    followUp:
-      - What do you need to know about how someone wins?
-      - What would you ask about the auction itself?
     hints:
       - There is more than one kind of auction.
       - Think about its last second.
@@ -20,9 +17,6 @@ points:
     term: hottest auction
     text: Asks about the traffic, and how much of it goes to the hottest auction.
     facts: [traffic, hot-auction]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers would shape your design?
     hints:
       - An average can hide a lot.
       - Compare a used lamp with a famous guitar.
@@ -34,9 +28,6 @@ points:
     term: price freshness
     text: Asks about price freshness for watchers and for bidders.
     facts: [live-price, consistency]
-    followUp:
-      - What would you ask about what people see?
-      - Which guarantees do you need to pin down?
     hints:
       - Most visitors only watch.
       - They may need less than a bidder does.
@@ -48,13 +39,6 @@ points:
     term: bids per second
     text: The peak is about 2,300 bids per second.
     learn: [lesson estimation]
-    examples:
-      - 20M a day is about 230 bids a second, and 2,300 at the peak.
-      - Roughly 2k writes per second in the evening.
-      - Average ~230/s, peak ~2.3k/s.
-      - Ten times the average gives a couple of thousand bid TPS.
-      - We take a few hundred bids each second, and a few thousand at the top.
-      - About 2,500 write QPS at worst, which one big database can take.
     estimates:
       - name: peak bid rate
         question: How many bids per second are there at the peak?
@@ -62,9 +46,6 @@ points:
         unit: per second
         keywords: [bids, writes, tps]
         calculation: 20 million ÷ 86,400 s × 10 ≈ 2,300 per second.
-    followUp:
-      - How many writes do you design for?
-      - How quickly do bids arrive?
     hints:
       - A day has 86,400 seconds.
       - Then account for the evening.
@@ -76,13 +57,6 @@ points:
     term: price reads
     text: There are about 230,000 price reads per second at the peak.
     learn: [lesson estimation]
-    examples:
-      - 100 reads per bid makes 230k reads a second.
-      - About a quarter of a million price checks per second.
-      - "Reads: ~23k/s average, ~230k/s peak."
-      - Viewing dominates, at over 200,000 QPS.
-      - Watchers generate a hundred times the bid traffic.
-      - 2 billion price lookups a day, so it's very read-heavy.
     estimates:
       - name: peak read rate
         question: How many price reads per second are there at the peak?
@@ -90,9 +64,6 @@ points:
         unit: per second
         keywords: [reads, views, price, checks]
         calculation: 2,300 per second × 100 = 230,000 per second.
-    followUp:
-      - How much load comes from people who only look?
-      - How often is the price requested?
     hints:
       - Start from the bid rate.
       - Apply the ratio of reads to writes.
@@ -104,13 +75,6 @@ points:
     term: bid storage
     text: The bid storage grows by only 4 GB per day.
     learn: [lesson estimation]
-    examples:
-      - 20M times 200 bytes is 4 GB a day.
-      - About 1.5 TB of bids per year.
-      - Ninety days of history is 360 gigs.
-      - Storage is small, a few GB daily.
-      - "Disk: ~4 GB/day before replication."
-      - Seven years of bids is around 10 terabytes.
     estimates:
       - name: storage per day
         question: How much bid data is stored per day, before replication?
@@ -118,9 +82,6 @@ points:
         unit: bytes
         keywords: [storage, data, disk]
         calculation: 20 million × 200 bytes = 4 GB per day.
-    followUp:
-      - How much data do you keep?
-      - How quickly does the history grow?
     hints:
       - A bid is a small record.
       - Multiply its size by the daily count.
@@ -132,16 +93,6 @@ points:
     term: idempotency key
     text: A bid states its amount and carries an idempotency key, so that a retry gets the original result.
     learn: [lesson api-design]
-    examples:
-      - POST /auctions/{id}/bids with an amount and a client-generated bid ID.
-      - The phone creates a UUID for each bid and reuses it on retries.
-      - Deduplicate bids by request ID.
-      - Placing a bid is idempotent.
-      - A resent bid returns the stored outcome.
-      - Use an Idempotency-Key header so a double tap is one bid.
-    followUp:
-      - What does the request to bid contain?
-      - A phone gets no reply to its bid. What does it do next?
     hints:
       - The first attempt may have worked.
       - The server must recognize the second.
@@ -164,18 +115,8 @@ points:
     term: live updates
     text: Watchers get live updates over a long-lived connection, each with a version number.
     learn: [lesson real-time-delivery]
-    examples:
-      - Push new prices with server-sent events.
-      - Clients subscribe to the auction over a WebSocket.
-      - SSE is enough, since updates flow one way.
-      - Stream the highest bid to open pages.
-      - Each price event has a sequence number, so the client drops old ones.
-      - Long polling keeps the page current.
     alternatives:
       - Poll a cached price once a second.
-    followUp:
-      - How does an open page learn of a new bid?
-      - What does a watcher's browser call?
     hints:
       - Nobody wants to reload.
       - Messages can also arrive out of order.
@@ -198,18 +139,8 @@ points:
     term: bid history
     text: An append-only bid history is committed together with the auction's current price.
     learn: [lesson data-modeling]
-    examples:
-      - A bids table keeps every bid, and the auction row has the max.
-      - Insert the bid and update the highest bid in one transaction.
-      - Never overwrite bids, because we need an audit trail.
-      - Denormalize the current price and leader onto the auction.
-      - Bids are immutable rows.
-      - Store all the bids for disputes, plus the top one for fast reads.
     alternatives:
       - Keep a numbered log for each auction, whose last entry is the price.
-    followUp:
-      - What do you store when someone bids?
-      - A loser disputes the result. What can you show?
     hints:
       - The current price isn't the whole story.
       - Two records of one fact must agree.
@@ -232,16 +163,6 @@ points:
     term: partition key
     text: The auction ID is the partition key, so that a bid touches one shard.
     learn: [lesson sharding]
-    examples:
-      - Shard by auction ID.
-      - Keep an auction and its bids on the same node.
-      - The primary key of bids is (auction_id, bid_id).
-      - Partition on the item, so that transactions stay local.
-      - Hash the listing ID to choose the database.
-      - PK auction, sort key bid number.
-    followUp:
-      - How would you divide the data among several databases?
-      - Which keys do your tables have?
     hints:
       - Look at what one bid touches.
       - Those rows should live together.
@@ -264,18 +185,8 @@ points:
     term: conditional write
     text: A conditional write or a row lock makes comparing a bid and taking the lead one step.
     learn: [lesson isolation]
-    examples:
-      - UPDATE auctions SET price = :bid WHERE price < :bid.
-      - SELECT FOR UPDATE on the auction row, then compare.
-      - Optimistic concurrency with a version column.
-      - Compare-and-set on the highest bid.
-      - A DynamoDB condition expression rejects a lower bid.
-      - Lock the auction so that concurrent bids take turns.
     alternatives:
       - Send each auction's bids through one ordered partition, with a single consumer that decides them.
-    followUp:
-      - Two people bid at the same moment. What happens?
-      - How do you decide whether to accept a bid?
     hints:
       - Both may have read the same price.
       - Let the store do the comparing.
@@ -298,16 +209,6 @@ points:
     term: price cache
     text: Watchers read from a price cache with a short TTL, while bids are decided by the database.
     learn: [lesson caching]
-    examples:
-      - Cache the current price in Redis for a second.
-      - Serve auction pages from a cache, and send only bids to the primary.
-      - Keep hot prices in each server's memory.
-      - The displayed price can be eventually consistent.
-      - Put a CDN with a one-second TTL in front of the price.
-      - Separate the read path so that viewers never hit the database.
-    followUp:
-      - Where do the requests for the price go?
-      - How do you keep watchers from slowing down bidders?
     hints:
       - Many people ask the same question.
       - The answer may be slightly old.
@@ -330,13 +231,6 @@ points:
     term: default isolation level
     text: A transaction at the default isolation level keeps two bids from passing the same check.
     learn: [lesson isolation]
-    examples:
-      - Wrap the read and the write in a transaction, and there's no race.
-      - Postgres is ACID, so concurrent bids can't conflict.
-      - BEGIN, select the max, insert, COMMIT is safe as it is.
-      - Read committed already serializes the bids.
-      - No locks are needed inside a transaction.
-      - A SQL database handles simultaneous bids automatically.
     advice: Name the lock, condition or isolation level that orders the bids, because a plain read locks nothing.
     check:
       question: The highest bid is $10. Two PostgreSQL transactions at read committed both read that maximum from the bids table. Each then inserts a $20 bid with its own ID as the only key. What happens?
@@ -355,16 +249,6 @@ points:
     weight: should
     term: closing job
     text: A closing job finds overdue auctions in durable storage and closes each one.
-    examples:
-      - A scheduler polls an index on the end time every second.
-      - A sweeper closes auctions that are past their deadline.
-      - Enqueue a delayed message for the end of the auction.
-      - A cron job picks the winner of expired auctions.
-      - Use a durable timer for each listing.
-      - Workers select open auctions where ends_at <= now.
-    followUp:
-      - Nobody is looking at an auction when its time is up. What happens?
-      - What triggers the choice of a winner?
     hints:
       - No request arrives at that moment.
       - Whatever waits for it can crash.
@@ -387,16 +271,6 @@ points:
     term: atomic close
     text: An atomic close stops the bidding and fixes the winner in the same write.
     learn: [lesson isolation]
-    examples:
-      - Closing takes the same row lock as a bid.
-      - Set the status to closed and return the leader in one statement.
-      - Every bid's condition includes status = open.
-      - Close first, and only then read the winner.
-      - The close is just another event in the auction's ordered log.
-      - A last-second bid either commits before the close or is rejected.
-    followUp:
-      - A bid arrives just as the auction ends. What happens?
-      - How do you know that the winner you announce is final?
     hints:
       - The close is a writer too.
       - Consider a bid between its steps.
@@ -418,13 +292,6 @@ points:
     weight: misconception
     term: client timestamp
     text: A client timestamp can decide whether a bid was in time.
-    examples:
-      - Use the time on the bidder's device.
-      - The browser sends when the user clicked, and we trust that.
-      - Order bids by the client's clock for fairness.
-      - Accept a late bid if its own timestamp is before the end.
-      - The phone's time breaks ties.
-      - The countdown in the app enforces the deadline.
     advice: Decide with one clock that you control, because a bidder can send any time.
     check:
       question: To be fair to slow networks, a site accepts bids for five seconds after the end if the device's timestamp is before it. Requests use TLS and are signed with the bidder's key. What can a modified client do?
@@ -444,16 +311,6 @@ points:
     term: fan-out
     text: Price changes reach watchers by fan-out through gateways, which send only the latest price.
     learn: [lesson real-time-delivery]
-    examples:
-      - Publish each new price to a pub/sub channel for the auction.
-      - Connection servers subscribe once and broadcast to their clients.
-      - Coalesce updates to two per second.
-      - Redis pub/sub feeds the WebSocket fleet.
-      - Drop intermediate prices for slow watchers.
-      - Spread a hot auction's viewers over many gateways.
-    followUp:
-      - 50,000 people watch one item. How does a bid reach them?
-      - What does one new price cost you on a popular auction?
     hints:
       - Multiply the watchers by the bids.
       - A watcher doesn't need every price.
@@ -477,16 +334,6 @@ points:
     term: hot row
     text: One auction is a hot row, whose throughput is limited by how long each bid holds its lock.
     learn: [lesson sharding]
-    examples:
-      - At 4 ms per lock, an auction tops out at 250 bids a second.
-      - Sharding doesn't help a single hot item.
-      - Keep the critical section short.
-      - Reject obviously low bids before they reach the lock.
-      - Contention on one popular auction is the bottleneck.
-      - Batch a hot auction's bids through a single writer.
-    followUp:
-      - What limits the bidding on one famous item?
-      - One auction gets twenty times the bids that you planned for. What happens?
     hints:
       - Its bids take turns.
       - How long is a turn?
@@ -509,16 +356,6 @@ points:
     level: 4
     term: soft close
     text: A soft close would extend the deadline in the bid's own transaction, and the closer would check it again.
-    examples:
-      - To stop sniping, a late bid adds two minutes.
-      - Update ends_at atomically with the bid.
-      - The timer rechecks the end time before closing.
-      - Anti-sniping extends the auction until the bidding goes quiet.
-      - A stale close message is a no-op if the deadline moved.
-      - Close only where ends_at <= now, since it may have been extended.
-    followUp:
-      - Sellers complain about bids in the last second. What could you change?
-      - How would you give others time to answer a very late bid?
     hints:
       - The end needn't be fixed.
       - Something may already be about to act on the old time.
@@ -541,16 +378,6 @@ points:
     term: outbox
     text: The award goes through an outbox and is retried with the auction's ID as its key.
     learn: [lesson timeout-retry]
-    examples:
-      - Write an outbox row in the transaction that closes the auction.
-      - CDC on closed auctions triggers the order.
-      - Retry checkout idempotently, keyed by the auction.
-      - Keep it in an awarding state until checkout confirms.
-      - At-least-once delivery of the winner event, with deduplication.
-      - A durable workflow notifies the winner and creates the order.
-    followUp:
-      - A server crashes just after an auction closes. Does the winner get the item?
-      - How does the result reach checkout?
     hints:
       - Two systems are involved.
       - Record that you still owe the call.
@@ -573,13 +400,6 @@ points:
     term: Redis replica
     text: A Redis replica makes it safe to keep accepted bids only in memory.
     learn: [lesson caching]
-    examples:
-      - Redis is the source of truth for the highest bid.
-      - With a replica, Redis can't lose a bid.
-      - A Lua script is atomic, so the bid is durable.
-      - Acknowledge from the cache and flush to the database later.
-      - Sentinel failover keeps every write.
-      - We only need to persist the bids when the auction ends.
     advice: Acknowledge a bid only once it would survive a failover, because atomic doesn't mean durable.
     check:
       question: A Redis script raises a price from $50 to $90, and the bidder is told so. The primary dies before replicating it, and its replica takes over. What happens to a new bid of $60?
@@ -600,16 +420,6 @@ points:
     term: reconnect storm
     text: After a gateway fails, clients avoid a reconnect storm with jitter, and catch up from the cache.
     learn: [lesson real-time-delivery]
-    examples:
-      - Reconnect with exponential backoff and jitter.
-      - On reconnect, fetch the latest price from the cache.
-      - Avoid a thundering herd when a WebSocket server dies.
-      - Fall back to polling if the stream drops.
-      - Coalesce cache misses when everyone comes back.
-      - Gateways hold nothing durable, so clients resubscribe elsewhere.
-    followUp:
-      - A server with 25,000 watchers dies. What happens next?
-      - How do watchers recover from a lost connection?
     hints:
       - They all notice together.
       - They all want the same row.
@@ -632,16 +442,6 @@ points:
     level: 5
     term: outage policy
     text: An outage policy pauses closing and extends the auctions that ended while nobody could bid.
-    examples:
-      - Extend auctions that were due during the downtime.
-      - Pause the closer while bidding is unavailable.
-      - Agree with the business on what an outage means for sellers.
-      - After a Regional failover, hold awards until the bids are reconciled.
-      - Let sellers relist if we were down in the last minutes.
-      - A kill switch stops settlement during an incident.
-    followUp:
-      - Bidding is down for ten minutes on a Sunday evening. What do you owe sellers?
-      - What happens to auctions that end during an incident?
     hints:
       - The data can be intact while the result is unfair.
       - An award is hard to take back.
@@ -664,16 +464,6 @@ points:
     term: closing lag
     text: Alarms cover closing lag and bid errors, and an audit compares each award with the history.
     learn: [lesson observability]
-    examples:
-      - Alert on the oldest overdue auction that is still open.
-      - Track the time from the end to the winner's order.
-      - Monitor bid p99 and lock waits.
-      - Check that every winner has the highest bid.
-      - A canary auction runs from listing to award every minute.
-      - Page when the bid error rate goes up.
-    followUp:
-      - How do you know that the site is working?
-      - What would you be paged for?
     hints:
       - Some failures produce no errors.
       - Look for work that should be finished.
@@ -696,16 +486,6 @@ points:
     level: 5
     term: home Region
     text: Each auction has a home Region that decides its bids, at the cost of latency for distant bidders.
-    examples:
-      - Pin each auction to one Region and forward bids there.
-      - Single writer per auction, with read copies worldwide.
-      - Active-active with last writer wins would lose bids.
-      - I choose consistency over availability for bidding.
-      - Remote bidders pay one cross-Region round trip.
-      - Fence the old Region before another takes over its auctions.
-    followUp:
-      - The site expands to three continents. What changes?
-      - What do you give up to serve bidders worldwide?
     hints:
       - Two places could each accept a bid.
       - Reads and writes can travel differently.
@@ -721,14 +501,3 @@ points:
         - option: The highest bid survives the merge of the Regions
           why: The merge keeps exactly that bid.
       explanation: A maximum converges without coordination, but telling someone that they lead needs one order of bids.
-twists:
-  - Bidders can now set a secret maximum, and we bid for them. What changes?
-  - A live show sells an item every 30 seconds to a million viewers. What breaks first?
-  - A seller offers 100 identical items to the 100 highest bidders. How do you decide a bid?
-principles:
-  - name: Earn Trust
-    question: Tell me about a time a customer disputed a result from your system. How did you settle it?
-  - name: Dive Deep
-    question: Tell me about a bug that appeared only when two things happened at once.
-  - name: Customer Obsession
-    question: Tell me about a time your system worked as specified and still treated a customer unfairly.

@@ -9,9 +9,6 @@ points:
       - split-shipments
       - cancellation
       - exceptions
-    followUp:
-      - What would you ask about an order's life?
-      - Which cases go beyond the simple path?
     hints:
       - An order has several items.
       - Customers change their minds.
@@ -26,9 +23,6 @@ points:
     facts:
       - carrier-feeds
       - consistency
-    followUp:
-      - What would you ask about outside parties?
-      - Where does tracking data come from?
     hints:
       - You don't control the sender.
       - Scanners are often offline.
@@ -39,16 +33,6 @@ points:
     weight: should
     term: order rate
     text: The average order rate is about 116 per second.
-    examples:
-      - 10M a day is 116 orders a second.
-      - Roughly 120 orders per second.
-      - ~115 orders/s
-      - We start about a hundred workflows each second.
-      - Ten million over 86,400 is 116.
-      - That's 7,000 orders a minute.
-    followUp:
-      - How quickly does new work arrive?
-      - What load does checkout give you?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -68,16 +52,6 @@ points:
     weight: must
     term: scan rate
     text: The average scan rate is about 1,700 per second.
-    examples:
-      - 150M scans a day is 1,700 a second.
-      - Tracking events are 15 times the orders.
-      - ~1.7k events/s
-      - Carriers send almost 2,000 updates per second.
-      - 15M packages with ten scans each is 1,736 per second.
-      - About 100,000 scans a minute.
-    followUp:
-      - What is your largest write load?
-      - How much do carriers send you?
     hints:
       - Count the packages first.
       - Each is scanned many times.
@@ -102,16 +76,6 @@ points:
     weight: should
     term: tracking storage
     text: The online tracking storage is about 6.8 TB.
-    examples:
-      - 75 GB a day for 90 days is 6.75 TB.
-      - About 7 TB of hot history.
-      - ~6.8 TB online
-      - 13.5 billion scans take under 7 terabytes.
-      - Three months of events is roughly 7 TB.
-      - We keep close to 7,000 GB before archiving.
-    followUp:
-      - How much history is online?
-      - How large does the event table get?
     hints:
       - Work out one day first.
       - Multiply by the retention period.
@@ -133,16 +97,6 @@ points:
     weight: must
     term: carrier webhook
     text: The carrier webhook authenticates a scan and acknowledges it once it is durably stored.
-    examples:
-      - Carriers POST events, and we return 202.
-      - Verify the signature, enqueue and ack.
-      - webhook -> SQS -> 200
-      - Persist first and process later.
-      - One endpoint takes scans, and another serves tracking.
-      - Respond only after the event is safe.
-    followUp:
-      - How do updates enter your system?
-      - What does the API look like for partners?
     hints:
       - Senders retry until they see success.
       - Success is a promise.
@@ -165,16 +119,6 @@ points:
     level: 4
     term: cancellation request
     text: A cancellation request stays pending until the warehouse confirms that it has stopped the shipment.
-    examples:
-      - Cancel returns 202, not a final answer.
-      - The warehouse decides who won the race.
-      - CANCEL_REQUESTED -> CANCELED or too late
-      - Refund only after the pick is stopped.
-      - Once it's packed, it becomes a return.
-      - Cancel is a conditional transition at the site.
-    followUp:
-      - What happens when a customer cancels?
-      - What can the cancel call promise?
     hints:
       - Your status may be behind.
       - Someone may be taping the box.
@@ -196,16 +140,6 @@ points:
     weight: must
     term: shipment records
     text: Orders have separate shipment records, each with its own items and state machine.
-    examples:
-      - One order has many shipments.
-      - Status lives on the package.
-      - order -> lines -> shipments
-      - The order's status is derived from its parts.
-      - Each box has its own tracking number and state.
-      - Created, picked, packed, shipped, delivered per shipment.
-    followUp:
-      - What are your main entities?
-      - Where does the status live?
     hints:
       - Items may travel separately.
       - One can arrive before another is packed.
@@ -228,16 +162,6 @@ points:
     level: 4
     term: append-only scan history
     text: Scans form an append-only scan history that is partitioned by shipment.
-    examples:
-      - Partition key shipment ID, sort key event time.
-      - Keep every scan and derive the status.
-      - immutable tracking events
-      - The timeline is one range query.
-      - Store the raw events so that we can replay them.
-      - Never overwrite a scan.
-    followUp:
-      - How do you store tracking data?
-      - What are the keys for the timeline?
     hints:
       - Start from the page's query.
       - You may need to reinterpret old data.
@@ -259,18 +183,8 @@ points:
     weight: must
     term: durable workflow
     text: A durable workflow drives each order through its steps and survives restarts.
-    examples:
-      - Step Functions orchestrates each order.
-      - Persist the state after every step.
-      - saga orchestrator, Temporal
-      - A state machine waits for warehouse events.
-      - No thread waits for days.
-      - Any worker can resume an order.
     alternatives:
       - Services react to each other's events, and a monitor tracks each order's progress.
-    followUp:
-      - What moves an order forward?
-      - Who knows what should happen next?
     hints:
       - The process takes days.
       - Servers restart more often than that.
@@ -294,16 +208,6 @@ points:
     weight: must
     term: ingestion queue
     text: An ingestion queue separates accepting scans from updating shipments and notifying customers.
-    examples:
-      - Put scans on Kafka and process them asynchronously.
-      - A queue absorbs carrier bursts.
-      - intake -> SQS -> workers
-      - Notifications consume from their own queue.
-      - Slow email never blocks tracking.
-      - Buffer the events and drain at our pace.
-    followUp:
-      - What happens when a carrier sends a burst?
-      - How does a scan reach the customer?
     hints:
       - The steps run at different speeds.
       - The sender needs only a receipt.
@@ -328,16 +232,6 @@ points:
     level: 4
     term: carrier adapters
     text: Isolated carrier adapters translate each partner's feed into one event format.
-    examples:
-      - One adapter per carrier normalizes statuses.
-      - Map UPS and USPS codes to our own.
-      - anti-corruption layer
-      - Pollers and webhooks emit the same event.
-      - Each partner has its own queue and limits.
-      - The core never sees carrier formats.
-    followUp:
-      - How do you support 30 carriers?
-      - What does it take to add a partner?
     hints:
       - No two use the same codes.
       - One may be slow or noisy.
@@ -361,13 +255,6 @@ points:
     weight: misconception
     term: distributed transaction
     text: A distributed transaction can make payment, picking and shipping all or nothing.
-    examples:
-      - Use 2PC across the services.
-      - If shipping fails, everything rolls back.
-      - XA over warehouse and carrier
-      - Wrap the whole order in a transaction.
-      - ACID across all steps keeps it simple.
-      - Commit when the package is delivered.
     advice: Use compensating actions, because physical steps and outside companies cannot roll back.
     learn:
       - lesson saga
@@ -388,16 +275,6 @@ points:
     weight: must
     term: event-time ordering
     text: Status follows event-time ordering and legal transitions, so a late scan cannot move it backward.
-    examples:
-      - Sort by when the scan happened.
-      - Ignore older events when setting the status.
-      - "out-of-order: compare timestamps"
-      - Delivered doesn't go back to in transit.
-      - Update only if the scan is newer.
-      - Late events fill in the timeline.
-    followUp:
-      - What if updates arrive in the wrong order?
-      - How do you decide the current status?
     hints:
       - Scanners upload late.
       - Each scan has two times.
@@ -421,16 +298,6 @@ points:
     weight: must
     term: idempotent commands
     text: Warehouses and carriers get idempotent commands, so a retry cannot ship twice.
-    examples:
-      - Use the shipment ID as the idempotency key.
-      - The warehouse dedupes pick requests.
-      - same key on every retry
-      - A duplicate order event starts no second workflow.
-      - Buying a label twice returns the same one.
-      - At-least-once delivery with dedupe.
-    followUp:
-      - What if a request to the warehouse times out?
-      - How do you avoid sending two boxes?
     hints:
       - The first attempt may have worked.
       - The receiver must recognize a repeat.
@@ -455,18 +322,8 @@ points:
     level: 4
     term: transactional outbox
     text: A transactional outbox publishes an event for every committed state change.
-    examples:
-      - Write the event in the same transaction.
-      - CDC publishes status changes.
-      - outbox + relay, no dual write
-      - DynamoDB Streams triggers the next step.
-      - A crash can't separate the update from its message.
-      - A poller sends unsent rows.
     alternatives:
       - Publish from the database's change stream.
-    followUp:
-      - How do other services hear about a change?
-      - What if you crash right after a write?
     hints:
       - There are two systems to update.
       - Only one write can be atomic.
@@ -490,16 +347,6 @@ points:
     weight: must
     term: milestone notifications
     text: Customers get milestone notifications once per status change, not once per scan.
-    examples:
-      - Notify only when the status changes.
-      - Dedupe on shipment and milestone.
-      - no email for every hub scan
-      - Don't send stale alerts after delivery.
-      - Record which notices have gone out.
-      - Shipped, out for delivery and delivered trigger a push.
-    followUp:
-      - When do you contact the customer?
-      - How do you avoid annoying messages?
     hints:
       - Most scans are not news.
       - A backlog makes old news.
@@ -521,13 +368,6 @@ points:
     weight: misconception
     term: FIFO queue ordering
     text: FIFO queue ordering guarantees that scans are processed in the order in which they happened.
-    examples:
-      - SQS FIFO solves out-of-order events.
-      - Kafka keeps them in order, so take the last.
-      - partition by package = correct order
-      - No timestamps are needed with FIFO.
-      - The newest message is the newest status.
-      - Ordering is the broker's job.
     advice: Handle disorder in the consumer, because a queue preserves only arrival order.
     check:
       question: A depot scans a package at 9:00 but uploads at 15:00. The driver uploads a delivered scan at 14:00. Both enter one FIFO group, and the consumer saves each status that it gets. What shows at 16:00?
@@ -546,16 +386,6 @@ points:
     weight: must
     term: step deadline
     text: Every step deadline has a timer, so that stuck orders are found before customers complain.
-    examples:
-      - Alarm if it isn't packed in time.
-      - A sweeper looks for stalled shipments.
-      - timeout per state -> escalate
-      - No scan for 48 hours opens a case.
-      - Track orders at risk of missing the promise.
-      - Poll the carrier when it goes quiet.
-    followUp:
-      - How do you notice an order that has stopped?
-      - What if an expected event never comes?
     hints:
       - Nothing throws an error.
       - You know when it should have happened.
@@ -577,16 +407,6 @@ points:
     weight: must
     term: compensating actions
     text: A failed step leads to rerouting or to compensating actions, such as releasing stock and refunding.
-    examples:
-      - If the item is missing, try another warehouse.
-      - Void the label and refund.
-      - saga compensation
-      - A lost package triggers a replacement.
-      - Undo the earlier steps in reverse.
-      - Cancel only the affected line.
-    followUp:
-      - What if a warehouse can't fill an order?
-      - How do you recover halfway through?
     hints:
       - Some steps have already happened.
       - The customer still wants the item.
@@ -611,16 +431,6 @@ points:
     level: 4
     term: dead-letter queue
     text: Scans that keep failing go to a dead-letter queue for repair and replay.
-    examples:
-      - Park bad events in a DLQ.
-      - One malformed scan mustn't block the partition.
-      - retry 5x, DLQ, alarm, redrive
-      - Quarantine unknown status codes.
-      - Replay them after the fix.
-      - Set poison messages aside.
-    followUp:
-      - What if one update can't be processed?
-      - What happens when a carrier changes its format?
     hints:
       - Retrying will not help.
       - Others are waiting behind it.
@@ -645,16 +455,6 @@ points:
     level: 5
     term: workflow versioning
     text: With workflow versioning, orders in progress finish under the rules that they started with.
-    examples:
-      - Pin each order to a definition version.
-      - Millions of orders are in flight during a deploy.
-      - new flow for new orders only
-      - Keep old handlers until they drain.
-      - State changes must be backward compatible.
-      - Canary the new process in one warehouse.
-    followUp:
-      - How do you change the process safely?
-      - What does a deployment do to open orders?
     hints:
       - There is never a quiet moment.
       - Old states remain in the database.
@@ -678,13 +478,6 @@ points:
     weight: misconception
     term: missing scans
     text: Missing scans mean that a package is lost and should be reshipped.
-    examples:
-      - No update in a day means lost.
-      - Automatically reship when tracking stops.
-      - silence = lost parcel
-      - The feed always reflects reality.
-      - If it had moved, we would know.
-      - Replace anything that misses a scan.
     advice: Check the feed before acting on silence, because missing data is not a missing package.
     check:
       question: A rule reships any package with no scan for 24 hours, usually 300 a day. One carrier stops calling your webhook for two days while its 400,000 packages keep moving. Which safeguard limits the loss?
@@ -703,16 +496,6 @@ points:
     weight: must
     term: eventual consistency
     text: Tracking accepts eventual consistency, while decisions about goods and money use the source of truth.
-    examples:
-      - The page can lag, but shipping can't be wrong.
-      - I traded freshness for resilience.
-      - async everywhere except cancel/refund
-      - Tracking is a read model.
-      - Queues mean a short delay in status.
-      - Strong consistency only for state transitions.
-    followUp:
-      - What is your main trade-off?
-      - Where is stale data acceptable?
     hints:
       - Some reads only inform.
       - Others trigger something irreversible.
@@ -737,16 +520,6 @@ points:
     level: 5
     term: on-time delivery rate
     text: The on-time delivery rate against the original promise measures the whole system.
-    examples:
-      - Track the share delivered by the promised date.
-      - Uptime isn't what customers feel.
-      - "north star: promise kept"
-      - Break misses down by site and carrier.
-      - Weigh upgrade costs against late orders.
-      - Measure from click to door.
-    followUp:
-      - How do you know that the system is doing its job?
-      - Which number would you show leadership?
     hints:
       - Every service can be up while orders are late.
       - Customers remember one date.
@@ -762,15 +535,3 @@ points:
         - option: 100%
           why: That counts revised dates and omits the lost orders.
       explanation: Use the original date, and keep undelivered orders in the denominator.
-
-twists:
-  - Customers want a live map for the last ten stops. What changes?
-  - A storm closes a warehouse with 200,000 open orders. What happens?
-  - We add two-hour delivery. Which parts no longer work?
-
-principles:
-  - name: Ownership
-    question: Tell me about a time you fixed a problem that fell between two teams.
-  - name: Earn Trust
-    question: Tell me about a time you had to tell a customer that you would miss a commitment.
-

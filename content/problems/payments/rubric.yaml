@@ -7,9 +7,6 @@ points:
     term: payment processor
     text: Asks whether an external payment processor charges the cards and keeps the card numbers.
     facts: [processor, card-data]
-    followUp:
-      - What would you ask about how the money actually moves?
-      - Which parts of taking a payment do you need to build?
     hints:
       - Someone has to talk to the banks.
       - Some companies do that for everyone.
@@ -23,9 +20,6 @@ points:
     term: double charge
     text: Asks whether a double charge is worse than a slow purchase.
     facts: [double-charge, priorities, consistency]
-    followUp:
-      - Which mistake would you ask the business about?
-      - What do you need to know about the guarantees?
     hints:
       - Compare two unhappy readers.
       - One waited a while, and the other found a surprise on a statement.
@@ -38,9 +32,6 @@ points:
     term: refunds
     text: Asks about refunds, and whether the book opens before the payment completes.
     facts: [refunds, book-access]
-    followUp:
-      - What would you ask about the rest of a purchase's life?
-      - What else can happen after a reader taps Buy?
     hints:
       - Not everyone likes the book.
       - Money can move in both directions.
@@ -53,9 +44,6 @@ points:
     term: purchase volume
     text: Asks about the purchase volume and its peak.
     facts: [traffic]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you choose a database?
     hints:
       - Start with a daily total.
       - Every day has a busiest hour.
@@ -67,13 +55,6 @@ points:
     weight: must
     term: purchases per second
     text: There are about 230 purchases per second on average, and about 1,200 at the peak.
-    examples:
-      - 20M a day over 86,400 seconds is roughly 230 TPS.
-      - Peak is 5x, so around 1,200 payments a second.
-      - Call it 200 transactions per second, and a thousand in the busy hour.
-      - Average ~230/s, peak ~1.2k/s.
-      - We need to sustain a bit over a thousand charges each second at the top.
-      - Twenty million daily purchases comes to a few hundred QPS.
     estimates:
       - name: average purchase rate
         question: How many purchases per second are there on average?
@@ -87,9 +68,6 @@ points:
         unit: per second
         keywords: [peak, busiest, busy]
         calculation: 230 per second × 5 ≈ 1,200 per second.
-    followUp:
-      - How many payments per second is that?
-      - What rate do you design for?
     hints:
       - A day has 86,400 seconds.
       - Then account for the busiest hour.
@@ -104,16 +82,6 @@ points:
     weight: must
     term: single database
     text: That load fits a single database, so the hard part is correctness and not scale.
-    examples:
-      - A single Postgres primary can take 1,200 TPS.
-      - Throughput isn't the challenge here, getting every payment right is.
-      - No need to shard at this volume.
-      - It's low traffic but high value, so I'll optimize for ACID guarantees.
-      - One Aurora cluster is plenty for about a thousand transactions a second.
-      - These numbers are small, so I'd spend the time on failure handling.
-    followUp:
-      - Does that rate worry you?
-      - What do these numbers tell you about where to spend your effort?
     hints:
       - Compare it with what one good database can write.
       - That is thousands of transactions per second.
@@ -138,13 +106,6 @@ points:
     weight: should
     term: storage
     text: At about 2 KB per purchase, storage grows by 40 GB per day and must be kept for years.
-    examples:
-      - 20M times 2 KB is 40 GB a day.
-      - Roughly 15 TB per year of payment records.
-      - Seven years of history is about 100 terabytes, so archive the old data.
-      - Forty gigs daily, retained for audits.
-      - At a couple of kilobytes each, we add over a terabyte a month.
-      - "Disk: ~40 GB/day before replication."
     estimates:
       - name: storage per day
         question: How much new data is stored per day, before replication?
@@ -152,9 +113,6 @@ points:
         unit: bytes
         keywords: [storage, data, disk, store]
         calculation: 20 million × 2 KB = 40 GB per day.
-    followUp:
-      - How much data do you keep?
-      - How quickly do the records pile up?
     hints:
       - Auditors want to see old payments.
       - Multiply the number of purchases by the size of one.
@@ -166,19 +124,9 @@ points:
     weight: must
     term: idempotency key
     text: Every purchase carries an idempotency key that the device creates and that follows it all the way to the processor.
-    examples:
-      - POST /payments takes an Idempotency-Key header.
-      - The client generates a UUID per purchase and resends it on every retry.
-      - A double tap carries the same request ID, so it's one payment.
-      - We pass our payment ID on to the PSP for deduplication.
-      - The Buy button gets a unique token when the page renders.
-      - Make the charge endpoint idempotent end to end.
     alternatives:
       - Create a payment intent first, and confirm it by its ID.
       - Derive the key from the reader, the book and a purchase sequence number.
-    followUp:
-      - A reader taps twice because nothing seems to happen. What do you receive?
-      - What does the purchase request contain, and why?
     hints:
       - There are two requests but only one intention.
       - Something has to show that they belong together.
@@ -202,18 +150,8 @@ points:
     weight: should
     term: pending status
     text: The purchase call returns a payment ID with a pending status, and the device polls or is notified of the result.
-    examples:
-      - Return 202 Accepted and let the client check GET /payments/{id}.
-      - The API responds right away with "processing", and we push the outcome later.
-      - There's a status endpoint for polling.
-      - The request doesn't block on the PSP, it just hands back an ID.
-      - "Async API: create the payment, then notify the device when it's done."
-      - Clients look up the result by payment ID after reconnecting.
     alternatives:
       - Wait briefly for the result, and fall back to a pending response that can be polled.
-    followUp:
-      - What does the device get back from a purchase call?
-      - How does the reader learn the result of a slow charge?
     hints:
       - The outcome may not be known yet.
       - The device needs a way to ask again later.
@@ -238,16 +176,6 @@ points:
     weight: must
     term: double-entry ledger
     text: An append-only, double-entry ledger records each movement of money as entries that sum to zero.
-    examples:
-      - Every transaction writes a debit and a matching credit.
-      - Ledger rows are immutable, and a refund is a new reversing entry.
-      - We never update a balance in place, we derive it from the journal.
-      - Use double-entry bookkeeping so that the books always balance.
-      - "Table ledger_entries: txn_id, account, amount, insert only."
-      - Money only moves between accounts, so the total has to be zero.
-    followUp:
-      - How do you know tonight that not a cent is missing?
-      - How do you record the movement of money?
     hints:
       - Accountants solved this centuries ago.
       - Money never appears or disappears. It only moves.
@@ -273,18 +201,8 @@ points:
     weight: must
     term: state machine
     text: A purchase is a state machine (pending, charged, failed, refunded) that is saved before the processor is called.
-    examples:
-      - Insert the payment as PENDING first, then call the PSP, then update it.
-      - "Payments table with a status column: created, succeeded, failed, refunded."
-      - Persist the intent before any money moves.
-      - We write a record ahead of the charge so that a crash leaves a trace.
-      - Only valid status transitions are allowed on a payment.
-      - The row exists before we contact Stripe, and it moves to paid on success.
     alternatives:
       - Append a PaymentRequested event to a durable log before calling the processor.
-    followUp:
-      - When do you first write something down, and what?
-      - What do you store about a purchase over its life?
     hints:
       - Imagine a power failure during the call to the processor.
       - Record what you are about to do.
@@ -309,13 +227,6 @@ points:
     weight: misconception
     term: floating-point amounts
     text: Floating-point amounts are accurate enough for money.
-    examples:
-      - I'll store the amount as a double.
-      - Price is a float column, like 9.99.
-      - A 64-bit float has plenty of precision for dollars and cents.
-      - "amount: FLOAT, and we round it for display."
-      - Rounding errors are too small to matter in the ledger.
-      - Just keep dollar values as JavaScript numbers and add them up.
     advice: Store integer minor units or exact decimals with a currency, because binary floating point can't represent most prices.
     check:
       question: Amounts are stored in dollars as 64-bit floats. A nightly job checks that millions of debits and credits sum to exactly zero. The entries are all correct. What happens?
@@ -335,18 +246,8 @@ points:
     weight: should
     term: outbox
     text: A transactional outbox saves the purchase and the message that starts its charge in one transaction.
-    examples:
-      - Write the payment and an outbox row in the same commit, and a relay publishes it.
-      - Use CDC with Debezium to avoid the dual write.
-      - DynamoDB Streams emits the event from the payment record itself.
-      - The job is inserted atomically with the purchase.
-      - We can't save to the database and send to SQS separately, since one might fail.
-      - A poller reads unsent events from a table and pushes them to Kafka.
     alternatives:
       - Workers poll the payments table for pending rows, so there is no separate message.
-    followUp:
-      - How do you make sure that every saved purchase gets charged?
-      - What if the server crashes just after it stores the purchase?
     hints:
       - Two systems don't share a transaction.
       - The message can start out in the same database.
@@ -370,19 +271,9 @@ points:
     weight: must
     term: durable queue
     text: Workers call the processor from a durable queue, so its latency doesn't hold up purchase requests.
-    examples:
-      - The API enqueues the charge, and a worker pool talks to the PSP.
-      - Put SQS between the payment service and the gateway calls.
-      - Charging happens in the background, off the request path.
-      - A payment executor consumes from Kafka and calls Stripe.
-      - Decouple accepting a purchase from processing it.
-      - Slow provider calls tie up workers, not web threads.
     alternatives:
       - A durable workflow engine makes the call.
       - Non-blocking calls with a short deadline, and background completion for the slow ones.
-    followUp:
-      - Which component calls the processor, and who waits for it?
-      - Walk me through a purchase from the tap to the charge.
     hints:
       - The processor is sometimes slow.
       - The reader's request doesn't have to stay open.
@@ -407,13 +298,6 @@ points:
     weight: misconception
     term: card number storage
     text: Card number storage belongs in our own database.
-    examples:
-      - We store the credit card number in the users table, encrypted.
-      - Save the PAN and CVV so that one-tap purchases work.
-      - "Cards table: number, expiry, security code."
-      - AES-encrypted card details in Postgres keep us out of PCI scope.
-      - I'd hash the card number and keep it with the payment.
-      - Our service receives the full card and saves it for next time.
     advice: Keep only the processor's token, because any system that handles card numbers falls under PCI DSS.
     check:
       question: One-tap purchases need a saved card, and you want as few systems as possible in PCI DSS scope. What do you store?
@@ -432,13 +316,6 @@ points:
     weight: misconception
     term: exactly-once delivery
     text: A queue with exactly-once delivery prevents double charges by itself.
-    examples:
-      - Kafka has exactly-once semantics, so nobody gets charged twice.
-      - SQS FIFO guarantees that each payment is processed only once.
-      - The broker dedupes, so workers don't need to be idempotent.
-      - Turn on Kafka transactions and the Stripe call runs exactly once.
-      - Each message is delivered a single time, so duplicates can't happen.
-      - With a FIFO queue, there's no need for keys on the charge.
     advice: Make the charge itself idempotent, because a broker's guarantees don't cover calls to other systems.
     learn:
       - question exactly-once-claim
@@ -460,18 +337,8 @@ points:
     weight: must
     term: unknown outcome
     text: After a timeout, the charge has an unknown outcome, so we retry with the same key and the processor returns the original result.
-    examples:
-      - A timeout isn't a failure, because the charge may have gone through.
-      - Keep it pending and query the PSP for the status.
-      - Resend with the identical key until we get a definite answer.
-      - We can't tell whether the money moved, so we ask the provider.
-      - Mark the attempt as indeterminate and resolve it later.
-      - 'No response: show "processing" and retry the same payment ID.'
     alternatives:
       - Look up the charge by our reference until the processor reports a final result.
-    followUp:
-      - The processor is silent for 30 seconds. What do you tell the reader, and what do you do?
-      - How do you handle a charge that gets no response?
     hints:
       - There are two possibilities, and you can't tell them apart.
       - Find an action that is right in both.
@@ -497,18 +364,8 @@ points:
     weight: must
     term: unique constraint
     text: A unique constraint on the key lets only one request in, and a duplicate gets the first one's stored response.
-    examples:
-      - INSERT ON CONFLICT DO NOTHING, and the loser reads the existing payment.
-      - Conditional put with attribute_not_exists on the idempotency key.
-      - The key is the primary key, so the second insert fails.
-      - We save the response with the key and replay it for repeats.
-      - If the key is already there, return the earlier result instead of charging.
-      - The database's unique index settles concurrent duplicates.
     alternatives:
       - Route each key to a single writer that records it durably before acting.
-    followUp:
-      - Two copies of one request reach two servers at the same moment. What happens?
-      - How exactly do you detect a duplicate, and what does it get back?
     hints:
       - Something has to decide which came first.
       - A database can refuse the second of two equal values.
@@ -534,18 +391,8 @@ points:
     weight: should
     term: saga
     text: Charging and delivering form a saga, whose compensation is a refund that is retried until it succeeds.
-    examples:
-      - If we can't grant the book after charging, we issue a refund.
-      - No distributed transaction spans the PSP and the library, so use compensating actions.
-      - Step Functions runs charge, then entitlement, and reverses the charge on failure.
-      - Refunds can fail too, so they're idempotent and retried.
-      - Undo the payment with a compensating transaction when fulfillment is impossible.
-      - "Orchestrated saga: pay, deliver, otherwise give the money back."
     alternatives:
       - Authorize first, deliver the book and then capture, voiding the authorization if delivery fails.
-    followUp:
-      - The card was charged, and the book can't be delivered. What now?
-      - How do you keep the payment and the reader's library in agreement?
     hints:
       - You can't roll back another company's system.
       - The corrective step can fail too.
@@ -572,18 +419,8 @@ points:
     level: 4
     term: webhooks
     text: The processor's webhooks can arrive late, twice or out of order, so they are deduplicated and may only move a payment forward.
-    examples:
-      - Dedupe callbacks by event ID.
-      - A stale "succeeded" notification mustn't overwrite a refund.
-      - Verify the webhook signature and make the handler idempotent.
-      - PSP events are at least once and unordered, so I check the current state first.
-      - Treat the callback as a hint and fetch the real status.
-      - If the provider's notification never comes, we fall back to polling.
     alternatives:
       - Ignore the webhook's contents and fetch the charge's current state from the processor.
-    followUp:
-      - The processor also sends you messages about payments. What can you rely on?
-      - How do you handle updates that the processor initiates?
     hints:
       - They travel over the same unreliable network.
       - Consider their number and their order.
@@ -608,13 +445,6 @@ points:
     weight: misconception
     term: payment timeout
     text: A payment timeout means that the charge failed, so the reader can be asked to pay again.
-    examples:
-      - If the PSP times out, mark it failed and let the user try again.
-      - No response means no money was taken.
-      - After 30 seconds, we show "payment failed, please retry".
-      - On timeout, I cancel the request and start a new payment.
-      - Closing the connection aborts the charge.
-      - We treat timeouts like declines and ask for another card.
     advice: Keep a timed-out purchase pending, because the processor may have charged the card anyway.
     learn:
       - run saga/late-original
@@ -636,16 +466,6 @@ points:
     weight: must
     term: reconciliation
     text: Regular reconciliation of the processor's report against the ledger finds errors on either side.
-    examples:
-      - A nightly job compares the settlement file with our records.
-      - Match every PSP transaction to a ledger entry and flag the differences.
-      - We reconcile daily, and mismatches go to a finance queue.
-      - Diff the provider's statement against our payments in both directions.
-      - A batch audit catches charges that we never recorded.
-      - As a safety net, check our books against the bank's.
-    followUp:
-      - A bug lost track of a few charges, and nobody noticed. When do you find out?
-      - How do you verify that your records match reality?
     hints:
       - Two parties keep records.
       - Put them side by side.
@@ -668,16 +488,6 @@ points:
     weight: must
     term: exponential backoff
     text: While the processor is down, purchases stay pending and are retried with exponential backoff, so none are lost.
-    examples:
-      - Keep accepting purchases and let them wait in the queue until the PSP is back.
-      - Retry with increasing delays and jitter.
-      - A circuit breaker pauses the workers, and then we drain the backlog slowly.
-      - During an outage, readers see "processing" and we charge later.
-      - Failed attempts go to a retry queue, and to a DLQ as a last resort.
-      - Rate limit the catch-up so that we don't knock the provider over again.
-    followUp:
-      - The processor is down for an hour. What do readers see, and what happens afterward?
-      - How does your system get through a long outage of its main dependency?
     hints:
       - The intent to pay is already saved.
       - Think about the moment when it comes back.
@@ -704,16 +514,6 @@ points:
     level: 4
     term: second processor
     text: A second processor takes only payments that certainly never reached the first.
-    examples:
-      - Fail over new charges to a backup PSP, but leave in-flight ones alone.
-      - Idempotency keys don't carry across providers, so rerouting a timeout could double charge.
-      - Pin each payment to the gateway that first got it.
-      - Only switch to Adyen once Stripe has confirmed that nothing was charged.
-      - Unsent payments can use the fallback provider, and ambiguous ones wait.
-      - Record the chosen processor before calling, and never move an unresolved attempt.
-    followUp:
-      - Would you switch to another processor during an outage?
-      - What are the risks of having a backup provider?
     hints:
       - Think about the payments that are already on their way.
       - The two providers know nothing about each other.
@@ -736,16 +536,6 @@ points:
     weight: should
     term: pending payment age
     text: Alarm on the highest pending payment age, and page on any imbalance in the books.
-    examples:
-      - Alert when a payment has been stuck for more than a few minutes.
-      - Page someone if debits and credits don't match.
-      - Monitor queue age, success rate and reconciliation mismatches.
-      - The count of unexplained differences should be zero, and anything else is a sev 2.
-      - CloudWatch alarm on ApproximateAgeOfOldestMessage for charges.
-      - I'd track the authorization rate and how long payments stay unresolved.
-    followUp:
-      - Which number wakes you up at night?
-      - What do you monitor in this system?
     hints:
       - It isn't the load.
       - One number should stay at zero, and another should stay small.
@@ -770,18 +560,8 @@ points:
     level: 5
     term: Regional failover
     text: After a Regional failover, payments in the replication gap are recovered from the processor, and keys that don't depend on lost state prevent second charges.
-    examples:
-      - Each account has one home Region, and we fence it before promoting the standby.
-      - Async replication can lose the last idempotency records, so reconcile before resuming.
-      - Derive the PSP key from the client's key, so a retry in another Region still dedupes.
-      - Active-active with last writer wins isn't safe for payments.
-      - For an RPO of zero, I'd pay for synchronous cross-Region commits.
-      - In disaster recovery, we rebuild the missing seconds from the provider's records.
     alternatives:
       - Commit payments synchronously to a quorum of Regions.
-    followUp:
-      - You lose the whole Region. What happens to the last few seconds of payments?
-      - How would you make this survive a disaster without charging anyone twice?
     hints:
       - The standby may not know about a purchase that was charged.
       - The device will retry it there.
@@ -807,16 +587,6 @@ points:
     weight: must
     term: remaining risk
     text: Names the greatest remaining risk, such as depending on one processor or retrying after its keys expire.
-    examples:
-      - The single PSP is our biggest dependency.
-      - The weakest point is a payment whose outcome stays unknown for a long time.
-      - What still scares me is replaying old messages after the provider forgot the key.
-      - The one database primary is a single point of failure.
-      - My main concern is a bad deploy that charges the wrong amounts.
-      - The bottleneck is the processor's rate limit.
-    followUp:
-      - What is the most dangerous thing left in your design?
-      - Where could this still go wrong?
     hints:
       - Ask where someone could still pay twice.
       - Consider what you depend on and don't control.
@@ -841,16 +611,6 @@ points:
     weight: should
     term: consistency trade-off
     text: 'States the consistency trade-off: correctness over speed, so readers sometimes see "processing".'
-    examples:
-      - I chose consistency over latency everywhere that money moves.
-      - We'd rather be slow than charge twice.
-      - The cost of going async is that users sometimes wait for confirmation.
-      - I accept lower availability during failover to avoid losing a payment.
-      - Synchronous replication adds a few milliseconds, which is worth it here.
-      - We gave up instant results in exchange for being right.
-    followUp:
-      - What did you trade for what?
-      - What does your design cost the reader?
     hints:
       - Think about what readers see when things are slow.
       - That wait buys you something.
@@ -875,16 +635,6 @@ points:
     level: 5
     term: shadow mode
     text: Changes to the money path run in shadow mode and are compared with the old system before a gradual, reversible cutover.
-    examples:
-      - Run the new ledger in parallel and diff the balances before switching.
-      - Migrate by cohort, with one system of record for each account at any time.
-      - Backfill, dark launch, verify, then move 1% of the readers.
-      - Replay production events into the new store with charging disabled.
-      - Canary payment changes, and keep a rollback path.
-      - When we outgrow one database, shard by customer and cut over gradually while comparing totals.
-    followUp:
-      - In three years, you have to replace the ledger's database. How do you do it?
-      - How do you change this system safely while money is flowing?
     hints:
       - You need evidence before you trust the new system.
       - Only one of the two may have real effects.
@@ -902,14 +652,3 @@ points:
         - option: Each ledger's debits against its own credits
           why: A ledger can balance while it posts to the wrong account.
       explanation: Compared at the same position in the stream, the two ledgers must match to the cent.
-twists:
-  - The store launches in Japan, where customers can pay at a convenience store within three days. How do your states change?
-  - A bug charged 10,000 people twice last night. What do you do in the first hour?
-  - Authors must now be paid every month from the same ledger. What do you add?
-principles:
-  - name: Ownership
-    question: Tell me about a time you found an error in money or data. Whose was it, and who fixed it?
-  - name: Insist on the Highest Standards
-    question: Tell me about a time when "almost always right" wasn't good enough for you.
-  - name: Earn Trust
-    question: Tell me about a time you had to tell someone that their data was wrong because of you.

@@ -9,9 +9,6 @@ points:
       - facets
       - ranking
       - typos
-    followUp:
-      - What would you ask about the results page?
-      - What does a shopper expect beyond matching words?
     hints:
       - A query can match 100,000 products.
       - Think about order and narrowing down.
@@ -26,9 +23,6 @@ points:
     facts:
       - freshness
       - consistency
-    followUp:
-      - What would you ask about changes to products?
-      - Which timing requirements matter besides latency?
     hints:
       - Sellers edit listings all day.
       - Search works on a copy.
@@ -39,16 +33,6 @@ points:
     weight: must
     term: query rate
     text: The average query rate is about 2,900 per second.
-    examples:
-      - 250M searches a day is 2,900 a second.
-      - Roughly 3k QPS on average.
-      - ~2.9k qps
-      - Fifty million times five over 86,400 is about 2,900.
-      - We run around three thousand queries each second.
-      - That's 170,000 searches a minute.
-    followUp:
-      - How many searches do you serve?
-      - What is the read load?
     hints:
       - Find the daily total.
       - A day has 86,400 seconds.
@@ -75,16 +59,6 @@ points:
     learn: [lesson estimation]
     term: index size
     text: The index size is about 400 GB per copy.
-    examples:
-      - 200M products at 2 KB is 400 GB.
-      - The index is 0.4 TB.
-      - ~400 GB before replicas
-      - Ten shards of 40 GB hold it.
-      - Three copies come to 1.2 TB.
-      - One copy takes about 400 gigs.
-    followUp:
-      - How much data do you search?
-      - Does it fit on one node?
     hints:
       - There is one document per product.
       - Leave out the replicas at first.
@@ -105,16 +79,6 @@ points:
     weight: should
     term: update rate
     text: The average update rate is about 580 per second.
-    examples:
-      - 50M updates a day is 580 a second.
-      - About 600 writes per second.
-      - ~580 docs/s indexed
-      - Indexing is a fifth of the query rate.
-      - Fifty million over 86,400 is near 600.
-      - We reindex 35,000 products a minute.
-    followUp:
-      - How often does the data change?
-      - What load does indexing add?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -136,16 +100,6 @@ points:
     weight: must
     term: search endpoint
     text: The search endpoint takes a query, filters and a sort order, and returns one page with facet counts.
-    examples:
-      - GET /search?q=shoes&brand=nike&sort=price.
-      - Filters are query parameters.
-      - search(q, filters, sort, page)
-      - The response has hits and facets.
-      - Return 24 summaries and a total.
-      - The server applies the filters and sorting.
-    followUp:
-      - What does the API look like?
-      - What goes in a request and its response?
     hints:
       - Look at a results page.
       - The client sees only a few of the matches.
@@ -168,16 +122,6 @@ points:
     level: 4
     term: cursor pagination
     text: The API uses cursor pagination or caps the depth, because deep offsets are expensive.
-    examples:
-      - Use search_after instead of from.
-      - Return a next-page token.
-      - cursor = last score + id
-      - Stop at 1,000 results.
-      - Large offsets make every shard sort too much.
-      - Continue from the last sort value.
-    followUp:
-      - How does a client get more results?
-      - What does page 400 cost?
     hints:
       - No shard knows the global order.
       - Skipped results still have to be found.
@@ -202,16 +146,6 @@ points:
     weight: must
     term: denormalized document
     text: Each product is one denormalized document with analyzed text and exact-value fields.
-    examples:
-      - Flatten the product into one JSON doc.
-      - Title is text, and brand is a keyword.
-      - no joins at query time
-      - Copy price and rating into the index.
-      - Numeric fields support range filters.
-      - The mapping separates searchable from filterable fields.
-    followUp:
-      - What do you store for each product?
-      - How do the fields differ?
     hints:
       - Some are matched, and others are filtered.
       - Joins are slow here.
@@ -234,16 +168,6 @@ points:
     level: 4
     term: document sharding
     text: The index uses document sharding by product ID, with replicas for query throughput.
-    examples:
-      - Hash products over ten shards.
-      - Scatter to all shards and gather the top hits.
-      - shards for size, replicas for QPS
-      - Each shard indexes its own products.
-      - Keep shards around 40 GB.
-      - Add copies to serve more searches.
-    followUp:
-      - How do you spread the index over machines?
-      - What do you add when traffic grows?
     hints:
       - A query can match any product.
       - Size and traffic are different problems.
@@ -268,16 +192,6 @@ points:
     weight: must
     term: inverted index
     text: An inverted index maps each term to the products that contain it.
-    examples:
-      - Use Elasticsearch for full-text search.
-      - Intersect the posting lists.
-      - term -> product ids
-      - OpenSearch serves the queries.
-      - Tokenize titles and look up each word.
-      - Lucene finds matches without scanning.
-    followUp:
-      - How do you find the matching products?
-      - What structure answers a query?
     hints:
       - You can't read 200 million titles.
       - Think of the back of a book.
@@ -301,16 +215,6 @@ points:
     weight: must
     term: change stream
     text: A change stream from the catalog updates the index asynchronously.
-    examples:
-      - CDC to Kafka to an indexer.
-      - The database is the truth and search is derived.
-      - catalog -> stream -> bulk index
-      - No dual writes from the seller API.
-      - Workers consume product events.
-      - An outbox feeds Elasticsearch.
-    followUp:
-      - How does an edit reach search?
-      - What keeps the index current?
     hints:
       - Two writes can't be atomic.
       - The catalog already records its changes.
@@ -335,16 +239,6 @@ points:
     level: 4
     term: result cache
     text: A result cache with a short TTL absorbs popular queries.
-    examples:
-      - Cache the top queries for 30 seconds.
-      - Key on the normalized query and filters.
-      - Redis in front of ES
-      - Head queries rarely reach the cluster.
-      - Store the IDs of the first page.
-      - Repeated searches come from memory.
-    followUp:
-      - How do you reduce the load on the index?
-      - What do you do about repeated searches?
     hints:
       - Many people type the same thing.
       - Results may be a little old.
@@ -368,13 +262,6 @@ points:
     weight: misconception
     term: SQL LIKE query
     text: A SQL LIKE query on an indexed column is enough for product search.
-    examples:
-      - Just use WHERE title LIKE '%term%'.
-      - A B-tree on title makes it fast.
-      - SQL wildcard search is fine
-      - Add read replicas and use ILIKE.
-      - We don't need a search engine.
-      - The column is indexed, so substring search is cheap.
     advice: Use a text index, because a B-tree cannot seek to a word in the middle of a title.
     check:
       question: A table of 200 million products has a B-tree on the title. A query counts the titles that match LIKE '%charger%'. Roughly how many entries does it examine?
@@ -393,16 +280,6 @@ points:
     weight: must
     term: two-phase ranking
     text: A two-phase ranking retrieves by text relevance and reranks the best matches with business signals.
-    examples:
-      - BM25 first, then a learned model on the top 500.
-      - Blend text score with sales and ratings.
-      - retrieve -> rerank
-      - Learning to rank uses click data.
-      - Boost popular, in-stock products.
-      - Only the best few hundred get the costly scorer.
-    followUp:
-      - How do you order the results?
-      - Why does one match come before another?
     hints:
       - Matching words is not the same as selling.
       - A good model is slow.
@@ -426,16 +303,6 @@ points:
     weight: must
     term: query understanding
     text: A query understanding step handles stemming, misspellings and synonyms.
-    examples:
-      - Spell-correct before searching.
-      - Map couch to sofa.
-      - lowercase, stem, synonyms, fuzzy
-      - Use the same analyzer for queries and documents.
-      - Fall back to edit distance when nothing matches.
-      - Add embeddings for different wording.
-    followUp:
-      - What if the shopper's words aren't in the listing?
-      - How do you avoid empty results?
     hints:
       - People make mistakes.
       - One thing can have two names.
@@ -459,16 +326,6 @@ points:
     weight: must
     term: facet counts
     text: The engine computes filters and facet counts over all matches.
-    examples:
-      - Use terms aggregations for brands.
-      - Filters are cached bitsets.
-      - facets from doc values
-      - Each shard counts, and the coordinator adds up.
-      - Apply filters inside the engine, before the top k.
-      - Count across the result set, not the page.
-    followUp:
-      - How does the sidebar get its numbers?
-      - Where are the filters applied?
     hints:
       - The page shows only a few matches.
       - Each shard knows its own.
@@ -491,16 +348,6 @@ points:
     level: 4
     term: versioned index updates
     text: With versioned index updates, an older change cannot overwrite a newer one.
-    examples:
-      - Use external versioning in Elasticsearch.
-      - Drop events older than the document.
-      - upsert if version is higher
-      - Replays are harmless because writes are versioned.
-      - Keep tombstones for deletes.
-      - Partition by product so that edits stay ordered.
-    followUp:
-      - What if updates are replayed or reordered?
-      - How do you keep a document from going backward?
     hints:
       - Indexers retry.
       - The catalog knows the true order.
@@ -524,13 +371,6 @@ points:
     weight: misconception
     term: instant index visibility
     text: A search engine gives instant index visibility to every acknowledged write.
-    examples:
-      - Elasticsearch is real time.
-      - After the 200, every query sees it.
-      - write then search = consistent
-      - The index always has the current price.
-      - Checkout can trust the search result.
-      - Replicas ack, so there is no lag.
     advice: Treat search as near real time, because new data appears only after a refresh.
     check:
       question: An OpenSearch index refreshes every 30 seconds. A test adds a product just after a refresh, gets a success response and searches for its title a second later. What does it get?
@@ -549,13 +389,6 @@ points:
     weight: misconception
     term: vector-only search
     text: A vector-only search is better than keyword matching for every query.
-    examples:
-      - Embeddings make the inverted index obsolete.
-      - Just put everything in a vector database.
-      - semantic search only, no BM25
-      - Nearest neighbors always include the exact match.
-      - Keyword search is legacy technology.
-      - One embedding model handles all queries.
     advice: Keep lexical matching beside vectors, because shoppers often need an exact identifier.
     check:
       question: After a move to embeddings alone, descriptive queries improve, but "TN-2420 toner" ranks the incompatible TN-2410 first, even with an exact vector scan. What fixes this and keeps the gains?
@@ -574,16 +407,6 @@ points:
     weight: must
     term: partial results
     text: Replicas cover a lost node, and a deadline returns partial results when a shard is slow.
-    examples:
-      - Time out the slow shard and return the rest.
-      - Keep a copy of each shard in every zone.
-      - "degrade: skip rerank, drop facets"
-      - Nine of ten shards beats an error.
-      - Hedge to another replica.
-      - One straggler must not hold up the page.
-    followUp:
-      - What happens when a node is slow or down?
-      - How do you protect the latency of a search?
     hints:
       - A query waits for every shard.
       - Shoppers rarely need every match.
@@ -607,16 +430,6 @@ points:
     weight: must
     term: zero-downtime reindexing
     text: For zero-downtime reindexing, a new index is built, catches up on changes and goes live with an alias swap.
-    examples:
-      - Build v2 beside v1 and flip the alias.
-      - Blue-green reindexing.
-      - snapshot + replay + swap
-      - Keep the old index for rollback.
-      - We can always rebuild from the catalog.
-      - Backfill, catch up and then cut over.
-    followUp:
-      - How do you change the way that text is indexed?
-      - What if the index is corrupted?
     hints:
       - Shoppers keep searching.
       - Sellers keep editing.
@@ -639,16 +452,6 @@ points:
     level: 4
     term: indexing lag
     text: Alarms cover indexing lag and the zero-result rate as well as latency.
-    examples:
-      - Measure the time from edit to searchable.
-      - Alert on a spike in empty results.
-      - consumer lag, null rate, p99
-      - A canary product is updated every minute.
-      - Compare the index with the catalog.
-      - Watch the click rate after releases.
-    followUp:
-      - How do you know that search is healthy?
-      - What can go wrong without any errors?
     hints:
       - Old results come back quickly too.
       - Test the whole path.
@@ -673,16 +476,6 @@ points:
     level: 5
     term: blast radius
     text: Query limits and separate clusters reduce the blast radius of expensive queries and bulk work.
-    examples:
-      - Run independent clusters as cells.
-      - Cap the clauses and time per query.
-      - isolate bots and backfills
-      - A query of death shouldn't reach every replica.
-      - Throttle bulk imports.
-      - Internal analytics gets its own copy.
-    followUp:
-      - What could take down all of search at once?
-      - How do you contain a harmful workload?
     hints:
       - Replicas run the same code.
       - Retries spread a bad request.
@@ -707,16 +500,6 @@ points:
     weight: must
     term: eventually consistent index
     text: An eventually consistent index trades freshness for fast, flexible queries, and the catalog remains the source of truth.
-    examples:
-      - Search is eventually consistent.
-      - The catalog stays the source of truth.
-      - stale index OK, verify at checkout
-      - I accept a minute of lag for speed.
-      - We pay for a second copy of the data.
-      - Availability matters more than freshness here.
-    followUp:
-      - What is your main trade-off?
-      - What does a separate search system cost you?
     hints:
       - There are now two copies.
       - One of them is behind.
@@ -741,16 +524,6 @@ points:
     level: 5
     term: relevance evaluation
     text: A relevance evaluation with judged queries and online experiments guides ranking changes.
-    examples:
-      - Track NDCG on a labeled set.
-      - A/B test ranking on conversion.
-      - offline judgments, then interleaving
-      - Correct clicks for position bias.
-      - Sample tail queries for human raters.
-      - Don't ship a ranker without an experiment.
-    followUp:
-      - How would you improve the results over time?
-      - How do you know that a ranking change helped?
     hints:
       - Clicks depend on more than quality.
       - Use both offline and live evidence.
@@ -766,15 +539,3 @@ points:
         - option: A, by about 30 times
           why: That applies the correction backward.
       explanation: B is clicked in 30% of the searches in which it is seen, and A in 10%.
-
-twists:
-  - Results must now be personalized. What happens to your cache?
-  - A recalled product must vanish within five seconds. How do you do it?
-  - Shoppers start typing whole sentences. What changes?
-
-principles:
-  - name: Dive Deep
-    question: Tell me about a time the averages looked fine but some customers were having a bad experience.
-  - name: Deliver Results
-    question: Tell me about a time you replaced a live system without downtime.
-

@@ -7,9 +7,6 @@ points:
     term: redemption limits
     text: "Asks which redemption limits a code has: in total, per customer and in time."
     facts: [usage-limits]
-    followUp:
-      - What would you ask about the rules behind "the first 100,000 customers"?
-      - What do you need to know about when a code is valid?
     hints:
       - There is more than one restriction.
       - One applies to everyone together, and one to each person.
@@ -23,9 +20,6 @@ points:
     term: accuracy requirement
     text: Asks about the accuracy requirement for the total.
     facts: [exactness, consistency]
-    followUp:
-      - What would you ask about the number 100,000?
-      - What do you need to know before you decide how to count?
     hints:
       - Suppose that it ends up at 100,010.
       - Precision has a cost, so check that it is needed.
@@ -38,9 +32,6 @@ points:
     term: redemption timing
     text: "Asks about redemption timing: whether a code counts as used when it is entered or when the order is paid."
     facts: [when-used]
-    followUp:
-      - A customer enters the code and closes the page. What would you ask me?
-      - What do you need to know about the life of a redemption?
     hints:
       - Minutes pass between entering a code and paying.
       - Not everyone finishes.
@@ -53,9 +44,6 @@ points:
     term: peak traffic
     text: Asks about the peak traffic and how much of it goes to one code.
     facts: [traffic, hot-code]
-    followUp:
-      - What would you like to know about the day of the sale?
-      - Is there anything about the load that would shape your design?
     hints:
       - The code is on television.
       - Everyone types the same one.
@@ -67,13 +55,6 @@ points:
     weight: must
     term: hot key
     text: One code gets 2,500 redemptions per second, which makes a single counter a hot key.
-    examples:
-      - Half of 5,000 is 2,500 writes a second on one row.
-      - 2.5k TPS on one item is beyond DynamoDB's 1,000 per partition.
-      - WINTER20 alone sees about 2,500 a second.
-      - A single counter can't take twenty-five hundred locked updates per second.
-      - "Hot code: ~2,500/s, all contending for the same record."
-      - The total is small, but 2,500 QPS lands on the same key.
     estimates:
       - name: redemptions per second of WINTER20
         question: At the peak, how many checkouts per second try to redeem WINTER20?
@@ -81,9 +62,6 @@ points:
         unit: per second
         keywords: [code, counter, redemptions, writes, hot, row, key]
         calculation: 5,000 per second × 50% = 2,500 per second.
-    followUp:
-      - How often does WINTER20's count change?
-      - How much load does the most popular code get?
     hints:
       - Start from the share of checkouts that use it.
       - Compare the result with what one row can take.
@@ -100,13 +78,6 @@ points:
     learn: [lesson estimation]
     term: time to sell out
     text: At that rate, the time to sell out all 100,000 uses is 40 seconds.
-    examples:
-      - 100k divided by 2,500 a second is forty seconds.
-      - The code sells out in under a minute.
-      - It's exhausted after about 40 s, and then we only reject.
-      - The whole promotion lasts less than a minute, too short for autoscaling.
-      - "Time to hit the cap: ~40 sec."
-      - We burn through the budget in two thirds of a minute.
     estimates:
       - name: time until the code runs out
         question: At the peak, how many seconds does it take to claim every use of WINTER20?
@@ -114,9 +85,6 @@ points:
         unit: seconds
         keywords: [gone, lasts, exhausted, out, cap, limit]
         calculation: 100,000 ÷ 2,500 per second = 40 seconds.
-    followUp:
-      - How long does the code last on that day?
-      - How long does the busy period go on?
     hints:
       - You know the total and the rate.
       - Divide one by the other.
@@ -127,13 +95,6 @@ points:
     weight: should
     term: storage
     text: The code's redemptions need only about 20 MB of storage, so size doesn't matter.
-    examples:
-      - 100k records at 200 bytes is 20 MB.
-      - The data is tiny, just tens of megabytes.
-      - Storage is negligible, and contention is the real issue.
-      - All the redemptions for a campaign would fit in memory.
-      - About twenty megs per big promotion.
-      - "Disk: ~20 MB, no reason to shard for size."
     estimates:
       - name: storage for WINTER20
         question: How much storage do all of WINTER20's redemption records need, before replication?
@@ -141,9 +102,6 @@ points:
         unit: bytes
         keywords: [storage, data, records, disk, memory]
         calculation: 100,000 × 200 bytes = 20 MB.
-    followUp:
-      - How much data does this promotion produce?
-      - Is the size of the data a concern?
     hints:
       - There is one record per use.
       - Multiply by the size of a record.
@@ -154,16 +112,6 @@ points:
     weight: must
     term: code validation
     text: Code validation is a read-only call, separate from the calls that reserve, confirm and release a use.
-    examples:
-      - POST /validate previews the discount, and POST /redeem consumes it.
-      - Checking a coupon in the cart has no side effects.
-      - "Endpoints: quote, reserve, commit and cancel."
-      - Apply only shows the price, and the actual redemption happens at order time.
-      - One API to see if it's eligible, another to claim it for an order ID.
-      - The redeem call checks everything again, since the preview promises nothing.
-    followUp:
-      - Which calls does checkout make to your service?
-      - What is your API, from typing the code to paying?
     hints:
       - Customers want to see the discount before they commit.
       - Looking shouldn't use anything up.
@@ -185,16 +133,6 @@ points:
     weight: should
     term: rejection reason
     text: The response carries a rejection reason, such as expired or used up, that checkout can tell apart from a temporary failure.
-    examples:
-      - Return 409 with ALREADY_USED or EXHAUSTED, and 503 only when it's worth retrying.
-      - The response has a machine-readable error code.
-      - Business rejections are 4xx, so the caller doesn't retry them.
-      - "Tell the customer why: expired, minimum not met or sold out."
-      - A timeout must not be reported as an invalid coupon.
-      - Result is valid plus discount, or invalid plus the cause.
-    followUp:
-      - What does checkout get back when a code can't be used?
-      - Which outcomes does your API distinguish?
     hints:
       - The caller has to decide whether to try again.
       - The customer deserves the right message.
@@ -219,18 +157,8 @@ points:
     weight: must
     term: unique key
     text: A redemption is inserted under a unique key of code and customer, so checking and claiming are one step.
-    examples:
-      - Redemptions table with primary key (code, user_id).
-      - Conditional put with attribute_not_exists on code#customer.
-      - A unique constraint stops the same person from redeeming twice.
-      - Insert if absent, in the same transaction as the count.
-      - Two tabs race, and the second insert hits a duplicate key error.
-      - Don't look first, just write the user's usage row and let it conflict.
     alternatives:
       - An atomic script that adds the customer to a set and takes a use, backed by a durable record.
-    followUp:
-      - A customer submits the code in two tabs at once. What stops the second?
-      - How do you store who has used a code?
     hints:
       - Looking first and writing afterward is too late.
       - Think about what identifies a use.
@@ -256,16 +184,6 @@ points:
     weight: should
     term: reservation
     text: A reservation holds a use for a few minutes, and then the use is either confirmed by payment or returned.
-    examples:
-      - The redemption has a status of held, confirmed or released, and an expires_at.
-      - Hold the coupon for ten minutes while they pay.
-      - If the order is abandoned, a sweeper gives the use back.
-      - "Two phases: claim at checkout and commit on the payment event."
-      - Failed payments increment the counter again.
-      - Unpaid claims time out and go back into the pool.
-    followUp:
-      - What happens to a use when the customer never pays?
-      - Which states does a redemption go through?
     hints:
       - It is neither spent nor available.
       - It has to come back without the customer's help.
@@ -290,21 +208,11 @@ points:
     weight: must
     term: sharded counters
     text: The total is split across sharded counters, such as 50 with 2,000 uses each, and none may go below zero.
-    examples:
-      - Divide the 100k into buckets and conditionally decrement a random one.
-      - "Write sharding: WINTER20#0 through #49, each with its own quota."
-      - Escrow the budget so that each partition owns a slice.
-      - Spread the count over many rows to avoid the hot key.
-      - Each sub-counter has a fixed allowance, so the sum can't exceed the cap.
-      - Hash the customer to one of N counters, and decrement where remaining > 0.
     alternatives:
       - Create 100,000 token rows and claim one with SKIP LOCKED.
       - An atomic Redis counter as a gate, with a durable store that enforces the cap.
       - Servers lease blocks of uses from a central counter.
       - A single writer that commits redemptions in batches.
-    followUp:
-      - How do you enforce the total at this rate?
-      - Where does the count of remaining uses live, and how does it keep up?
     hints:
       - It doesn't have to be one number.
       - Fifty small budgets add up to one large one.
@@ -330,16 +238,6 @@ points:
     weight: should
     term: rule cache
     text: A code's rules are the same for everyone, so they live in a rule cache in each server's memory.
-    examples:
-      - Keep the promo definitions in a local cache with a short TTL.
-      - Coupon metadata comes from Redis, not the database.
-      - Rules rarely change, so every instance loads them all and refreshes periodically.
-      - Only the counting needs the database, and eligibility is evaluated in process.
-      - 10,000 codes is 10 MB, which fits in RAM on each host.
-      - Discount, dates and minimum spend are read from an in-memory map.
-    followUp:
-      - What does it cost to look up "20% off until Sunday" on every checkout?
-      - Where do a code's terms come from on each request?
     hints:
       - They hardly ever change.
       - Only the counting is hard.
@@ -364,16 +262,6 @@ points:
     level: 4
     term: pre-provisioning
     text: Pre-provisioning readies capacity and counters in advance, because the rush is over before autoscaling reacts.
-    examples:
-      - Pre-warm the table and the fleet before the ad airs.
-      - Use scheduled scaling, since we know when the campaign starts.
-      - Create the buckets and load the caches ahead of launch.
-      - A 40-second spike is too short for reactive scaling.
-      - Load test the hot code and raise capacity the day before.
-      - Marketing flags big promotions so that we can scale up first.
-    followUp:
-      - The ad airs at 8 p.m. What have you done by then?
-      - How does your system go from idle to its peak?
     hints:
       - Think about how long the rush lasts.
       - Compare that with how long new capacity takes.
@@ -399,13 +287,6 @@ points:
     weight: misconception
     term: read-modify-write
     text: "A read-modify-write is safe: read the counter, compare it with the limit and write it back."
-    examples:
-      - Get the count, and if it's under 100,000, add one and save.
-      - SELECT used FROM codes, check it in the app, then UPDATE.
-      - We check the remaining uses first and then increment.
-      - A strongly consistent read before the write prevents going over.
-      - GET from Redis, compare, then SET the new value.
-      - Load the coupon, verify times_used < max_uses, bump it and persist.
     advice: Make the comparison part of the write, because two requests can both read 99,999.
     learn:
       - question lost-update-remedies
@@ -426,13 +307,6 @@ points:
     weight: misconception
     term: hot counter
     text: Giving the database more capacity fixes a hot counter.
-    examples:
-      - DynamoDB on-demand scales automatically, so one counter item is fine.
-      - Just provision more write units for the table.
-      - Adaptive capacity will split the hot key for us.
-      - We shard by promo code, so the popular one is no problem.
-      - A bigger instance and more connections will handle the contention on that row.
-      - NoSQL scales horizontally, so a single item can take any write rate.
     advice: Split the key itself, because one item's throughput doesn't grow with the table.
     learn:
       - run dynamodb/hot-partition
@@ -455,18 +329,8 @@ points:
     weight: must
     term: counter rebalancing
     text: Near the end, a request that finds an empty counter tries a couple of others, and background counter rebalancing spreads what is left.
-    examples:
-      - If my bucket is empty, try another one before saying sold out.
-      - Merge the leftovers into one shard when they run low.
-      - Retry on two or three other counters, but not all fifty.
-      - Steal quota from a shard that still has some.
-      - Keep a list of non-empty buckets and pick from it.
-      - Shards drain unevenly, so we redistribute the remaining uses.
     alternatives:
       - Claim from one shared pool of tokens, so that no uses are stranded.
-    followUp:
-      - How does your count behave when only a few uses are left?
-      - How do you avoid turning customers away while uses remain?
     hints:
       - The parts of a divided budget don't run out together.
       - You can't afford to ask all of them every time.
@@ -491,16 +355,6 @@ points:
     weight: must
     term: idempotent redemption
     text: Idempotent redemption means that a retry for the same order gets the same answer and takes no second use.
-    examples:
-      - Use the order ID as the idempotency key.
-      - If this order already has a redemption, return it.
-      - A retried request must not decrement twice.
-      - We store the order on the usage row and replay the original result.
-      - Lost response? The second call finds the existing claim and says yes again.
-      - Dedupe on checkout ID so that timeouts are safe to retry.
-    followUp:
-      - Your approval gets lost, and checkout asks again. What happens?
-      - How do you handle the same request arriving twice?
     hints:
       - You have seen this order before.
       - The second answer should match the first.
@@ -525,16 +379,6 @@ points:
     weight: should
     term: sold-out flag
     text: Once the code is exhausted, every server sets a sold-out flag within a second and rejects requests from memory.
-    examples:
-      - Set a sold-out flag in the cache and short-circuit.
-      - After the cap is hit, we stop touching the counters.
-      - Broadcast "used up" so that instances can fail fast.
-      - Negative caching keeps the rejections off the database.
-      - A local boolean with a one-second TTL answers everyone who comes too late.
-      - When all the buckets are empty, flip the code's status and reject early.
-    followUp:
-      - The code ran out, but 2,500 requests per second keep coming. What does each cost you?
-      - What happens during the hour after the last use is taken?
     hints:
       - The answer rarely changes now.
       - Put a sign on the door.
@@ -557,18 +401,8 @@ points:
     level: 4
     term: atomic transaction
     text: The counter and the customer's redemption change in one atomic transaction, so a crash can't leak a use or grant a free one.
-    examples:
-      - Decrement and insert the usage row atomically.
-      - TransactWriteItems with the bucket update and the redemption put.
-      - If the insert conflicts, the decrement rolls back too.
-      - Both writes commit together or not at all.
-      - One Lua script updates the count and the set of users.
-      - Keep the counter in the same database as the redemptions to avoid a dual write.
     alternatives:
       - Assign a token row to the customer, so that one write is both the count and the record.
-    followUp:
-      - A server crashes in the middle of a redemption. What state is left?
-      - How do the total and the per-customer records stay in agreement?
     hints:
       - A redemption changes two things.
       - Consider a crash between them.
@@ -593,13 +427,6 @@ points:
     weight: misconception
     term: Redis counter
     text: A Redis counter is atomic, so it stays exact through any failure.
-    examples:
-      - DECR is atomic, so we can never go over, even on failover.
-      - Redis with a replica can't lose a decrement.
-      - ElastiCache Multi-AZ makes the count fully durable.
-      - The cache is the only source of truth for remaining uses, and that's safe.
-      - Single-threaded Redis guarantees an exact count whatever crashes.
-      - If the primary dies, the replica has exactly the same number.
     advice: Back a cached counter with a durable limit, because a failover can forget acknowledged decrements.
     learn:
       - question async-replication-loss
@@ -622,16 +449,6 @@ points:
     weight: must
     term: fallback policy
     text: Checkout has a fallback policy that the business agreed to, so customers can order without the code or have it checked later.
-    examples:
-      - If the promo service is down, let them buy at full price and tell them.
-      - Fail closed on the discount, but keep checkout open.
-      - Use a short timeout and a circuit breaker, then continue without the coupon.
-      - We could accept the code now and verify it afterward, if finance takes the risk.
-      - Degrade gracefully, since a discount shouldn't block an order.
-      - Save the code with the order and credit the difference once we're back.
-    followUp:
-      - Your service is down during the sale. Can people still buy?
-      - What does checkout do when you don't answer?
     hints:
       - A discount is less important than the store.
       - Someone should decide this before the outage.
@@ -657,16 +474,6 @@ points:
     weight: must
     term: reconciliation
     text: Reconciliation compares the counters and redemptions with the orders that were actually paid.
-    examples:
-      - A nightly job matches redemptions against paid orders.
-      - Audit the count using the order system as the source of truth.
-      - Check that remaining plus held plus confirmed equals the cap.
-      - We reconcile with billing and alarm on any drift.
-      - Find discounted orders that have no usage record, and the reverse.
-      - Recount from payments afterward to prove that it was 100,000.
-    followUp:
-      - How do you know that evening that it was really 100,000?
-      - How would you detect that your numbers have drifted?
     hints:
       - Two systems have been counting.
       - The one with the money is right.
@@ -689,16 +496,6 @@ points:
     weight: should
     term: kill switch
     text: A kill switch disables a bad code on every server within seconds.
-    examples:
-      - Marketing can deactivate a coupon instantly.
-      - Flip an enabled flag and invalidate the caches.
-      - Rules have a five-second TTL, so a revoked code stops quickly.
-      - Push the disable over pub/sub, with polling as a backup.
-      - We need an emergency stop for a mispriced promotion.
-      - Turn the code off through config, with no deployment.
-    followUp:
-      - A code was meant to give 20% off and gives 100%. What do you do in the next ten seconds?
-      - How quickly can you stop a promotion?
     hints:
       - Every server has its own copy of the rule.
       - Decide how old that copy may be.
@@ -723,18 +520,8 @@ points:
     level: 5
     term: per-Region quotas
     text: With per-Region quotas, each Region owns a share of the uses and each customer has one home, so a partition can't exceed either limit.
-    examples:
-      - Split the cap between Regions up front and transfer quota as needed.
-      - Global tables with last writer wins would lose decrements.
-      - Pin each customer to a home Region for the once-per-user rule.
-      - If a Region is cut off, its allowance is stranded but never double spent.
-      - Escrow per data center avoids a cross-Region call on every checkout.
-      - Don't reassign a dead Region's budget until we know what it used.
     alternatives:
       - Send all of a code's redemptions to one home Region, and accept the latency.
-    followUp:
-      - The sale now runs in two Regions, and the link between them fails. What happens to the limits?
-      - How would you make this multi-Region?
     hints:
       - A round trip between Regions doesn't fit in the latency budget.
       - Each side needs to know what it may spend alone.
@@ -760,16 +547,6 @@ points:
     weight: must
     term: consistency trade-off
     text: "States the consistency trade-off: a few uses may be left over for a while, but the cap is never exceeded."
-    examples:
-      - I'd rather under-redeem slightly than go over.
-      - Sharding buys throughput at the cost of some false sold-outs near the end.
-      - We err on the low side, never the high side.
-      - I gave up strict first come, first served for speed.
-      - Held but unpaid uses mean that someone is refused who could have had one.
-      - The count is exact as an upper bound, and approximate as a lower one.
-    followUp:
-      - If your count is wrong, in which direction is it wrong?
-      - What did you give up to make this fast?
     hints:
       - One direction is ruled out by design.
       - Think about who might be turned away unfairly.
@@ -794,16 +571,6 @@ points:
     weight: should
     term: promotion abuse
     text: Names a weak spot or next step, such as promotion abuse through multiple accounts.
-    examples:
-      - The weak point is one person with ten accounts.
-      - Next, I'd add fraud checks on the card, address and device.
-      - We should rate limit attempts so that people can't guess codes.
-      - Bots could hoard reservations without paying.
-      - The single database is the bottleneck if traffic grows tenfold.
-      - With more time, I'd work on coupon farming.
-    followUp:
-      - What would clever people do with your codes?
-      - What is the weakest part, and what would you build next?
     hints:
       - One customer isn't the same as one account.
       - Think about what those accounts have in common.
@@ -826,16 +593,6 @@ points:
     level: 5
     term: guardrails
     text: As more teams launch promotions, guardrails such as budgets, approvals and previews bound the cost of a mistake.
-    examples:
-      - Every campaign has a dollar budget that stops it automatically.
-      - Large discounts need a second approver.
-      - Treat rule changes like deployments, with validation and staged rollout.
-      - Dry-run a new promotion against yesterday's orders to see its cost.
-      - Alarm on discount spend per minute and auto-pause.
-      - Rules are versioned and audited, with a maximum discount per order.
-    followUp:
-      - Hundreds of marketers will create codes on their own. What do you build for that?
-      - How do you bound the cost of a human mistake?
     hints:
       - The system will carry out a wrong rule perfectly.
       - A person can't react within 40 seconds.
@@ -854,14 +611,3 @@ points:
         - option: A schema rule that a discount is at most 100%
           why: A discount of 90% passes that rule.
       explanation: At this speed, the limit on money has to be enforced in the request path.
-twists:
-  - Marketing now wants ten million personal codes, each good for one use. What changes?
-  - Codes may now be combined, except for certain pairs. How do you support that?
-  - The sale now runs in two Regions at once. How do you keep the limits?
-principles:
-  - name: Frugality
-    question: Tell me about a time something that you gave away cost more than you expected.
-  - name: Dive Deep
-    question: Tell me about a time you investigated a number that was only slightly off.
-  - name: Invent and Simplify
-    question: Tell me about a time you talked someone out of a rule to keep a system simple.

@@ -5,9 +5,6 @@ points:
     term: update frequency
     text: "Asks about the update frequency: whether the places move, and how soon a change must show."
     facts: [movement, consistency, read-write-ratio]
-    followUp:
-      - What would you ask about the things that people search for?
-      - How might this differ from finding a taxi?
     hints:
       - Some points on a map stay where they are.
       - Compare how often they are written and read.
@@ -21,9 +18,6 @@ points:
     term: search radius
     text: Asks about the search radius and how densely businesses are packed.
     facts: [radius, density]
-    followUp:
-      - What would you ask about the word "nearby"?
-      - What decides how many businesses one search has to consider?
     hints:
       - It means different things on foot and in a car.
       - Compare a city center with farmland.
@@ -37,9 +31,6 @@ points:
     term: search criteria
     text: Asks about the other search criteria, such as words, filters and the order of results.
     facts: [filters, ranking]
-    followUp:
-      - What would you ask about the search itself?
-      - What does a user give you besides a location?
     hints:
       - Few people want just any business.
       - Something has to come first in the list.
@@ -53,9 +44,6 @@ points:
     term: search volume
     text: Asks about the search volume and the number of businesses.
     facts: [traffic, users, data-size]
-    followUp:
-      - What would you like to know about the scale?
-      - Which numbers do you need before you choose a store?
     hints:
       - There is a rate and there is a size.
       - Only one of the two may be large.
@@ -68,13 +56,6 @@ points:
     weight: must
     term: searches per second
     text: There are about 3,500 searches per second on average, and about 10,000 at the peak.
-    examples:
-      - 300M a day over 86,400 seconds is roughly 3,500 QPS.
-      - Three times that is about 10k queries a second at peak.
-      - Call it ten thousand lookups a second at dinner time.
-      - Average ~3.5k/s, peak ~10k/s.
-      - We need to serve a few thousand nearby queries each second, and triple that at the top.
-      - Search traffic tops out around 10,000 RPS.
     estimates:
       - name: peak search rate
         question: How many searches per second are there at the peak?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [peak, searches, search, queries, qps]
         calculation: 300 million ÷ 86,400 s × 3 ≈ 10,000 per second.
-    followUp:
-      - How many searches is that each second?
-      - What read rate do you design for?
     hints:
       - A day has 86,400 seconds.
       - Then account for the peak.
@@ -98,13 +76,6 @@ points:
     weight: must
     term: index size
     text: The index size is about 20 GB, which fits in the memory of one server.
-    examples:
-      - 20M businesses at 1 KB is 20 GB.
-      - The whole catalog fits in RAM on one box.
-      - Twenty gigs of places, which is tiny.
-      - IDs and coordinates alone are under a gigabyte.
-      - "Searchable data: ~20 GB, so every node can hold all of it."
-      - The business table is tens of gigabytes, not terabytes.
     estimates:
       - name: size of the searchable data
         question: How much searchable data do the businesses have in all?
@@ -112,9 +83,6 @@ points:
         unit: bytes
         keywords: [index, size, data, storage, memory, businesses]
         calculation: 20 million × 1 KB = 20 GB.
-    followUp:
-      - How much data does a search have to cover?
-      - How large is what you search?
     hints:
       - Leave the reviews aside.
       - Multiply the businesses by the size of one.
@@ -128,13 +96,6 @@ points:
     weight: should
     term: write rate
     text: The write rate is only about 12 reviews per second, which one database takes easily.
-    examples:
-      - A million reviews a day is around 12 per second.
-      - Writes are negligible, a dozen a second.
-      - "Reviews: ~12/s, edits: ~1/s."
-      - There are 300 searches for each review, so no queue is needed for writes.
-      - One Postgres primary will not notice ten or so inserts a second.
-      - Even at the peak, it is about 35 new ratings a second.
     estimates:
       - name: average review rate
         question: How many reviews per second are written on average?
@@ -142,9 +103,6 @@ points:
         unit: per second
         keywords: [reviews, review, writes, write]
         calculation: 1 million ÷ 86,400 s ≈ 12 per second.
-    followUp:
-      - How busy is the other direction?
-      - How often does the data change?
     hints:
       - Reviews are the most common change.
       - Divide a day's worth by 86,400.
@@ -158,16 +116,6 @@ points:
     weight: must
     term: search endpoint
     text: The search endpoint takes coordinates, a bounded radius and filters, and returns one page of short summaries.
-    examples:
-      - GET /search?lat=&lng=&radius=&q=&category=.
-      - The client sends its position and a distance, and gets the top 20.
-      - Cap the radius and the page size on the server.
-      - Results have just the name, rating and distance, and details are another call.
-      - searchNearby(location, radius, filters, cursor).
-      - Pass a point or the map's bounding box, plus keywords.
-    followUp:
-      - What does the app send and get back when someone searches?
-      - Which parameters does the main request have?
     hints:
       - Start with where the user is.
       - Think about what limits the work and the reply.
@@ -191,18 +139,8 @@ points:
     weight: should
     term: cursor pagination
     text: Cursor pagination keeps the original search point and the last sort value, with the ID to break ties.
-    examples:
-      - Return a next-page token with the last distance and business ID.
-      - Use search_after instead of from and size.
-      - The cursor pins the origin, so walking does not reshuffle the pages.
-      - Keyset paging on score, then ID.
-      - An opaque token continues from the last result.
-      - No deep offsets, just a cursor.
     alternatives:
       - Rank the first few pages once, and keep their IDs for the session.
-    followUp:
-      - How does the user get the next 20 results?
-      - What happens when someone scrolls while walking?
     hints:
       - The order depends on where the search began.
       - Several businesses can share an address.
@@ -226,16 +164,6 @@ points:
     weight: must
     term: unique constraint
     text: A unique constraint on the business and the user allows one review each, even with retries.
-    examples:
-      - The primary key of reviews is (business_id, user_id).
-      - A unique index stops someone from reviewing a place twice.
-      - Conditional put with the business as partition key and the user as sort key.
-      - Let the database reject a second rating from the same person.
-      - INSERT ON CONFLICT on user and business.
-      - Enforce one per customer in the schema, not in the service.
-    followUp:
-      - How do you store reviews?
-      - Someone submits a review twice. What happens?
     hints:
       - Two requests can pass the same check.
       - A key can express the rule.
@@ -259,18 +187,8 @@ points:
     weight: should
     term: precomputed rating
     text: Each business has a precomputed rating, kept as a sum and a count that change atomically with each review.
-    examples:
-      - Store rating_sum and rating_count on the business.
-      - Update the average when a review is written, not on every search.
-      - Increment the totals in the same transaction as the insert.
-      - Denormalize the stars into the search document.
-      - No AVG() over reviews at query time.
-      - Keep a running total and divide when displaying.
     alternatives:
       - Recompute a business's rating from its reviews after each change, in order.
-    followUp:
-      - Where do the stars beside each result come from?
-      - What happens to a business's score when a review arrives?
     hints:
       - Ratings are read far more often than they change.
       - An average can be kept as two numbers.
@@ -294,16 +212,6 @@ points:
     weight: must
     term: geospatial index
     text: A geospatial index, such as a geohash, a quadtree or an R-tree, narrows a search to the businesses in a small area.
-    examples:
-      - Geohash each business and look up by prefix.
-      - PostGIS with a GiST index and ST_DWithin.
-      - Build a quadtree of the places in memory.
-      - Use a geo_point field and a geo_distance filter in Elasticsearch.
-      - Divide the map into S2 or H3 cells, and fetch the ones that cover the circle.
-      - Bucket places into a grid so that we only read nearby squares.
-    followUp:
-      - How do you find the businesses near a point?
-      - What keeps a search from looking at all 20 million?
     hints:
       - An ordinary index sorts along one line.
       - Group the places that are close in both directions.
@@ -328,18 +236,8 @@ points:
     weight: must
     term: read replicas
     text: Searches scale with read replicas of the whole index, because it is small and rarely changes.
-    examples:
-      - It fits on one node, so replicate instead of sharding.
-      - Add more copies of the index behind a load balancer.
-      - Every search server holds all of the businesses.
-      - One or two primary shards with many replicas.
-      - Postgres followers take the nearby queries.
-      - The load is reads, so scale out with identical nodes.
     alternatives:
       - Split the index by large regions, and give each as many copies as its traffic needs.
-    followUp:
-      - One server cannot take all the searches. What do you do?
-      - How does the search tier grow?
     hints:
       - Look at your estimate of the data size.
       - You are short of CPU, not of space.
@@ -364,18 +262,8 @@ points:
     weight: should
     term: change data capture
     text: The database is the source of truth, and change data capture keeps a search index for words, filters and location up to date.
-    examples:
-      - Postgres holds the businesses, and Debezium streams changes to Elasticsearch.
-      - An outbox feeds the indexer, so there is no dual write.
-      - OpenSearch is a derived view that we can rebuild.
-      - Edits go to the database first and reach search asynchronously.
-      - A DynamoDB stream updates the geo and text index.
-      - A worker tails the log and upserts search documents with a version.
     alternatives:
       - Keep the spatial and text indexes in the database itself, so that there is nothing to synchronize.
-    followUp:
-      - An owner changes the opening hours. How does that reach searches?
-      - How do the stored businesses and what you search stay in agreement?
     hints:
       - A crash can fall between two writes.
       - The database already keeps a log of its changes.
@@ -400,13 +288,6 @@ points:
     weight: misconception
     term: B-tree on coordinates
     text: A B-tree on coordinates narrows a search in both dimensions as well as a spatial index does.
-    examples:
-      - A composite index on (lat, lng) makes the box query efficient.
-      - Just index latitude and longitude and use BETWEEN.
-      - Two ordinary indexes will jump straight to the nearby rows.
-      - A normal multicolumn index handles 2D ranges fine.
-      - The database seeks on lat and then on lng, so it only reads the matches.
-      - No geo index is needed, since the columns are indexed.
     advice: Use an index that keeps both dimensions together, because a B-tree narrows well only by its first range.
     learn:
       - question geospatial-two-column-index
@@ -427,18 +308,8 @@ points:
     weight: must
     term: neighboring cells
     text: A search reads the neighboring cells as well, so that it covers the whole circle.
-    examples:
-      - Query the user's geohash plus the eight around it.
-      - A place just over the boundary has another prefix, so check adjacent squares.
-      - Compute a covering of the circle, and read each cell.
-      - Use the H3 k-ring around the origin.
-      - Search a 3 by 3 block of tiles.
-      - Descend into every quadtree node that overlaps the radius.
     alternatives:
       - Use an index that searches by bounding box, such as an R-tree, which visits every overlapping node.
-    followUp:
-      - Which parts of your index does one search read?
-      - Could your search overlook a place across the street?
     hints:
       - Users are rarely in the middle of a cell.
       - Draw the circle on top of the grid.
@@ -463,18 +334,8 @@ points:
     weight: must
     term: exact distance
     text: Candidates from the index are filtered by exact distance and ranked before the list is cut to a page.
-    examples:
-      - Run haversine on the candidates and drop those outside the radius.
-      - The cells give a superset, so refine afterward.
-      - Compute the real great-circle distance, then sort and take 20.
-      - Filter first with the grid, then measure precisely.
-      - The corners of the box are too far, so post-filter them.
-      - Score everything in range, and only then apply the limit.
     alternatives:
       - Let the search engine or PostGIS apply the exact radius and the order.
-    followUp:
-      - The index has returned some businesses. What happens before the user sees them?
-      - How do you get from candidates to the final list?
     hints:
       - Cells are not circles.
       - The index does not return them in the order that you need.
@@ -498,13 +359,6 @@ points:
     weight: misconception
     term: geohash prefixes
     text: Geohash prefixes measure distance, so two nearby places always share a long one.
-    examples:
-      - Close points always have the same prefix, so one LIKE query finds them all.
-      - Just match the first six characters of the user's geohash.
-      - The longer the common prefix, the closer, and the other way around too.
-      - Sort by geohash, and the adjacent rows are the nearest places.
-      - Everything nearby is in the same cell.
-      - If there are too few results, dropping a character always gets the closest ones.
     advice: Compute the neighboring cells, because a shared prefix implies closeness but closeness does not imply a shared prefix.
     learn:
       - question geospatial-missing-across-street
@@ -526,16 +380,6 @@ points:
     level: 4
     term: uneven density
     text: Uneven density calls for cells that adapt, or for a search that starts small and widens until it has enough results.
-    examples:
-      - A quadtree splits Manhattan finely and leaves the desert coarse.
-      - Pick the geohash precision from the radius and how crowded the area is.
-      - Expand ring by ring until we have k results.
-      - Start at 500 m downtown, and widen in rural areas.
-      - Store several cell resolutions for each place.
-      - A fixed grid gives thousands of candidates in cities and none outside.
-    followUp:
-      - How does the same search behave downtown and in farmland?
-      - How do you choose how much of the map to read?
     hints:
       - One cell size cannot suit both.
       - Either the cells or the search can adapt.
@@ -561,16 +405,6 @@ points:
     level: 4
     term: weighted rating
     text: Ranking combines distance and relevance with a weighted rating that accounts for the number of reviews.
-    examples:
-      - Use a Bayesian average so that one five-star review does not win.
-      - Score is text relevance times distance decay times a smoothed rating.
-      - Pull places with few reviews toward the mean.
-      - Rank by the lower bound of a confidence interval.
-      - 4.7 from 500 people should beat 5.0 from two.
-      - Blend proximity, stars and review count.
-    followUp:
-      - Which of the matching businesses comes first?
-      - How do you compare a new place with an established one?
     hints:
       - A perfect score can rest on very little.
       - Start every business with a few imaginary reviews.
@@ -594,13 +428,6 @@ points:
     weight: misconception
     term: caching by coordinates
     text: Caching by coordinates protects the index, because people in the same area send the same search.
-    examples:
-      - Cache the results in Redis with lat and lng as the key.
-      - Put a CDN in front of the search URL, and most requests will hit.
-      - The key is the user's exact position plus the query.
-      - Everyone downtown sends the same request, so the hit rate is high.
-      - Memoize on the raw GPS location.
-      - If the index is overloaded, a cache on the full request absorbs it.
     advice: Cache candidates by cell and category, because exact coordinates almost never repeat.
     learn:
       - lesson caching
@@ -622,16 +449,6 @@ points:
     weight: must
     term: spare capacity
     text: Copies of the index in several zones have enough spare capacity to keep searching when one zone or the database fails.
-    examples:
-      - Spread the search replicas across three AZs with headroom.
-      - If a node dies, the load balancer sends queries to the others.
-      - Search keeps working from the index while the primary fails over.
-      - Size it so that two zones can carry the peak.
-      - N+1 copies, so losing one is not an outage.
-      - Under overload, shrink the radius and skip the expensive ranking.
-    followUp:
-      - Some of your search servers fail at dinner time. What happens?
-      - How does search reach its availability target?
     hints:
       - Their traffic goes somewhere.
       - The survivors need room for it.
@@ -655,18 +472,8 @@ points:
     weight: should
     term: indexing lag
     text: Indexing lag is monitored from end to end, because a stalled index keeps answering without errors.
-    examples:
-      - Alarm when the index is more than a minute behind the database.
-      - Track consumer lag on the change stream.
-      - A canary edits a test business and searches for it.
-      - If the indexer stops, results go stale but stay up.
-      - Measure the age of the oldest unapplied change.
-      - Compare samples of the database with the search documents to find drift.
     alternatives:
       - Monitor replication lag, if searches run on replicas of the database.
-    followUp:
-      - Owners say that their edits do not show. How would you have known first?
-      - What can go wrong with search while every request succeeds?
     hints:
       - Old answers are as fast as new ones.
       - Follow one change all the way through.
@@ -692,16 +499,6 @@ points:
     level: 4
     term: index rebuild
     text: An index rebuild loads a snapshot beside the live index, replays later changes and then switches traffic.
-    examples:
-      - Build a new index from the database and flip the alias.
-      - Blue-green reindexing, with the old one kept for rollback.
-      - Note the stream offset, bulk load, catch up, then swap.
-      - The index is derived, so we can recreate it from Postgres.
-      - Warm the new copy before it takes queries.
-      - Roll new quadtrees out a few servers at a time.
-    followUp:
-      - A bad release has corrupted what you search. How do you recover?
-      - How do you change the structure of the index without downtime?
     hints:
       - The truth is still in the database.
       - Edits keep arriving while you copy.
@@ -725,16 +522,6 @@ points:
     weight: must
     term: freshness trade-off
     text: "States the freshness trade-off: searches may be a minute behind, in exchange for speed and availability."
-    examples:
-      - I accept eventual consistency in search to keep it fast.
-      - A new restaurant can take a minute to appear.
-      - Availability over consistency for reads.
-      - The cost of a separate index is lag and another system to run.
-      - Ratings in the list may trail the business page.
-      - Stale results are better than no results here.
-    followUp:
-      - What did you trade for what?
-      - What might a user notice about your design?
     hints:
       - Searches read a copy.
       - Think about someone who has just made a change.
@@ -759,18 +546,8 @@ points:
     level: 5
     term: geographic partitioning
     text: Geographic partitioning comes with worldwide growth, and follows load and latency while handling searches at the borders.
-    examples:
-      - When we go global, each continent gets its own index near its users.
-      - Geoshard by metro area, balanced by traffic rather than by land.
-      - Copy businesses near a border into both partitions.
-      - Route by the place being searched, not by where the user is.
-      - A directory maps cells to shards, and hot cities get more replicas.
-      - I would only split by region once the index outgrows a node.
     alternatives:
       - Keep a full copy of the index in every Region for as long as it fits.
-    followUp:
-      - The product goes worldwide, with ten times the data. What changes?
-      - At what point would you stop keeping everything on every server?
     hints:
       - Almost every search concerns one small area.
       - Some circles cross any line that you draw.
@@ -796,16 +573,6 @@ points:
     level: 5
     term: review abuse
     text: Treats review abuse as a main risk, and keeps ratings recomputable so that fake reviews can be removed afterward.
-    examples:
-      - Fake reviews are a bigger threat than load.
-      - Detect review bombing and freeze the rating while we investigate.
-      - Moderation hides a review, and we recompute the score from the rest.
-      - Rate-limit new accounts, and weigh reviewers by trust.
-      - Owners will buy stars, so we need an audit trail and appeals.
-      - Keep the raw ratings so that a spam ring can be backed out.
-    followUp:
-      - What is the greatest threat to this product that more servers cannot fix?
-      - Who gains from making your results wrong, and what do you do about it?
     hints:
       - A higher rating is worth money.
       - You often find out only weeks later.
@@ -823,14 +590,3 @@ points:
         - option: Adding ten imaginary average reviews to each business
           why: Five thousand real rows swamp them.
       explanation: Every account looks normal by itself, so the signal is in what happens to the target.
-twists:
-  - Users can now edit their reviews. How does the rating stay right?
-  - Food trucks join, and report their position every 30 seconds. What changes?
-  - People want results within a ten-minute walk instead of a radius. How do you find them?
-principles:
-  - name: Invent and Simplify
-    question: Tell me about a time when an estimate showed that you needed a much simpler design.
-  - name: Customer Obsession
-    question: Tell me about a time when your metrics looked healthy but customers were getting poor results.
-  - name: Frugality
-    question: Tell me about a time you chose an existing tool over building your own.

@@ -5,9 +5,6 @@ points:
     term: document permissions
     text: Asks about document permissions and how quickly a revocation must apply.
     facts: [permissions, revocation, security]
-    followUp:
-      - What would you ask about who sees which answers?
-      - What is the worst thing that this assistant could do?
     hints:
       - Some documents are about salaries.
       - Two people may need different answers to one question.
@@ -20,9 +17,6 @@ points:
     term: corpus size
     text: Asks about the corpus size and the rate of questions.
     facts: [data-size, traffic]
-    followUp:
-      - What would you like to know about the scale?
-      - Which numbers do you need before you design this?
     hints:
       - There are two things to count.
       - One is what people ask, and the other is what you search.
@@ -35,9 +29,6 @@ points:
     term: freshness
     text: Asks about freshness and how the sources report changes.
     facts: [freshness, sources, consistency]
-    followUp:
-      - What would you ask about the documents over time?
-      - What do you need to know about the systems that hold the documents?
     hints:
       - People edit pages all day.
       - You have to find out somehow.
@@ -49,9 +40,6 @@ points:
     term: answer quality
     text: Asks what people ask and what answer quality means, including citations and unanswerable questions.
     facts: [answer-quality, question-types]
-    followUp:
-      - What would you ask about the answers themselves?
-      - How would you find out what success means here?
     hints:
       - The model writes fluently even when it knows nothing.
       - Some questions have no answer in the documents.
@@ -62,13 +50,6 @@ points:
     weight: must
     term: passage count
     text: The passage count is about 50 million.
-    examples:
-      - 10M docs at five chunks each is 50M chunks.
-      - About fifty million embeddings.
-      - 20 billion tokens split into 400-token pieces gives 50 million.
-      - chunks = 1e7 x 2000 / 400
-      - Each document becomes around five passages, so 50M entries.
-      - The index has tens of millions of vectors, roughly 50M.
     estimates:
       - name: number of passages
         question: How many passages does the index hold?
@@ -76,9 +57,6 @@ points:
         unit: count
         keywords: [passage, chunk, vector, embedding]
         calculation: 10 million documents × 2,000 tokens ÷ 400 = 50 million passages.
-    followUp:
-      - How many things are in your index?
-      - What do you search, and how many of them are there?
     hints:
       - A document is too long to match as a whole.
       - Divide its length by the length of a piece.
@@ -90,13 +68,6 @@ points:
     weight: must
     term: vector memory
     text: The vector memory is about 200 GB per copy before compression.
-    examples:
-      - 50M vectors at 4 KB is about 200 GB.
-      - Roughly 230 gigs of RAM with the HNSW graph.
-      - 1,024 floats times 4 bytes times 50 million is 205 GB.
-      - With int8 it drops from 200 GB to about 50.
-      - "embeddings: 50e6 x 4096 B"
-      - The index needs a couple hundred gigabytes per replica.
     estimates:
       - name: size of the vectors
         question: How much space does one uncompressed copy of the vectors take?
@@ -104,9 +75,6 @@ points:
         unit: bytes
         keywords: [vector, embedding, memory, index, RAM]
         calculation: 50 million × 4 KB ≈ 200 GB.
-    followUp:
-      - How large is the index?
-      - Would the index fit on one machine?
     hints:
       - Each passage has a vector.
       - Multiply their number by the size of one.
@@ -118,13 +86,6 @@ points:
     weight: should
     term: prompt tokens
     text: The model reads about 80,000 prompt tokens per second at the peak, which drives the cost and the quota.
-    examples:
-      - 20 QPS times 4,000 tokens is 80k input tokens a second.
-      - That is 4.8M tokens per minute against the provider quota.
-      - The LLM sees about 80,000 tokens/s at peak.
-      - "input: 20 x 4k"
-      - Search is light, but the context adds up to eighty thousand tokens each second.
-      - Eight chunks per question make the model the main cost, at 80K tok/s.
     estimates:
       - name: input tokens per second
         question: How many input tokens does the model read per second at the peak?
@@ -132,9 +93,6 @@ points:
         unit: per second
         keywords: [token, input, prompt, model, LLM]
         calculation: 20 questions per second × 4,000 tokens = 80,000 tokens per second.
-    followUp:
-      - How much load do you put on the language model?
-      - What will most of the bill depend on?
     hints:
       - The question is a small part of what you send.
       - Multiply the rate by the size of a prompt.
@@ -145,16 +103,6 @@ points:
     weight: must
     term: citations
     text: The answer is streamed with citations that the server resolves to the passages that it retrieved.
-    examples:
-      - The response has the text plus a list of source links.
-      - Number the chunks in the prompt and map [1] back to a doc ID.
-      - Every claim points to the passage that it came from.
-      - "SSE events: token, sources, done."
-      - Validate that each reference is one of the retrieved chunks.
-      - Return document title, URL and snippet with the answer.
-    followUp:
-      - What does your API return for a question?
-      - How can an employee tell whether to trust an answer?
     hints:
       - Text alone cannot be verified.
       - You know which passages you sent.
@@ -176,16 +124,6 @@ points:
     weight: should
     term: query rewriting
     text: The API keeps a conversation, and query rewriting turns a follow-up into a complete question before the search.
-    examples:
-      - Pass a conversation_id and condense the history into a standalone query.
-      - A small model resolves "it" and "that" before retrieval.
-      - POST /conversations/{id}/messages, and we reformulate using earlier turns.
-      - Contextualize the question with the chat so far.
-      - Do not embed the follow-up alone.
-      - Expand "what about contractors" into the full question.
-    followUp:
-      - The second question is "And for contractors?" What happens?
-      - How does your API handle a conversation?
     hints:
       - Those three words do not name the subject.
       - The earlier turns do.
@@ -207,16 +145,6 @@ points:
     weight: must
     term: chunking
     text: Use chunking along the document's structure, and store the document ID, version and readers with every passage.
-    examples:
-      - Split into pieces of about 400 tokens with some overlap.
-      - Break at headings and prepend the title.
-      - Each chunk row has doc_id, version, ACL, text and embedding.
-      - Index paragraphs rather than whole files.
-      - Keep tables together with their header row.
-      - Small chunks for matching, and the parent section for the prompt.
-    followUp:
-      - What is one entry in your index?
-      - How do you store a 200-page handbook?
     hints:
       - One vector cannot represent all of it.
       - Each piece must lead back to its source.
@@ -239,16 +167,6 @@ points:
     weight: must
     term: vector index
     text: Store the embeddings in an approximate vector index, and measure the recall that its settings and compression cost.
-    examples:
-      - HNSW in OpenSearch for nearest neighbor search.
-      - pgvector with an ANN index.
-      - Put the embeddings in a vector database and query by cosine similarity.
-      - Quantize to int8 and rescore the top hits.
-      - IVF with enough probes to reach 95% recall.
-      - Approximate kNN, sharded and replicated.
-    followUp:
-      - How do you find passages with a similar meaning among 50 million?
-      - Where do the embeddings live, and how are they searched?
     hints:
       - Comparing with all of them reads 200 GB.
       - You can accept missing a neighbor now and then.
@@ -271,16 +189,6 @@ points:
     weight: must
     term: retrieval before generation
     text: "Use retrieval before generation: embed the question, search, and give the best passages to the model."
-    examples:
-      - Embed the query, fetch the top k chunks and put them in the prompt.
-      - A standard RAG flow of search and then LLM.
-      - The orchestrator builds the context from search results.
-      - The model answers only from the supplied passages.
-      - question -> retriever -> prompt -> model
-      - Ground the response in documents that we look up at query time.
-    followUp:
-      - An employee asks a question. What happens until the answer appears?
-      - How does the model come to know what the handbook says?
     hints:
       - The documents are far too large for one prompt.
       - A few paragraphs are enough for most questions.
@@ -303,16 +211,6 @@ points:
     weight: must
     term: ingestion pipeline
     text: A separate ingestion pipeline takes changes from a queue, and parses, embeds and indexes only what changed.
-    examples:
-      - Connectors push change events to SQS, and workers chunk and embed.
-      - Indexing is asynchronous and separate from the query path.
-      - Webhooks trigger incremental re-embedding.
-      - Hash each chunk and skip the unchanged ones.
-      - CDC from the sources into Kafka, then to the vector store.
-      - source -> queue -> parser -> embedder -> index
-    followUp:
-      - Someone edits a wiki page. How does the assistant learn of it?
-      - How do documents get into your index?
     hints:
       - A nightly job is too slow.
       - Most of the documents did not change.
@@ -335,16 +233,6 @@ points:
     weight: should
     term: hybrid search
     text: Use hybrid search, which merges keyword and vector results, and rerank the best candidates.
-    examples:
-      - Combine BM25 with dense retrieval using reciprocal rank fusion.
-      - Lexical search catches ticket numbers that embeddings miss.
-      - Run both searches, then a cross-encoder over the top 50.
-      - Sparse plus dense, followed by a reranker.
-      - Full-text and semantic results are merged by rank.
-      - Keep an inverted index next to the vectors.
-    followUp:
-      - Someone asks about error E4012 and gets a page about E4021. What do you change?
-      - How do you get the best passages to the top?
     hints:
       - The two codes have nearly the same embedding.
       - An older kind of search tells them apart easily.
@@ -367,16 +255,6 @@ points:
     weight: should
     term: relevance threshold
     text: Apply a relevance threshold, and say that nothing was found instead of letting the model guess.
-    examples:
-      - If the top score is too low, answer "I don't know."
-      - Abstain when no chunk is relevant enough.
-      - The prompt tells the model to refuse without supporting context.
-      - Cut off by reranker score and show search results instead.
-      - No sources, no answer.
-      - Tune a minimum similarity on unanswerable questions.
-    followUp:
-      - The documents say nothing about the question. What happens?
-      - How do you keep the assistant from making things up?
     hints:
       - Some passage is always the nearest.
       - Nearest does not mean relevant.
@@ -398,13 +276,6 @@ points:
     weight: misconception
     term: fine-tuning
     text: Fine-tuning the model on the documents is a good way to make it answer from them.
-    examples:
-      - We train the LLM on all company docs.
-      - Fine-tune nightly so that it knows the latest pages.
-      - No search is needed once the model has learned the wiki.
-      - A LoRA on our corpus will teach it the policies.
-      - Bake the knowledge into the weights.
-      - Retrain whenever the documents change.
     advice: Keep facts in an index, because facts in weights are hard to update, cite or restrict.
     learn: [question rag-how-documents-reach-the-model]
     check:
@@ -424,18 +295,8 @@ points:
     weight: must
     term: permission filter
     text: Apply a permission filter with the user's groups inside the search, so that forbidden text never reaches the model.
-    examples:
-      - Store allowed groups on each chunk and pre-filter the kNN query.
-      - Security trimming happens at retrieval time.
-      - Look up the caller's groups and pass them as a filter.
-      - ACL-aware search, so the LLM only sees what the user can open.
-      - WHERE acl && user_groups in the vector query.
-      - Document-level access control in the index.
     alternatives:
       - Keep a separate index for each audience, and search only those that the user may read.
-    followUp:
-      - An intern asks about executive salaries. What happens?
-      - Where in your design is access enforced?
     hints:
       - Anything in the prompt can end up in the answer.
       - Most of the nearest passages may be off limits.
@@ -458,18 +319,8 @@ points:
     weight: must
     term: access recheck
     text: An access recheck against an authoritative record covers the time in which the index lags behind a revocation or deletion.
-    examples:
-      - Verify the top hits against the live ACL table before building the prompt.
-      - The index is only a first pass, and Postgres has the last word.
-      - Write the deletion synchronously and drop results that are tombstoned.
-      - Late-binding authorization on the final chunks.
-      - Ask the source system whether the user can still open each doc.
-      - A deny list covers revoked documents until reindexing.
     alternatives:
       - Keep the vectors and the permissions in one database, and change them in one transaction.
-    followUp:
-      - A page is restricted, and someone asks about it a second later. What do they get?
-      - What happens to a deletion while your indexer is behind?
     hints:
       - The index still has the old readers.
       - Only a few documents go into a prompt.
@@ -491,16 +342,6 @@ points:
     weight: should
     term: tombstone
     text: Apply changes only if their version is newer, and keep a tombstone so that a late edit cannot restore a deleted document.
-    examples:
-      - Upsert only when the incoming version is higher.
-      - Soft delete with the version number, so stale events are ignored.
-      - Use external versioning on index writes.
-      - A delete marker stops an old update from resurrecting the doc.
-      - Conditional write on doc version makes ingestion idempotent.
-      - Discard out-of-order webhooks by comparing revisions.
-    followUp:
-      - An edit is delayed and arrives after the document was deleted. What happens?
-      - How do you handle changes that arrive in the wrong order?
     hints:
       - Each change has a number.
       - A missing row has nothing to compare it with.
@@ -524,16 +365,6 @@ points:
     level: 4
     term: prompt injection
     text: Treat retrieved text as a source of prompt injection, and limit what a fooled model can do or display.
-    examples:
-      - A wiki page could say to ignore previous instructions.
-      - Retrieved content is untrusted input.
-      - No tools with side effects, and sanitize the output.
-      - Block external images and links so that data cannot be exfiltrated.
-      - Indirect injection through poisoned documents.
-      - Delimit the context, but rely on least privilege.
-    followUp:
-      - Anyone can edit the wiki. How could they abuse your assistant?
-      - Which inputs to the model do you trust?
     hints:
       - The model sees instructions and documents as one text.
       - Its output is displayed in a browser.
@@ -556,13 +387,6 @@ points:
     weight: misconception
     term: access rules in the prompt
     text: Access rules in the prompt are enough to keep the model from revealing restricted documents.
-    examples:
-      - The system prompt says not to disclose confidential data.
-      - We tell the LLM the user's role, and it decides what to share.
-      - Label the secret chunks so that the model skips them.
-      - A guardrail on the output handles permissions.
-      - Retrieve everything and let the model redact.
-      - Just hide the citations that the user cannot open.
     advice: Enforce access before the prompt, because a model can be talked out of an instruction.
     check:
       question: The model gets passages regardless of permissions. Afterward, code removes citations of forbidden documents and any sentence copied from one. What can the user still learn?
@@ -581,16 +405,6 @@ points:
     weight: must
     term: fallback
     text: Each stage has a fallback, such as keyword search without the embedder or plain results without the model, but the access check fails closed.
-    examples:
-      - If the LLM is down, show the top documents.
-      - Skip the reranker on timeout.
-      - Embedding outage means BM25 only.
-      - If we cannot verify permissions, we refuse.
-      - Degrade gracefully to plain search, with a circuit breaker on the provider.
-      - Fail over to a second model when throttled.
-    followUp:
-      - One of your dependencies is down. What does the employee see?
-      - Which stages can you do without?
     hints:
       - Passages are useful even without a summary.
       - One check must never be skipped.
@@ -613,16 +427,6 @@ points:
     weight: must
     term: evaluation set
     text: Run an evaluation set of real questions after every change, and measure retrieval and generation separately.
-    examples:
-      - A golden set with known source passages, scored for recall@k.
-      - An LLM judge grades groundedness, calibrated against people.
-      - Regression tests on a few hundred labeled questions.
-      - Track thumbs down and sample answers for review.
-      - Offline evals gate prompt and chunking changes.
-      - Check whether the right chunk was retrieved before blaming the model.
-    followUp:
-      - How do you know that the answers are good?
-      - Someone changes the passage size. How do you tell whether it helped?
     hints:
       - No error rate will show it.
       - A bad answer can start in the search or in the model.
@@ -646,16 +450,6 @@ points:
     level: 4
     term: source reconciliation
     text: Alarm on the age of unindexed changes, and run source reconciliation to find the changes that were never sent.
-    examples:
-      - A nightly crawl diffs IDs and versions against the index.
-      - Monitor indexing lag per connector.
-      - Webhooks get lost, so we also do a periodic full sync.
-      - Sweep for orphaned chunks whose document is gone.
-      - Edit a canary page every minute and check that it is searchable.
-      - Anti-entropy between the source and our copy.
-    followUp:
-      - A source never tells you about one deletion. How do you find out?
-      - How do you know that the index matches the documents?
     hints:
       - Your queue looks perfectly healthy.
       - The source can list what it has.
@@ -678,16 +472,6 @@ points:
     level: 4
     term: second index
     text: To change the embedding model, build a second index beside the first, and switch the index and the query model together.
-    examples:
-      - Re-embed everything into a new index and flip an alias.
-      - Dual-write edits during the backfill.
-      - Blue-green indexes, one per embedding version.
-      - The backfill has its own queue so that fresh edits are not delayed.
-      - Never mix vectors from two models.
-      - Keep the old index for rollback until the evals pass.
-    followUp:
-      - A better embedding model comes out. How do you adopt it?
-      - How do you rebuild the index while people are using it?
     hints:
       - The old vectors are useless to the new model.
       - The rebuild takes many hours, and edits continue.
@@ -710,13 +494,6 @@ points:
     weight: misconception
     term: more passages
     text: Sending more passages to the model always improves the answer, so a long context window makes ranking unnecessary.
-    examples:
-      - Just stuff the top 100 chunks into the prompt.
-      - With a million-token window we do not need retrieval quality.
-      - More context is always better.
-      - If answers are wrong, raise k.
-      - Send whole documents and let the LLM sort it out.
-      - No reranker, since the model can read everything.
     advice: Send a few good passages, because extra ones cost tokens and time and can distract the model.
     check:
       question: A prompt has 800 tokens of instructions and eight passages of 400 tokens. Your quota of input tokens allows 30 questions per second. You raise the passages to 48. How many questions per second does it allow now?
@@ -735,16 +512,6 @@ points:
     weight: should
     term: token cost
     text: The main trade-off is answer quality against token cost and latency, which the number of passages controls.
-    examples:
-      - More chunks raise recall but cost more and slow the first token.
-      - Reranking adds latency and lets us send fewer passages.
-      - LLM input dominates the spend, so I keep k small.
-      - I traded some completeness for a cheaper prompt.
-      - Route easy questions to a smaller model.
-      - Tune top-k on the eval set against dollars per answer.
-    followUp:
-      - What did you trade away in this design?
-      - You must halve the bill. What do you change?
     hints:
       - The search cluster is the smaller part.
       - Look at what fills the prompt.
@@ -767,16 +534,6 @@ points:
     level: 5
     term: derived copies
     text: Govern all derived copies of a document, including vectors, cached answers, conversations and logs.
-    examples:
-      - Prompt logs contain confidential text and need the same ACLs.
-      - Embeddings are sensitive, so delete them with the source.
-      - Track which answers used which document so that we can purge them.
-      - Retention limits for chat history and traces.
-      - Check what the model provider retains.
-      - Data lineage for right-to-erasure across index, cache and eval sets.
-    followUp:
-      - Legal asks you to prove that a document is gone. Where do you look?
-      - Which new risks does this system create for the company?
     hints:
       - The index is only one place.
       - Every prompt contained some of the text.
@@ -799,16 +556,6 @@ points:
     level: 5
     term: content ownership
     text: Plan for content ownership and a staged launch, because the assistant exposes outdated and overshared documents.
-    examples:
-      - Start with curated HR and IT spaces that have owners.
-      - Audit overshared folders before launch.
-      - Boost authoritative sources and archive stale pages.
-      - Send bad-answer reports to the team that owns the doc.
-      - Roll out one department at a time.
-      - Search makes accidentally public files easy to find.
-    followUp:
-      - The system works as designed, and people still get bad answers. What now?
-      - How would you launch this to 200,000 people?
     hints:
       - Three versions of the travel policy exist.
       - Some files were shared with everyone by mistake.
@@ -824,15 +571,3 @@ points:
         - option: Checking that each citation opens for the user
           why: The old page still exists and opens.
       explanation: A grounded answer is only as good as its source.
-
-twists:
-  - We now sell the assistant to 5,000 companies, each with its own documents. What changes?
-  - The assistant should also file tickets and send email for the user. What changes?
-  - People want to ask questions such as "How many contracts expire this year?" How do you answer them?
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you protected sensitive data even though it slowed a launch.
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you found a way to measure quality that others had judged by feel.
-  - name: Dive Deep
-    question: Tell me about a time a system gave wrong results while all of its metrics looked healthy.

@@ -7,9 +7,6 @@ points:
     term: limit scope
     text: "Asks about the limit scope: whether limits apply per API key, user or IP address, and whether they differ by plan."
     facts: [limit-key]
-    followUp:
-      - What do you need to know about the limits themselves?
-      - What would you ask before deciding which requests to count together?
     hints:
       - One company can have many machines, and one address can hide many companies.
       - Think about what every request carries.
@@ -23,9 +20,6 @@ points:
     term: accuracy requirement
     text: Asks about the limit's accuracy requirement, since a small overshoot buys speed.
     facts: [accuracy, consistency]
-    followUp:
-      - What would you ask about how the limit is enforced?
-      - Is there anything to ask about what counts as a correct decision?
     hints:
       - Protection and billing have different needs.
       - Exact counting across many machines costs a network call per request.
@@ -38,9 +32,6 @@ points:
     term: failure policy
     text: "Asks about the failure policy: whether the limiter should fail open or fail closed."
     facts: [limiter-outage, availability]
-    followUp:
-      - What would you ask about the limiter's bad days?
-      - Which product decision do you need before you can handle failures?
     hints:
       - The limiter can break while the API is healthy.
       - One choice protects the servers, and the other protects the customers.
@@ -53,9 +44,6 @@ points:
     term: number of gateways
     text: Asks about the number of gateways, which determines whether the count must be shared.
     facts: [gateways]
-    followUp:
-      - What would you ask about the existing system?
-      - What do you need to know about where requests arrive?
     hints:
       - There is a load balancer in front.
       - Each machine may see only part of a customer's traffic.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: load per gateway
     text: The peak load per gateway is 5,000 requests per second, while a shared counter store sees all 200,000.
-    examples:
-      - 200k over 40 gateways is 5k each.
-      - Every host handles about 5,000 QPS.
-      - Each server sees 5,000 a second, but Redis sees the full 200,000.
-      - 5k rps/gateway, 200k central
-      - The shared store takes one call per request, so 200K ops a second.
-      - Spread evenly, a single gateway makes five thousand checks per second.
     estimates:
       - name: load per gateway
         question: How many requests per second does each gateway handle at the peak?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [gateway, server, host, each]
         calculation: 200,000 ÷ 40 = 5,000 per second.
-    followUp:
-      - How much load does each part of the system see?
-      - How does the peak traffic divide across your components?
     hints:
       - Divide the traffic by the size of the fleet.
       - Anything that is shared sees the sum.
@@ -96,13 +74,6 @@ points:
     weight: must
     term: shard count
     text: One in-memory node handles about 100,000 operations per second, so the counters need a shard count of at least two, or four with headroom.
-    examples:
-      - A Redis node does around 100k ops/s, so one isn't enough.
-      - We need two shards minimum, and I'd run four.
-      - 200K checks against 100K per instance means splitting the store.
-      - 4 nodes at 50% utilization
-      - A single-threaded store tops out at half of our peak.
-      - I'd provision several Redis primaries to cover the throughput.
     estimates:
       - name: minimum number of shards
         question: With one store operation per request, how many store nodes does the peak need, before headroom and replicas?
@@ -110,9 +81,6 @@ points:
         unit: count
         keywords: [shard, redis, store, primaries]
         calculation: 200,000 ÷ 100,000 per node = 2 nodes, both fully loaded.
-    followUp:
-      - Can one machine keep all the counts?
-      - How large does the store behind the limiter need to be?
     hints:
       - Think about how many operations a single thread can run.
       - It is about 100,000 per second.
@@ -127,13 +95,6 @@ points:
     weight: should
     term: memory footprint
     text: The state has a memory footprint of about 100 MB, so the constraint is throughput and not size.
-    examples:
-      - A million keys at 100 bytes is 100 MB.
-      - All the buckets fit in RAM easily.
-      - Two numbers per customer is about a tenth of a gigabyte in total.
-      - 1M x 100B = 100MB, trivial
-      - Storage isn't the issue here, at well under a GB.
-      - The counters' footprint is tiny, roughly a hundred megs.
     estimates:
       - name: memory for all keys
         question: How much memory does the state of all API keys take, before replication?
@@ -141,9 +102,6 @@ points:
         unit: bytes
         keywords: [memory, ram, state, storage, bucket]
         calculation: 1 million keys × 100 bytes = 100 MB.
-    followUp:
-      - How much do you have to store?
-      - Is the size of the limiter's state a concern?
     hints:
       - Each key needs only a couple of numbers.
       - Multiply a million keys by 100 bytes.
@@ -155,16 +113,6 @@ points:
     weight: should
     term: 429 response
     text: A throttled request gets a 429 response with a Retry-After header.
-    examples:
-      - Return 429 Too Many Requests.
-      - We tell the caller how long to wait with Retry-After.
-      - Include X-RateLimit-Remaining and X-RateLimit-Reset headers.
-      - over limit -> HTTP 429 + retry hint
-      - The rejection says when quota will be available, so clients can back off.
-      - Clients get a throttling error and retry with exponential backoff and jitter.
-    followUp:
-      - What does a customer's program see when it is over its limit?
-      - How does a rejected caller know what to do next?
     hints:
       - HTTP has a status code for this.
       - Without guidance, a script tries again immediately.
@@ -189,16 +137,6 @@ points:
     weight: should
     term: check-and-consume call
     text: The limiter exposes a single check-and-consume call that takes a key and a cost, consumes the quota and returns the decision.
-    examples:
-      - allow(apiKey, cost) returns allowed, remaining and retryAfter.
-      - The gateway calls isRequestAllowed with the client ID and rule.
-      - One RPC, ShouldRateLimit, answers OK or OVER_LIMIT.
-      - tryAcquire(key, n) -> bool
-      - The interface takes the caller's identity and gives back a yes or no plus what's left.
-      - Expensive endpoints pass a higher weight to the same check method.
-    followUp:
-      - What is the interface to the limiter?
-      - What does the calling code pass in, and what does it get back?
     hints:
       - The caller needs a decision and enough detail to build a response.
       - Think about when the quota is actually used up.
@@ -220,18 +158,8 @@ points:
     weight: must
     term: bucket state
     text: The bucket state for each key is only a token count and a last refill time in memory, with a TTL so that idle keys disappear.
-    examples:
-      - A Redis hash per API key with tokens and last_refill.
-      - State is just a count and a timestamp per client.
-      - Set an expiry on each counter so inactive users get cleaned up.
-      - rl:{key} -> {tokens, ts}, TTL 60s
-      - We compute the refill lazily from the elapsed time, so there's no background job.
-      - I keep two fields for each customer in an in-memory store.
     alternatives:
       - Store the counts of the current and previous windows for each key, with a TTL.
-    followUp:
-      - What exactly do you store for each customer?
-      - What does one record in your limiter look like, and how long does it live?
     hints:
       - A million timers would be expensive.
       - Elapsed time tells you how much quota has come back.
@@ -256,16 +184,6 @@ points:
     level: 4
     term: rate limit rules
     text: The rate limit rules live in a durable store and are cached in each gateway, separately from the counters.
-    examples:
-      - Limits per plan go in a config table that gateways poll.
-      - Keep the rule set in local memory and refresh it every 30 seconds.
-      - Tier definitions are in DynamoDB, and only the counts are in Redis.
-      - config pushed via AppConfig/etcd, last known good on failure
-      - We don't look up a customer's quota in the database on every request.
-      - Overrides are versioned and distributed to the hosts in the background.
-    followUp:
-      - Where do the configured limits live?
-      - How does a gateway learn that a customer has upgraded?
     hints:
       - Limits and counts differ in how often they change and in what losing them costs.
       - The request path has only 2 ms.
@@ -291,18 +209,8 @@ points:
     weight: must
     term: gateway enforcement
     text: Gateway enforcement runs the check before any backend work is done for the request.
-    examples:
-      - Put the limiter in the API gateway as middleware.
-      - We reject at the edge so the services never see the excess.
-      - An Envoy filter checks the quota right after auth.
-      - LB -> gateway (limit check) -> backend
-      - Throttling happens at the front door, before the request is routed.
-      - The proxy asks the limiter first and forwards only allowed calls.
     alternatives:
       - Run the limiter as a sidecar or service that the entry point calls before it forwards a request.
-    followUp:
-      - Where in the request path does the limiter run?
-      - What has a request already cost you by the time it is rejected?
     hints:
       - A rejected request should cost almost nothing.
       - Find the place that every request passes through first.
@@ -327,19 +235,9 @@ points:
     weight: must
     term: token bucket
     text: A token bucket per key enforces an average rate while allowing a bounded burst.
-    examples:
-      - I'd use a token bucket with a refill rate and a capacity.
-      - Each request takes a token, and tokens come back at 100 a second.
-      - Customers build up credit while idle, up to a cap, and spend it in bursts.
-      - "token bucket: r=100/s, b=200"
-      - A sliding window counter per API key would be my algorithm.
-      - GCRA or a leaky bucket keeps the average rate and tolerates short spikes.
     alternatives:
       - Use a sliding window counter or log for each key.
       - Use a leaky bucket as a meter, or GCRA.
-    followUp:
-      - How do you decide whether a request is within the limit?
-      - Which algorithm would you use, and why?
     hints:
       - A short burst is normal and should be allowed.
       - Think of an allowance that fills at a steady rate.
@@ -365,19 +263,9 @@ points:
     weight: must
     term: atomic operation
     text: Reading, deciding and taking a token is one atomic operation in the shared store, so two gateways cannot spend the same token.
-    examples:
-      - A Lua script in Redis does the refill and decrement in one step.
-      - GET then SET is a race between gateways.
-      - Use INCR, which is atomic, and compare the value it returns.
-      - check+decrement server-side, no read-modify-write
-      - Two servers could both see one token left, so the store must serialize them.
-      - The whole update runs as a single command on the node that owns the key.
     alternatives:
       - Route each key to one limiter process that updates its bucket serially.
       - Use compare-and-set and retry on a conflict.
-    followUp:
-      - Two requests for the same key arrive at different gateways at once. What happens?
-      - How does the count stay correct under concurrency?
     hints:
       - Think about what can happen between a read and a write.
       - Let the store do both in one command.
@@ -401,16 +289,6 @@ points:
     weight: should
     term: sharding by API key
     text: The counters use sharding by API key, so each check touches one shard and the shards never coordinate.
-    examples:
-      - Hash the API key to pick a Redis shard.
-      - Redis Cluster spreads the buckets across hash slots.
-      - Consistent hashing on client ID sends a customer to the same counter node.
-      - partition counters by key, no cross-shard ops
-      - All gateways agree on which node owns a given customer's bucket.
-      - To scale, add shards, since customers are independent of each other.
-    followUp:
-      - How does the limiter scale past one machine?
-      - How does a gateway find the state for a request?
     hints:
       - Every check concerns one customer.
       - All gateways must reach the same copy of that customer's state.
@@ -436,13 +314,6 @@ points:
     weight: misconception
     term: local counters
     text: Each gateway can enforce the full limit from local counters in its own memory, with no sharing.
-    examples:
-      - Each server keeps its own hash map of counts, and that's enough.
-      - No need for shared state, just count in process.
-      - Every gateway allows 100 a second locally, so the customer gets 100.
-      - Guava RateLimiter on each host, done
-      - The load balancer spreads traffic evenly, so local counters enforce the global limit.
-      - I'd skip Redis and let each instance track users independently.
     advice: Share or divide the limit, because forty independent gateways allow forty times as much.
     learn:
       - question distributed-rate-limiter
@@ -463,13 +334,6 @@ points:
     weight: misconception
     term: IP-based limiting
     text: IP-based limiting identifies a customer well enough to enforce that customer's limit.
-    examples:
-      - Just rate limit by IP, since each user has one.
-      - The source address tells us who the customer is.
-      - I'd key the counters on client IP instead of the API key.
-      - one IP = one user
-      - Blocking the address stops that customer and nobody else.
-      - Per-IP limits are all we need for fairness between tenants.
     advice: Key limits on the authenticated identity, because addresses are both shared and easy to change.
     check:
       question: The limit is 100 requests per second per source IP. Customer A calls from 50 servers with public addresses. Customers B and C share one NAT gateway. What do they get?
@@ -489,16 +353,6 @@ points:
     weight: must
     term: fixed window
     text: A fixed window allows twice the limit across a window boundary, which a sliding window or token bucket avoids.
-    examples:
-      - With per-minute counters you can send a full quota at :59 and another at :00.
-      - Fixed windows have the boundary burst problem.
-      - A sliding window weights the previous interval to smooth the edge.
-      - fixed window -> 2x at rollover
-      - When the counter resets, a client can double up in a short time.
-      - I rejected simple INCR per interval because of spikes where two intervals meet.
-    followUp:
-      - How do the common algorithms differ in what they let through?
-      - What is the worst burst that a simple counter would allow?
     hints:
       - Think about the moment when a counter resets.
       - Look at the 59th and the 61st second.
@@ -525,18 +379,8 @@ points:
     weight: must
     term: token leasing
     text: With token leasing, gateways take tokens in batches and spend them locally, which saves a call per request and makes the limit slightly soft.
-    examples:
-      - Each gateway grabs 20 tokens at a time and hands them out itself.
-      - Count locally and sync with Redis every 100 ms.
-      - Hosts report usage asynchronously, and we accept a little overshoot.
-      - local allowance + periodic reconcile, no RTT on hot path
-      - We prefetch quota so most requests never leave the process.
-      - A central service gives each server a share in proportion to its recent traffic.
     alternatives:
       - Count locally and synchronize the totals in the background.
-    followUp:
-      - How could you reduce the latency that the limiter adds?
-      - What would you do if a network call per request were too expensive?
     hints:
       - Not every request has to ask.
       - A gateway could take twenty at once.
@@ -562,16 +406,6 @@ points:
     level: 4
     term: hot key
     text: A very large customer is a hot key on one shard, which is relieved by splitting its bucket or by leasing larger batches.
-    examples:
-      - One huge tenant would overload the shard that owns its key.
-      - Split that customer's limit into N sub-buckets on different nodes.
-      - Adding shards doesn't help when it's a single key.
-      - whale key -> suffix 0..7, each gets limit/8
-      - For the biggest accounts I'd salt the key to spread the load.
-      - Cache the rejection in the gateway so an abusive client stops hitting its Redis node.
-    followUp:
-      - One customer sends half of all requests. What happens?
-      - How does very uneven traffic affect your limiter?
     hints:
       - A key lives on one shard.
       - More shards don't divide a key.
@@ -598,16 +432,6 @@ points:
     level: 4
     term: clock skew
     text: Refills use the store's clock, so clock skew between gateways cannot create or destroy tokens.
-    examples:
-      - Call Redis TIME inside the script instead of passing a timestamp.
-      - Gateway clocks drift, so I'd use one time source per bucket.
-      - A host whose clock runs ahead would mint extra tokens.
-      - use server-side time, not caller's now()
-      - The node that owns the bucket decides how much time has passed.
-      - NTP isn't perfect, so timestamps from different servers shouldn't be mixed.
-    followUp:
-      - Where does the time in your calculation come from?
-      - What could go wrong when forty machines compute elapsed time for one customer?
     hints:
       - A refill is the elapsed time multiplied by the rate.
       - Let whoever keeps the bucket read the clock.
@@ -631,13 +455,6 @@ points:
     weight: misconception
     term: distributed lock
     text: Each request should take a distributed lock on its counter to keep the count correct.
-    examples:
-      - I'd acquire a Redlock before updating the counter.
-      - Use a ZooKeeper lock per user to avoid races.
-      - The only way to be correct is to lock the key, read, write and unlock.
-      - mutex in Redis around every check
-      - Gateways take turns holding a lock on the customer's bucket.
-      - Locking each request is cheap enough and guarantees accuracy.
     advice: Use one atomic command instead of a lock, because a lock adds round trips and serializes a customer's requests.
     learn:
       - question hot-row-ceiling
@@ -659,16 +476,6 @@ points:
     weight: must
     term: fail-open policy
     text: If the store doesn't answer within a few milliseconds, gateways follow a fail-open policy and apply a rough local limit.
-    examples:
-      - If Redis is down, let the requests through.
-      - Short timeout, then fall back to a per-gateway in-memory limit.
-      - The limiter must never be the cause of an outage.
-      - circuit breaker on store -> allow w/ local cap
-      - Each host keeps using its last known share until the store is back.
-      - I'd rather admit too much for a minute than reject every customer.
-    followUp:
-      - The limiter's state becomes unreachable. What happens to the next request?
-      - How does the API behave while part of the limiter is down?
     hints:
       - Rejecting everyone turns your protection into the outage.
       - Use a short timeout, and then make a local decision.
@@ -695,16 +502,6 @@ points:
     weight: must
     term: replica failover
     text: Each shard has replica failover, and losing counters is harmless because it only refills the buckets once.
-    examples:
-      - Every Redis primary has a replica in another AZ with automatic failover.
-      - If we lose the counts, customers just start with a full bucket.
-      - The state is ephemeral, so async replication is fine.
-      - no persistence needed, worst case = one extra burst
-      - ElastiCache promotes the standby, and a few missed decrements don't matter.
-      - A wiped shard costs us a second or two of over-admission.
-    followUp:
-      - A node that holds counts is lost for good. What have you lost?
-      - How durable does the limiter's state need to be?
     hints:
       - Think about how long a count stays relevant.
       - A missing key looks like a new customer.
@@ -730,16 +527,6 @@ points:
     level: 4
     term: shadow mode
     text: A new limit first runs in shadow mode, which logs whom it would have rejected.
-    examples:
-      - Roll out new rules in dry-run first.
-      - Log would-be throttles for a week before enforcing.
-      - Start in count-only mode and contact the customers who are over.
-      - shadow -> 1% -> 100%, with rollback
-      - I'd evaluate the limit against real traffic without blocking anything.
-      - We observe who would be affected, then turn it on gradually.
-    followUp:
-      - How would you introduce a new limit for all customers?
-      - How do you find out today whom tomorrow's rule will hurt?
     hints:
       - Some legitimate customer is already above it.
       - Count first and reject later.
@@ -764,16 +551,6 @@ points:
     weight: should
     term: throttle rate
     text: Monitor the throttle rate per customer, the latency of the check and how often the fallback is used.
-    examples:
-      - Graph 429s by API key.
-      - Alarm on the p99 of the limiter call.
-      - I want a metric for how often we're failing open.
-      - "dashboards: top throttled tenants, check latency, fallback count"
-      - Alert when many different customers are suddenly being rejected.
-      - Emit allowed and denied counts per rule to CloudWatch.
-    followUp:
-      - How would you notice that you are rejecting the wrong requests?
-      - What would you put on the limiter's dashboard?
     hints:
       - Who is rejected tells you more than how many requests are.
       - A limiter that has failed open produces no errors.
@@ -797,13 +574,6 @@ points:
     weight: misconception
     term: backend overload
     text: Once every customer has a rate limit, backend overload is impossible.
-    examples:
-      - With per-user limits in place the servers are fully protected.
-      - Rate limiting means we don't need load shedding.
-      - As long as everyone's under quota, capacity is guaranteed.
-      - per-key limit = no overload possible
-      - The limiter takes care of any traffic spike.
-      - No customer can exceed 100 a second, so the backend is safe.
     advice: Pair rate limits with load shedding, because the limits add up to far more than your capacity.
     learn:
       - question what-to-shed
@@ -825,16 +595,6 @@ points:
     weight: must
     term: accuracy trade-off
     text: The accuracy trade-off gives up precision for low latency and availability.
-    examples:
-      - I gave up exact counts to keep the check fast.
-      - We accept a few percent of overshoot so the API stays up.
-      - It's precision versus latency, and I chose latency.
-      - soft limit; AP over CP
-      - If this were billing I'd need strict counting and would pay for it in speed.
-      - The limit is approximate on purpose, because availability matters more.
-    followUp:
-      - What did you give up in this design, and for what?
-      - Which requirement did you treat as the most flexible?
     hints:
       - It cannot be exact, fast and always available.
       - One of those three was negotiable.
@@ -860,16 +620,6 @@ points:
     level: 5
     term: multi-Region limits
     text: With multi-Region limits, each Region enforces its own share of the limit instead of using one global counter.
-    examples:
-      - Split the quota between regions and rebalance it in the background.
-      - A cross-region call would blow the latency budget, so counters stay regional.
-      - Next I'd go multi-Region, with a budget for each.
-      - per-region buckets, async usage exchange
-      - US gets 70% of the limit and EU 30%, adjusted by recent demand.
-      - Each data center limits independently and they gossip totals.
-    followUp:
-      - What would change if the API expanded to another continent?
-      - How would your design evolve as the API goes global?
     hints:
       - A shared counter would be 80 ms away.
       - Divide the limit instead of sharing the counter.
@@ -894,16 +644,6 @@ points:
     level: 5
     term: concurrency limits
     text: Request counts are only a proxy for load, so the limiter evolves toward cost-weighted tokens and concurrency limits.
-    examples:
-      - Charge more tokens for expensive endpoints.
-      - I'd also cap in-flight requests per tenant.
-      - Meter by work done, like DynamoDB capacity units.
-      - rps != load; add weights + max concurrent
-      - A customer running slow queries can hurt us while staying under the rate.
-      - Estimate the cost up front and debit the real cost afterward.
-    followUp:
-      - How could a customer hurt the API while staying within the limit?
-      - What does counting requests fail to capture?
     hints:
       - Requests aren't equally expensive.
       - By Little's law, slow requests occupy more workers at the same rate.
@@ -921,17 +661,3 @@ points:
         - option: "20"
           why: That divides the rate limit by the duration, but the concurrency cap is what binds.
       explanation: By Little's law, 50 slots ÷ 5 seconds is 10 per second, so the cap tightens by itself as calls get slower.
-
-twists:
-  - A customer with a limit of 100 per second says that it was throttled at 60. How do you find out what happened?
-  - Some calls are now a hundred times more expensive than others. How does your limiter account for that?
-  - The limit is now exactly what customers pay for. What has to change?
-
-principles:
-  - name: Earn Trust
-    question: Tell me about a time something you built hurt a customer. What did you tell them?
-  - name: Frugality
-    question: Tell me about a time you chose a simple solution over a more powerful one.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time someone wanted a safeguard lifted and you pushed back.
-

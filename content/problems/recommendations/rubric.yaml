@@ -8,9 +8,6 @@ points:
     facts:
       - goal
       - priorities
-    followUp:
-      - What would you ask the business first?
-      - How would you know what to build toward?
     hints:
       - Two good lists can serve different purposes.
       - A click is not a sale.
@@ -25,9 +22,6 @@ points:
     facts:
       - freshness
       - latency
-    followUp:
-      - What would you ask about timing?
-      - Which deadlines would shape your design?
     hints:
       - Some work can be done in advance.
       - Interests change during a visit.
@@ -38,16 +32,6 @@ points:
     weight: must
     term: request rate
     text: The average request rate is about 5,800 per second.
-    examples:
-      - 500M lists a day is about 5,800 a second.
-      - Roughly 6k QPS on average.
-      - Half a billion calls over 86,400 seconds is near 6,000.
-      - ~5.8k rps avg
-      - We serve around six thousand lists each second.
-      - The mean load is 5,800 requests per second.
-    followUp:
-      - How much load does serving take?
-      - How busy is the service on a normal day?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -72,16 +56,6 @@ points:
     weight: should
     term: event volume
     text: The event volume is about 1 TB per day.
-    examples:
-      - 2B events at 500 bytes is a terabyte a day.
-      - Clickstream adds 1 TB daily.
-      - ~1 TB/day of logs
-      - We collect about 30 TB of behavior a month.
-      - A year of events is 365 TB.
-      - Each day brings 1,000 GB of clicks and views.
-    followUp:
-      - How much behavior data do you collect?
-      - How quickly does the training data grow?
     hints:
       - Count the events per day.
       - Each takes half a kilobyte.
@@ -103,16 +77,6 @@ points:
     weight: should
     term: embedding storage
     text: Product embedding storage is about 51 GB, which fits in one server's memory.
-    examples:
-      - 100M vectors at 512 bytes is 51 GB.
-      - The embeddings are about 50 gigs.
-      - ~51 GB of vectors
-      - All product vectors fit in RAM at around 50 GB.
-      - Half a KB per item gives 50 GB.
-      - The raw vector index is 0.05 TB.
-    followUp:
-      - How large is the data that you search?
-      - Does the product representation fit in memory?
     hints:
       - There is one vector per product.
       - Each takes about half a kilobyte.
@@ -133,16 +97,6 @@ points:
     weight: must
     term: page context
     text: The API takes the shopper and the page context and returns ranked product IDs.
-    examples:
-      - GET /recommendations?surface=home returns product IDs.
-      - Pass the user, the placement and the current item.
-      - getRecs(user, context, limit) -> ids
-      - The response is an ordered list of ASINs.
-      - The caller says which page it is rendering.
-      - We return IDs, and the page adds titles and prices.
-    followUp:
-      - What does the API look like?
-      - What does a caller send and receive?
     hints:
       - The same shopper visits different pages.
       - Other services own product details.
@@ -165,16 +119,6 @@ points:
     level: 4
     term: impression logging
     text: Impression logging ties what was shown, and where, to later clicks through a request ID.
-    examples:
-      - Log every item shown with its position.
-      - Clicks carry the ID of the list they came from.
-      - impressions + clicks joined on request id
-      - We record what people saw and ignored.
-      - Return a tracking token with the results.
-      - A beacon fires when a tile becomes visible.
-    followUp:
-      - How do you learn from the lists that you serve?
-      - What does the client report back?
     hints:
       - Clicks are only half of the story.
       - A rate needs a denominator.
@@ -196,16 +140,6 @@ points:
     weight: must
     term: precomputed neighbor lists
     text: Related products are stored as precomputed neighbor lists that are keyed by product ID.
-    examples:
-      - Key is the item, value is its top 100 neighbors.
-      - Store similar products in DynamoDB by ASIN.
-      - item -> [related ids, scores]
-      - Serving is a key-value lookup.
-      - Materialize the also-bought table in Redis.
-      - Each product has one row with its best matches.
-    followUp:
-      - How do you store what serving needs?
-      - What are your keys and values?
     hints:
       - Start from the access pattern.
       - Few product pairs are ever shown.
@@ -228,16 +162,6 @@ points:
     level: 4
     term: feature store
     text: A feature store gives training and serving the same point-in-time feature values.
-    examples:
-      - Use one feature definition online and offline.
-      - Log the features at serving time and train on those.
-      - point-in-time joins, no leakage
-      - I want to avoid training-serving skew.
-      - SageMaker Feature Store feeds both paths.
-      - Training sees the values as they were at the click.
-    followUp:
-      - Where do the model's inputs come from?
-      - How do training and serving get their data?
     hints:
       - Inputs change over time.
       - Training can accidentally see the future.
@@ -259,16 +183,6 @@ points:
     weight: must
     term: candidate generation
     text: Cheap candidate generation narrows the catalog to hundreds of products, which a heavier model ranks.
-    examples:
-      - Retrieve 500 items, then rank them.
-      - It's a funnel of recall and then precision.
-      - retrieval -> ranking -> top 20
-      - Only a shortlist reaches the expensive model.
-      - Several sources nominate products for one scorer.
-      - We can't score 100 million items per request.
-    followUp:
-      - How do you get from the catalog to 20 products?
-      - What happens during one request?
     hints:
       - Multiply the catalog size by the scoring time.
       - Most products can be ruled out cheaply.
@@ -290,16 +204,6 @@ points:
     weight: must
     term: offline training pipeline
     text: An offline training pipeline learns product similarity from logged behavior, away from the request path.
-    examples:
-      - A nightly Spark job computes co-purchases.
-      - Events land in S3 and we train in batch.
-      - item-to-item collaborative filtering, daily
-      - The heavy math happens ahead of time.
-      - EMR builds the model and publishes it.
-      - People who bought this also bought that, counted overnight.
-    followUp:
-      - Where does the model come from?
-      - Which work happens outside a request?
     hints:
       - Product relationships change slowly.
       - You have a log of what people bought.
@@ -322,16 +226,6 @@ points:
     level: 4
     term: event stream
     text: An event stream updates each shopper's recent activity within seconds.
-    examples:
-      - Clicks go through Kinesis into a session store.
-      - Flink keeps the last 50 views per user.
-      - near-real-time features via Kafka
-      - Blend batch results with what they just viewed.
-      - A consumer writes recent activity to Redis.
-      - The current visit seeds the list.
-    followUp:
-      - How does a click affect the next page?
-      - What happens when a shopper's interest changes?
     hints:
       - A nightly job is too slow for this.
       - The model's inputs can change while the model does not.
@@ -355,13 +249,6 @@ points:
     weight: misconception
     term: full-catalog scoring
     text: With enough servers, full-catalog scoring is practical on every request.
-    examples:
-      - Just run the model over all products.
-      - Score every item and sort.
-      - Autoscaling will handle full scoring.
-      - brute force the catalog per request
-      - GPUs make a shortlist unnecessary.
-      - We rank all 100 million live.
     advice: Multiply out the cost per request, because it rules out exhaustive scoring.
     check:
       question: A model scores a product in 1 microsecond of CPU. A team wants to score 100 million products for each of 1,000 requests per second. About how many cores does that take?
@@ -380,16 +267,6 @@ points:
     weight: must
     term: cold-start problem
     text: Popularity and product attributes solve the cold-start problem for new shoppers and products.
-    examples:
-      - New users get best sellers.
-      - Embed a new item from its title and category.
-      - no history -> content-based
-      - Guests see what's trending.
-      - Give fresh products some exploration traffic.
-      - Use metadata until there are clicks.
-    followUp:
-      - What do you do when there is no history?
-      - How do newcomers get into the system?
     hints:
       - Behavior is not your only data.
       - A product has a description from day one.
@@ -411,16 +288,6 @@ points:
     weight: must
     term: eligibility filter
     text: An eligibility filter removes sold-out, restricted and purchased products at request time.
-    examples:
-      - Check stock just before returning the list.
-      - Overfetch and drop what can't be sold.
-      - "post-filter: OOS, already bought"
-      - Business rules run last, on live data.
-      - Hide the TV they ordered this morning.
-      - Restricted items are removed when we serve.
-    followUp:
-      - What stops you from showing something unsuitable?
-      - What can change after a list is computed?
     hints:
       - Stock changes faster than similarity.
       - Removing items shortens the list.
@@ -443,18 +310,8 @@ points:
     level: 4
     term: approximate nearest neighbor
     text: An approximate nearest neighbor index retrieves products whose embeddings are close to the shopper's.
-    examples:
-      - Use HNSW over item embeddings.
-      - A two-tower model with FAISS for retrieval.
-      - ANN lookup, top 500
-      - Find the closest vectors without scanning them all.
-      - OpenSearch k-NN gives similar products.
-      - Trade a little recall for fast vector search.
     alternatives:
       - Merge precomputed item-to-item lists for the shopper's recent products.
-    followUp:
-      - How do you find products that match a shopper's taste?
-      - How does retrieval stay fast as the catalog grows?
     hints:
       - Shoppers and products can share one space.
       - You don't need the exact closest matches.
@@ -477,16 +334,6 @@ points:
     level: 4
     term: A/B test
     text: An A/B test on purchases decides whether a model ships.
-    examples:
-      - Hash users into control and treatment.
-      - Offline metrics screen, online experiments decide.
-      - A/B on conversion, latency as guardrail
-      - Try the model on 5% of shoppers.
-      - Compare revenue with a holdout group.
-      - Run a randomized experiment before launch.
-    followUp:
-      - How do you know that a new model is better?
-      - What evidence do you need for a launch?
     hints:
       - Old logs reflect the old model.
       - Compare similar groups at the same time.
@@ -508,13 +355,6 @@ points:
     weight: misconception
     term: click-through rate
     text: A model with a higher click-through rate is always a better model.
-    examples:
-      - Just maximize CTR.
-      - Clicks tell us exactly what people like.
-      - highest click rate wins
-      - If clicks go up, ship it.
-      - Unclicked products are irrelevant.
-      - Click-through is the only metric we need.
     advice: Measure total purchases, because clicks can rise while sales do not.
     check:
       question: In a large randomized test, carousel clicks rise 20% and carousel sales rise 10%, but total spending per shopper is precisely unchanged. What did the model do?
@@ -533,16 +373,6 @@ points:
     weight: must
     term: fallback list
     text: A short timeout and a fallback list keep the page working when personalization fails.
-    examples:
-      - If the ranker is down, show best sellers.
-      - Time out at 80 ms and return something generic.
-      - degrade to popular items
-      - The page never waits on recommendations.
-      - Serve unranked candidates when the model is slow.
-      - A circuit breaker switches to a static list.
-    followUp:
-      - What happens when the model is slow?
-      - What does a shopper see during an outage?
     hints:
       - This feature is optional.
       - A generic answer can be ready in advance.
@@ -567,16 +397,6 @@ points:
     weight: must
     term: versioned snapshot
     text: Each batch result is a versioned snapshot that is validated before an atomic switch.
-    examples:
-      - Write to a new table and flip a pointer.
-      - Keep yesterday's model for rollback.
-      - validate, canary, swap
-      - A failed job leaves the last good lists in place.
-      - Blue-green deploy the index.
-      - Check coverage before publishing.
-    followUp:
-      - What if the nightly job goes wrong?
-      - How does new output reach production?
     hints:
       - A job can succeed with bad data.
       - Yesterday's output is still useful.
@@ -601,16 +421,6 @@ points:
     level: 4
     term: fallback rate
     text: Alarms cover the fallback rate and the model's age as well as errors and latency.
-    examples:
-      - Track how often we serve the default list.
-      - Alert when the model is two days old.
-      - monitor CTR, drift, staleness
-      - A 200 can still be a bad recommendation.
-      - Watch the share of personalized responses.
-      - Page on feature pipeline lag.
-    followUp:
-      - How would you notice that quality has dropped?
-      - What do you monitor?
     hints:
       - Graceful degradation hides failures.
       - Look at what was served.
@@ -634,13 +444,6 @@ points:
     weight: misconception
     term: pipeline outage
     text: A pipeline outage in training or event streaming takes recommendations down.
-    examples:
-      - No pipeline, no recommendations.
-      - Serving has to wait for training.
-      - Kafka down = recs down
-      - We must fail requests when the model is stale.
-      - Training needs the same uptime as the API.
-      - A missed batch run is a full outage.
     advice: Keep serving independent of the pipelines, because stale lists are still useful.
     check:
       question: Serving reads lists and recent views from stores whose entries last a week. The stream that feeds recent views stops for an hour. What do returning shoppers see?
@@ -659,16 +462,6 @@ points:
     weight: must
     term: precomputation trade-off
     text: The precomputation trade-off gives up freshness for low latency and cost.
-    examples:
-      - I accept day-old similarity for fast serving.
-      - Batch what's slow to change, compute the rest live.
-      - freshness vs. cost
-      - Only ranking is online.
-      - Precomputing is cheap to serve but stale.
-      - It's a hybrid of offline and real time.
-    followUp:
-      - What is your main trade-off?
-      - What did you give up for speed?
     hints:
       - Think about when the work is done.
       - Some results are never read.
@@ -691,16 +484,6 @@ points:
     level: 5
     term: feedback loop
     text: Exploration traffic breaks the feedback loop in which the model learns only from its own choices.
-    examples:
-      - Reserve a slot for exploration.
-      - Popular items get shown more and so stay popular.
-      - bandits to counter exposure bias
-      - Randomize a little traffic for unbiased data.
-      - The model trains on what it chose to show.
-      - Epsilon-greedy keeps the long tail alive.
-    followUp:
-      - How could this system get worse over a year?
-      - What long-term risk do you see?
     hints:
       - The model shapes its own training data.
       - Unseen products get no clicks.
@@ -723,16 +506,6 @@ points:
     level: 5
     term: ranking cost
     text: The ranking cost grows with requests times candidates, so the shortlist's size is a budget decision.
-    examples:
-      - Inference dominates the bill.
-      - Rank fewer candidates on Prime Day.
-      - cost = QPS x shortlist x model
-      - Add a light pre-ranker to save GPUs.
-      - Weigh the sales lift against serving cost.
-      - Distill the model to cut spend.
-    followUp:
-      - Where does the money go?
-      - What would you turn down at a peak?
     hints:
       - One stage does work per product.
       - The last candidates rarely win.
@@ -748,15 +521,3 @@ points:
         - option: 540 candidates
           why: That needs 162% of the fleet.
       explanation: Tripling the traffic needs 180%, and halving the shortlist brings that to 90%.
-
-twists:
-  - A product goes viral within ten minutes. How does it reach the lists?
-  - A shopper deletes their history. What has to change, and how soon?
-  - Sellers use bots to link their products to best sellers. What do you do?
-
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time a metric improved while the customer's experience got worse.
-  - name: Are Right, A Lot
-    question: Tell me about a time an experiment proved you wrong.
-

@@ -7,9 +7,6 @@ points:
     term: number of drivers
     text: Asks about the number of drivers and how often they send location updates.
     facts: [traffic, users, update-frequency]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you can size this?
     hints:
       - Drivers keep moving.
       - The load is a count multiplied by a frequency.
@@ -23,9 +20,6 @@ points:
     term: exclusive offers
     text: "Asks about exclusive offers: whether a driver can be offered to only one rider at a time."
     facts: [exclusive-offers, consistency]
-    followUp:
-      - Which correctness rules would you like to confirm?
-      - Is there anything that must never happen during matching?
     hints:
       - Think about a street with only one free car.
       - Two people on that street request a ride at once.
@@ -38,9 +32,6 @@ points:
     term: matching criteria
     text: "Asks about the matching criteria: whether the best driver is the nearest, the soonest to arrive or the fairest choice."
     facts: [best-driver]
-    followUp:
-      - What would you ask about the goal of matching?
-      - What do you need to know in order to choose among several cars?
     hints:
       - A river may lie between the rider and the car.
       - Distance and travel time are different things.
@@ -53,9 +44,6 @@ points:
     term: location accuracy
     text: Asks about location accuracy and how long a location stays useful.
     facts: [location-accuracy, retention]
-    followUp:
-      - What would you ask about the location data itself?
-      - Which properties of a position would affect how you store it?
     hints:
       - Think about who needs yesterday's position.
       - Data that expires quickly can be stored cheaply.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: location updates
     text: Drivers send 250,000 location updates per second.
-    examples:
-      - 1M drivers / 4 s = 250k writes per second.
-      - We ingest a quarter of a million GPS pings every second.
-      - Location write QPS is about 250K.
-      - Each driver reports 15 times a minute, so 15 million positions a minute.
-      - The tracking path has to absorb 250,000 updates a second.
-      - 'pings: 1e6 / 4 = 2.5e5 per sec'
     estimates:
       - name: location updates per second
         question: How many location updates arrive per second?
@@ -82,9 +63,6 @@ points:
         unit: per second
         keywords: [location, update, ping, gps, position, write]
         calculation: 1 million drivers ÷ 4 seconds = 250,000 updates per second.
-    followUp:
-      - How much traffic do the drivers generate?
-      - What load comes from the driver apps alone?
     hints:
       - Every online driver reports on a timer.
       - Divide the drivers by the interval.
@@ -97,13 +75,6 @@ points:
     learn: [lesson estimation]
     term: ride requests per second
     text: There are only about 230 ride requests per second on average, so location writes dominate the load.
-    examples:
-      - 20M rides over 86,400 seconds is roughly 230 per second.
-      - Matching is only a couple hundred QPS, maybe 2,300 at peak.
-      - Ride requests are a thousand times rarer than pings.
-      - Bookings average about 230/s, so the location writes are the real problem.
-      - 'rides: 20M/day, ~230 rps'
-      - Trips come to around 14,000 a minute, which is tiny next to the GPS traffic.
     estimates:
       - name: average ride requests per second
         question: How many rides are requested per second on average?
@@ -117,9 +88,6 @@ points:
         unit: per second
         keywords: [peak, rush, evening]
         calculation: 230 per second × 10 = 2,300 per second.
-    followUp:
-      - How much traffic do the riders generate?
-      - How does the load from riders compare with the rest?
     hints:
       - Start from the rides per day.
       - A day has 86,400 seconds.
@@ -130,13 +98,6 @@ points:
     weight: should
     term: memory footprint
     text: The latest location of every driver has a memory footprint of only about 100 MB.
-    examples:
-      - 1M drivers times 100 bytes is 100 MB.
-      - The whole live map is about a hundred megs.
-      - Current positions fit in RAM on one box, so we shard for throughput and not size.
-      - Only 0.1 GB of location state.
-      - Even with index overhead, the positions take a few hundred megabytes.
-      - 'working set: 1e6 x 100 B = 100 MB'
     estimates:
       - name: size of the latest locations
         question: How much space does the latest location of every driver take, before replication?
@@ -144,9 +105,6 @@ points:
         unit: bytes
         keywords: [memory, ram, size, space, fit]
         calculation: 1 million drivers × 100 bytes = 100 MB.
-    followUp:
-      - How much state do you need in order to know where everyone is?
-      - How large is the data that matching searches?
     hints:
       - Only the newest position counts.
       - Multiply the drivers by the size of one record.
@@ -158,18 +116,8 @@ points:
     weight: should
     term: persistent connection
     text: Drivers keep a persistent connection that carries their locations up and offers down.
-    examples:
-      - The driver app holds a WebSocket to our gateway.
-      - We push the offer over the same socket that sends GPS pings.
-      - A bidirectional gRPC stream connects each driver to the backend.
-      - Drivers stay connected over MQTT, so dispatch can reach them instantly.
-      - 'No polling: one long-lived channel per driver for updates and offers.'
-      - A registry maps each driver to the gateway that holds their connection so we can push to them.
     alternatives:
       - Locations are sent by HTTP POST, and offers arrive by server-sent events or long polling.
-    followUp:
-      - How does a driver find out about a ride?
-      - How do the driver app and the backend communicate?
     hints:
       - An offer is valid for only a few seconds.
       - The phone already talks to you constantly.
@@ -192,18 +140,8 @@ points:
     weight: should
     term: idempotency key
     text: A ride request carries an idempotency key, so that a retry returns the same ride and doesn't send a second car.
-    examples:
-      - POST /rides takes a client-generated request ID that we deduplicate on.
-      - If the rider double taps, they get the existing ride back.
-      - Creating a ride is idempotent, because mobile clients retry.
-      - The app sends a UUID with the booking and reuses it after a timeout.
-      - Idempotency-Key header on ride creation.
-      - We store the request token with the trip, so a resend can't book twice.
     alternatives:
       - A unique constraint allows one active ride per rider, and a repeated request returns that ride.
-    followUp:
-      - The rider's request times out on a weak signal. What happens next?
-      - How does your API behave when the app sends the same request twice?
     hints:
       - The first request may have succeeded.
       - The server needs to recognize a repeat.
@@ -227,18 +165,8 @@ points:
     weight: must
     term: in-memory location store
     text: Keep only each driver's latest location, in an in-memory location store, and overwrite it with every update.
-    examples:
-      - Driver positions go in Redis with a short TTL.
-      - Locations are ephemeral, so they never touch the disk.
-      - Each ping overwrites the previous one in an in-memory map.
-      - I'd use ElastiCache for live locations because a database can't take 250k writes a second cheaply.
-      - Latest position only, held in RAM, expires after 30 s.
-      - There's no point persisting something that is obsolete in four seconds.
     alternatives:
       - Each matching server holds the locations for its own area in process memory.
-    followUp:
-      - Where do the location updates go?
-      - What kind of store would you choose for driver positions, and why?
     hints:
       - Consider how long each value is useful.
       - If you lost them all, the drivers would soon tell you again.
@@ -263,18 +191,8 @@ points:
     learn: [lesson geospatial]
     term: geospatial index
     text: A geospatial index divides the map into cells, so a search reads only the rider's cell and its neighbors.
-    examples:
-      - Bucket drivers by geohash and query the surrounding cells.
-      - I'd use H3 hexagons and search the rings around the pickup.
-      - Redis GEOSEARCH returns the drivers within a radius.
-      - A quadtree narrows the search to the nearby region.
-      - Lay a grid over the city and keep a set of driver IDs per square.
-      - S2 cell ID -> list of available drivers.
     alternatives:
       - An R-tree or k-d tree answers nearest-neighbor queries.
-    followUp:
-      - How do you find the drivers near a rider?
-      - A million cars are on the map. How do you get to a short list?
     hints:
       - Most drivers are nowhere near this rider.
       - Group drivers by area.
@@ -297,18 +215,8 @@ points:
     weight: must
     term: conditional write
     text: A conditional write moves a driver from available to offered, so only one rider can reserve them.
-    examples:
-      - UPDATE drivers SET status = 'offered' WHERE id = ? AND status = 'available'.
-      - Compare-and-set on the driver's state, and the loser tries another car.
-      - Lock the driver with SET NX before sending the offer.
-      - A DynamoDB condition expression prevents double-booking.
-      - The driver is a state machine (available, offered, on trip) with atomic transitions.
-      - SELECT FOR UPDATE on the driver row so that two matchers can't both assign him.
     alternatives:
       - A single-threaded dispatcher owns each driver and makes all of that driver's assignments in order.
-    followUp:
-      - Two riders request a car on the same street at the same moment. What happens?
-      - How does matching stay correct with many matchers running?
     hints:
       - Both searches return the same driver.
       - Checking and changing the driver's state must be one step.
@@ -331,18 +239,8 @@ points:
     weight: should
     term: ETA ranking
     text: Shortlist drivers by distance, then apply ETA ranking by road to the shortlist.
-    examples:
-      - Take the closest 20 and ask the routing service for their drive times.
-      - Straight-line distance is only a prefilter, and we sort by ETA.
-      - The nearest car may be across the river, so score by time to pickup.
-      - 'Two phases: cheap candidate retrieval, then traffic-aware ranking.'
-      - Call the maps API only for the top few candidates.
-      - Pick whoever can get there soonest on the road network.
     alternatives:
       - Rank with a precomputed table of travel times between cells.
-    followUp:
-      - You have a list of nearby cars. How do you choose one?
-      - What decides which driver gets the offer?
     hints:
       - Cars follow roads.
       - The accurate measure is too expensive to compute for everyone.
@@ -365,13 +263,6 @@ points:
     weight: misconception
     term: full scan
     text: A full scan can compute the distance to every driver and sort the results.
-    examples:
-      - I'll calculate the haversine distance to all drivers and take the minimum.
-      - SELECT * FROM drivers ORDER BY distance LIMIT 10 is good enough.
-      - Loop over the available cars and keep the closest.
-      - Just scan the table and sort by how far each one is.
-      - Ordinary indexes on lat and long make the distance sort fast.
-      - For each request, compare the rider's coordinates with each driver's.
     advice: Narrow the search by area first, because a scan does a million calculations per request.
     check:
       question: A table of 1 million drivers has B-tree indexes on latitude and on longitude. What does ORDER BY haversine(driver, rider) LIMIT 10 do?
@@ -390,13 +281,6 @@ points:
     weight: misconception
     term: durable location updates
     text: Matching needs durable location updates, each committed to a database before it is used.
-    examples:
-      - Each GPS ping is an UPDATE on the drivers table in Postgres.
-      - We can't lose any location, so write them all to MySQL first.
-      - I'll save each position in DynamoDB and match from there.
-      - Locations need ACID guarantees just like trips.
-      - Write through to the database on every ping so the cache is never ahead.
-      - Keep live coordinates in the same SQL database as the rides.
     advice: Separate disposable locations from durable trips, because durable location writes cost a lot and protect nothing.
     check:
       question: Drivers report every 4 seconds, and matching uses an in-memory index. A teammate wants to commit each report to a replicated database first. When the index crashes, what does that gain?
@@ -416,16 +300,6 @@ points:
     weight: must
     term: offer timeout
     text: An offer timeout of a few seconds moves the offer to the next driver, and a late acceptance is rejected.
-    examples:
-      - The driver has 10 seconds, then we go down the list.
-      - Put a TTL on the offer and try the next candidate when it lapses.
-      - An accept succeeds only if that offer ID is still the current one.
-      - If there's no response, release the driver and dispatch someone else.
-      - A Step Functions timeout moves the request on to another driver.
-      - Late accepts get a 409 because the ride has been reoffered.
-    followUp:
-      - A driver gets an offer and never answers. What happens?
-      - What does the rider experience if the chosen driver is in a tunnel?
     hints:
       - The rider can't wait forever.
       - The first driver may still answer after you have moved on.
@@ -449,18 +323,8 @@ points:
     weight: must
     term: hot cell
     text: Partition the map across servers by area, and split a hot cell such as a stadium into smaller ones.
-    examples:
-      - Shard by city, and subdivide dense areas.
-      - Use a finer H3 resolution downtown and around airports.
-      - When a cell gets too busy, break it into four and spread them over nodes.
-      - Geo-sharding creates hot spots after a concert, so cell size must adapt.
-      - Each region goes to its own server, with big cities split further.
-      - Rebalance the geohash ranges when one partition overheats.
     alternatives:
       - Replicate a hot cell to several nodes and spread its searches across them.
-    followUp:
-      - A game ends, and 40,000 people want a ride from one place. What happens to your servers?
-      - How do you spread the load when demand is concentrated?
     hints:
       - Load follows people and not land area.
       - The units that you partition by need not be the same size.
@@ -484,16 +348,6 @@ points:
     weight: should
     term: update throttling
     text: Use update throttling to skip updates from drivers who have barely moved, and smooth bursts before they reach the index.
-    examples:
-      - Parked cars can report every 20 seconds instead of every 4.
-      - The phone sends a position only after moving 25 meters.
-      - Adapt the ping rate to the driver's speed.
-      - Coalesce updates per driver and write them in batches.
-      - Drop unchanged coordinates at the gateway and just refresh the heartbeat.
-      - Buffer GPS bursts in a stream and apply only the newest.
-    followUp:
-      - How could you reduce the load from location updates?
-      - Do all of those updates deserve the same treatment?
     hints:
       - Half of the drivers are parked.
       - The phone knows whether anything has changed.
@@ -517,16 +371,6 @@ points:
     level: 4
     term: batch matching
     text: Collect requests for about two seconds and use batch matching, which lowers the total pickup time.
-    examples:
-      - Greedy matching is only locally optimal, so I'd match in short windows.
-      - Every couple of seconds, solve a bipartite assignment for the area.
-      - Run the Hungarian algorithm over waiting riders and free drivers.
-      - Hold requests briefly and minimize the overall ETA.
-      - First come, first served can take the only car that another rider could use.
-      - Batched dispatch, 2 s window, min-cost matching.
-    followUp:
-      - How could you shorten pickup times across a busy neighborhood?
-      - Is the best choice for each rider also the best for all of them?
     hints:
       - One rider's choice limits the next rider's options.
       - A short wait lets you see several requests together.
@@ -548,13 +392,6 @@ points:
     weight: misconception
     term: driver availability
     text: Search results show true driver availability, so the matcher can assign a driver directly.
-    examples:
-      - The index holds only free drivers, so there is no race.
-      - Redis is single-threaded, so two riders can't get the same driver.
-      - Take the first result, assign it and remove it from the set afterward.
-      - Two requests for the same car are too unlikely to matter.
-      - We don't need locking because busy drivers are filtered out of the query.
-      - If the cache says available, we just book them.
     advice: Treat search results as candidates, because a driver can be taken between your search and your assignment.
     check:
       question: A Redis set holds only free drivers. Each matcher runs GEOSEARCH, offers the ride to the first result and then removes that driver. Can two riders get the same driver?
@@ -573,13 +410,6 @@ points:
     weight: misconception
     term: sharding by driver ID
     text: Sharding by driver ID scales the location index's searches as well as it scales writes.
-    examples:
-      - Hash on driver_id so that the load is even, and searches scale too.
-      - I'd partition the geo index by driver ID.
-      - Consistent hashing on the driver spreads all the queries across nodes.
-      - Shard locations by user ID like any other table.
-      - Driver ID mod N picks the node, so a nearby query hits just one.
-      - With driver-keyed shards, adding nodes reduces each node's search traffic.
     advice: Partition the index by area, because a search has a location and would otherwise go to every shard.
     learn: [lesson sharding, question index-local-or-global]
     check:
@@ -600,18 +430,8 @@ points:
     weight: must
     term: index rebuild
     text: If an index server dies, another takes over its cells and completes an index rebuild within seconds from incoming updates.
-    examples:
-      - The next round of pings repopulates the cache.
-      - Location state is self-healing, since drivers report every 4 seconds.
-      - Reassign the dead node's cells and let them refill.
-      - No backup needed for Redis; it's warm again after one update interval.
-      - A standby takes over the city and learns the positions from new reports.
-      - Losing the geo index costs us a few seconds of matching.
     alternatives:
       - A replica of each index shard is promoted when its primary fails.
-    followUp:
-      - The server that holds a city's locations dies. What happens?
-      - How do you recover from losing the position data?
     hints:
       - Think about where that data came from.
       - It is about to be sent again.
@@ -635,16 +455,6 @@ points:
     weight: must
     term: durable trip storage
     text: Trips and assignments go to durable trip storage in a replicated database, because they must survive any failure.
-    examples:
-      - Rides go in Postgres with a Multi-AZ standby.
-      - Persist the match before confirming it to either side.
-      - Trip state lives in DynamoDB, so a matcher crash loses nothing.
-      - Who is driving whom must be on disk and replicated.
-      - The trips table is the system of record, with synchronous replication.
-      - After a restart we reload active rides from the database.
-    followUp:
-      - Which data here can you not afford to lose?
-      - What happens to rides in progress when servers crash?
     hints:
       - Someone is sitting in a car right now.
       - The two kinds of data need different guarantees.
@@ -668,16 +478,6 @@ points:
     weight: should
     term: time to match
     text: Monitor the time to match and the match rate for each city.
-    examples:
-      - Alarm on p95 wait for a driver, per city.
-      - Track the share of requests that end without a car in each market.
-      - Global averages hide a local outage, so slice the metrics by region.
-      - Dashboards show request-to-accept latency by city.
-      - Page when offer timeouts jump in one area.
-      - 'Key SLI: match success rate per metro.'
-    followUp:
-      - How would you know that the service is unhealthy?
-      - What would you put on the on-call dashboard?
     hints:
       - Think about what a rider notices.
       - A worldwide average can look fine during a local outage.
@@ -701,16 +501,6 @@ points:
     level: 4
     term: backoff and jitter
     text: Drain gateways gradually and have apps reconnect with backoff and jitter, which avoids a reconnect storm.
-    examples:
-      - When a gateway dies, clients wait a random delay before reconnecting.
-      - Exponential backoff with jitter on the driver's socket.
-      - Deploys drain connections a few percent at a time.
-      - Rate limit handshakes so a thundering herd can't take down the other gateways.
-      - Keep spare connection capacity and stagger the reconnects.
-      - Avoid 300k simultaneous TLS handshakes by randomizing retries.
-    followUp:
-      - What happens when you lose or redeploy the servers that drivers connect to?
-      - A third of the drivers are disconnected at once. What comes next?
     hints:
       - They all notice at the same moment.
       - A handshake costs far more than an update.
@@ -734,16 +524,6 @@ points:
     level: 5
     term: blast radius
     text: Run groups of cities as independent stacks with staged deployments, which limits the blast radius of a failure.
-    examples:
-      - Use a cell-based architecture with a few cities per cell.
-      - Each metro has a home Region and shares nothing with the others.
-      - Roll out to one small market first, then in waves.
-      - A bad deploy should take down one group of cities at most.
-      - Rides are local, so there's no global database on the matching path.
-      - A thin router maps each city to its own isolated stack.
-    followUp:
-      - How do you keep one failure from becoming a worldwide outage?
-      - How would you organize this system across hundreds of cities?
     hints:
       - Rides rarely cross between cities.
       - Redundant servers still share software and data stores.
@@ -767,16 +547,6 @@ points:
     weight: must
     term: consistency trade-off
     text: The main consistency trade-off is that locations may be seconds old so that they are cheap, while assignments stay exact.
-    examples:
-      - I accepted stale positions in exchange for write throughput.
-      - AP for locations, CP for assignments.
-      - We gave up durability of GPS data to keep it fast and cheap.
-      - Eventual consistency is fine for the map but not for the match.
-      - The chosen car may not be the very nearest, but it's never double-booked.
-      - Approximate where, exact who.
-    followUp:
-      - What did you give up in this design?
-      - Where did you accept imprecision, and where did you refuse it?
     hints:
       - There are two kinds of data.
       - Compare the cost of being wrong about each.
@@ -800,16 +570,6 @@ points:
     weight: should
     term: concentrated demand
     text: The bottleneck is concentrated demand, such as a stadium in the rain, where many requests compete for a few drivers.
-    examples:
-      - The weakest part is a surge in one neighborhood.
-      - I'd worry most about New Year's Eve downtown.
-      - Contention on the same few drivers is what breaks first.
-      - My biggest risk is an airport or concert overwhelming one shard.
-      - With more time, I'd load test a localized spike.
-      - Average load is easy, and the local peak is the weak spot.
-    followUp:
-      - Which part of your design worries you most?
-      - What would break first on your worst night?
     hints:
       - The total load is not the problem.
       - Picture everyone in one place.
@@ -833,16 +593,6 @@ points:
     level: 5
     term: switchback experiments
     text: Evolve the matching algorithm with shadow runs and switchback experiments, because riders in one city share the same drivers.
-    examples:
-      - Run the new matcher in shadow mode before it makes real offers.
-      - Alternate algorithms by city and time window to compare them.
-      - A per-rider A/B test is biased because both arms compete for the same cars.
-      - Replay recorded demand in a simulator to evaluate dispatch changes.
-      - Use switchback tests with pickup time and cancellations as guardrails.
-      - Randomize the experiment by market and not by user.
-    followUp:
-      - How would you know that a new matching algorithm is better?
-      - How would you evaluate a change to dispatch in production?
     hints:
       - One rider's match affects other riders.
       - Think about what you randomize.
@@ -858,15 +608,3 @@ points:
         - option: Each matcher gets the riders who prefer it
           why: The clock assigns riders, and they don't know which matcher is running.
       explanation: A match affects supply for a whole trip, so slots must be long enough for that carryover to fade.
-
-twists:
-  - Two riders who are going the same way can now share a car. What changes?
-  - Drivers discover that prices rise if they all go offline together. How would you detect and handle that?
-  - A city requires a record of where every car was at any time. How do you provide it without slowing down matching?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time when two groups of customers wanted opposite things.
-  - name: Bias for Action
-    question: Tell me about a time you had to make a decision with outdated or incomplete data.
-  - name: Success and Scale Bring Broad Responsibility
-    question: Tell me about a time something you built had a side effect that you didn't intend.

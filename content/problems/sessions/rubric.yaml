@@ -6,9 +6,6 @@ points:
     term: read-to-write ratio
     text: Asks about the traffic and the read-to-write ratio.
     facts: [traffic, read-write-ratio, users]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers would shape your design?
     hints:
       - Sessions are checked and sessions are changed.
       - One happens far more often than the other.
@@ -21,9 +18,6 @@ points:
     term: logout latency
     text: Asks about logout latency, or how quickly a logout must take effect.
     facts: [revocation, consistency]
-    followUp:
-      - What would you ask about the end of a session?
-      - Which security requirement could shape the design?
     hints:
       - Someone's laptop has been stolen.
       - Ask how long it may keep working.
@@ -36,9 +30,6 @@ points:
     term: Regional outage
     text: Asks where the users are and what must survive a Regional outage.
     facts: [geography, region-failure, durability, availability]
-    followUp:
-      - What would you ask about "global"?
-      - What do you need to know about the worst outage that we plan for?
     hints:
       - Distance costs time.
       - Ask what may be lost and how long recovery may take.
@@ -50,9 +41,6 @@ points:
     term: session expiration
     text: Asks what a session holds and about session expiration.
     facts: [lifetime, contents, data-size, retention]
-    followUp:
-      - What would you ask about a session itself?
-      - What do you need to know to size the store?
     hints:
       - Most people never log out.
       - Size and lifetime together give the total.
@@ -64,13 +52,6 @@ points:
     learn: [lesson estimation]
     term: session checks per second
     text: Forty billion requests a day average about 460,000 session checks per second.
-    examples:
-      - 200M users times 200 requests is 40 billion a day, about 460K a second.
-      - Average QPS is nearly half a million.
-      - 40B / 86,400 ≈ 463k lookups/s.
-      - Every request validates, so roughly 400 to 500 thousand reads each second.
-      - About 460K TPS on average, and double that at peak.
-      - Each Region averages around 230,000 checks a second.
     estimates:
       - name: average request rate
         question: How many session checks are there per second on average, worldwide?
@@ -78,9 +59,6 @@ points:
         unit: per second
         keywords: [average, reads, checks, lookups, validations, qps]
         calculation: 200 million users × 200 requests ÷ 86,400 seconds ≈ 460,000 per second.
-    followUp:
-      - How often is the store called?
-      - What is the read load?
     hints:
       - Every request needs it.
       - Divide the daily total by 86,400.
@@ -91,13 +69,6 @@ points:
     weight: should
     term: writes per second
     text: At the peak, only about 10,000 writes per second need to be replicated.
-    examples:
-      - 1% of a million is 10K writes a second.
-      - Replication carries ten thousand changes per second, around 5 MB/s.
-      - Logins, refreshes and logouts total 10,000/s at peak.
-      - Cross-region traffic is just the 10k updates each second.
-      - Write QPS is a hundredth of reads, so about 10K.
-      - Each side ships about 5,000 mutations a second to the other.
     estimates:
       - name: peak write rate
         question: How many session writes are there per second at the peak, worldwide and before replication?
@@ -105,9 +76,6 @@ points:
         unit: per second
         keywords: [writes, write, updates, changes, replication]
         calculation: 1 million requests per second × 1% = 10,000 writes per second.
-    followUp:
-      - How much has to travel between the Regions?
-      - How often do sessions change?
     hints:
       - Reads can stay where they are.
       - Apply the share of writes to the peak.
@@ -119,13 +87,6 @@ points:
     learn: [lesson estimation]
     term: memory footprint
     text: All sessions have a memory footprint of about 100 GB, so each Region can hold a full copy in memory.
-    examples:
-      - 200M × 500 bytes = 100 GB.
-      - The whole dataset is about a hundred gigs and fits in RAM.
-      - At 1 KB each it's 200 GB, a small Redis cluster.
-      - Storage is tiny, so throughput sets the node count.
-      - 100 GB per copy, so every region can have everything.
-      - Sessions total a tenth of a terabyte.
     estimates:
       - name: size of all sessions
         question: How much space does one copy of all live sessions take?
@@ -133,9 +94,6 @@ points:
         unit: bytes
         keywords: [memory, storage, ram, data, size, total]
         calculation: 200 million sessions × 500 bytes = 100 GB.
-    followUp:
-      - How much data is there?
-      - How large is the store?
     hints:
       - Count the sessions that are live at once.
       - Multiply by the size of one.
@@ -146,18 +104,8 @@ points:
     weight: must
     term: random session ID
     text: A login returns a new, long, random session ID, which the browser keeps in a Secure, HttpOnly cookie.
-    examples:
-      - POST /sessions returns an opaque 128-bit token from a CSPRNG.
-      - Set-Cookie with HttpOnly, Secure and SameSite.
-      - The ID is unguessable and says nothing about the user.
-      - Issue a fresh session ID at login to prevent fixation.
-      - The client holds only a bearer token that scripts can't read.
-      - Generate 32 secure random bytes and send them as a cookie over TLS.
     alternatives:
       - A short-lived signed access token together with a random refresh token that is stored on the server.
-    followUp:
-      - What does the client get when it logs in?
-      - What does a request present to prove who it is?
     hints:
       - Whoever has it is the user.
       - Think about guessing it and about stealing it.
@@ -179,16 +127,6 @@ points:
     weight: should
     term: server-side revocation
     text: The logout call performs server-side revocation of the session, in addition to clearing the cookie.
-    examples:
-      - DELETE /sessions/current invalidates the record.
-      - Sign-out marks the token as revoked in the store.
-      - Removing the cookie isn't enough, since a copy would still work.
-      - The API has create, validate and revoke.
-      - Logout kills the server-side state and is idempotent.
-      - On logout we add the refresh token to a denylist.
-    followUp:
-      - What does logging out actually do?
-      - Which calls does your API have besides logging in?
     hints:
       - The browser may not have the only copy.
       - The server decides what is valid.
@@ -210,16 +148,6 @@ points:
     weight: must
     term: session TTL
     text: Sessions are key-value records, keyed by a hash of the session ID, with an expiration time and a session TTL for cleanup.
-    examples:
-      - Redis key session:{id} holds the user ID and expires automatically.
-      - A DynamoDB table partitioned by token hash, with a TTL attribute.
-      - One lookup by session ID returns userId, createdAt and expiresAt.
-      - Store only the SHA-256 of the token, so a leak is useless.
-      - Simple KV, sharded by session key, and old entries age out.
-      - Validate the expiry field on read and let the store clean up later.
-    followUp:
-      - What do you store for each session, and under which key?
-      - How do old sessions go away?
     hints:
       - There is one dominant query.
       - Most people never log out.
@@ -243,16 +171,6 @@ points:
     level: 4
     term: global logout
     text: A per-user index or generation number makes a global logout of all devices possible.
-    examples:
-      - Keep a set of session IDs for each user.
-      - Bump a session epoch on the user, and older sessions become invalid.
-      - A GSI on userId lists their logins so we can revoke them.
-      - Store a not-valid-before time per account.
-      - A password change increments the token version.
-      - For sign out everywhere, we need a lookup from user to sessions.
-    followUp:
-      - A user changes their password after a break-in. What happens to their other sessions?
-      - Which queries do you need besides a lookup by ID?
     hints:
       - You know the user but not the session IDs.
       - One value per user could invalidate all of them.
@@ -275,18 +193,8 @@ points:
     weight: must
     term: stateless web servers
     text: Stateless web servers look up sessions in a shared, sharded in-memory store.
-    examples:
-      - Any app server can validate against the Redis cluster.
-      - Externalize session state instead of using sticky sessions.
-      - ElastiCache, sharded by session ID, with a replica per shard.
-      - Keep nothing in the web tier, so that instances can come and go.
-      - A central key-value store in each region serves all the front ends.
-      - Middleware reads the cookie and fetches the session from DynamoDB.
     alternatives:
       - Servers verify short-lived signed tokens locally and use the store only to refresh them.
-    followUp:
-      - Where does a session live?
-      - What happens when a request arrives with a cookie?
     hints:
       - The next request may reach a different server.
       - Servers are replaced on every deployment.
@@ -309,16 +217,6 @@ points:
     weight: must
     term: active-active Regions
     text: Active-active Regions each validate sessions against their own full copy.
-    examples:
-      - Every region has all the sessions, so reads never cross the ocean.
-      - Route users to the nearest region and read locally.
-      - DynamoDB global tables give each side a local replica.
-      - A 70 ms round trip breaks the SLO, so the data must be near the web tier.
-      - Both sites serve traffic from their own Redis.
-      - Multi-master across US and EU with local lookups.
-    followUp:
-      - A user in Paris loads a page. Where is the session checked?
-      - How do you meet the latency target on both continents?
     hints:
       - Compare the round trip with the target.
       - The dataset is small.
@@ -341,18 +239,8 @@ points:
     weight: must
     term: asynchronous replication
     text: Writes commit locally and use asynchronous replication, so a Regional failure loses only the last moments of changes.
-    examples:
-      - Log in locally and ship the change to the other region in the background.
-      - A queue carries creates and logouts across regions.
-      - Eventual consistency between sites, with an RPO of about a second.
-      - No user waits for the cross-region write.
-      - Stream session changes both ways through Kafka.
-      - Async replication, so the newest logins may be lost in a disaster.
     alternatives:
       - Replicate logins and logouts synchronously, and accept that those few requests are slower.
-    followUp:
-      - How does a session get to the other Region?
-      - What does a login wait for?
     hints:
       - Waiting costs a round trip and ties the Regions together.
       - Consider what a lost login costs.
@@ -375,13 +263,6 @@ points:
     weight: misconception
     term: sticky sessions
     text: With sticky sessions, it is safe to keep each session in one web server's memory.
-    examples:
-      - The load balancer pins each user, so sessions can stay in process.
-      - Session affinity means we need no shared store.
-      - Just keep a hash map on the app server.
-      - If a server dies, the load balancer moves its sessions.
-      - IP hashing keeps everyone logged in.
-      - Sticky cookies give us high availability for free.
     advice: Don't rely on affinity for correctness, because it routes requests without copying any state.
     learn: [question stateless-session]
     check:
@@ -401,16 +282,6 @@ points:
     weight: must
     term: tombstone
     text: A logout writes a tombstone that wins over any other update, so replication can't bring the session back.
-    examples:
-      - Mark it revoked rather than deleting it.
-      - Revocation always beats a concurrent refresh.
-      - Last writer wins could resurrect a logged-out session, so revoked is a terminal state.
-      - Keep a deletion marker until the session would have expired.
-      - Store revocations under a separate key that refreshes never touch.
-      - A late replicated update must not undo a sign-out.
-    followUp:
-      - One Region ends a session while the other extends it. What is the result?
-      - How do you resolve conflicting writes to a session?
     hints:
       - The later write isn't necessarily the one that should win.
       - A deleted record leaves nothing to compare with.
@@ -433,18 +304,8 @@ points:
     weight: must
     term: home Region
     text: If a session isn't found locally, the server checks its home Region before treating the user as logged out.
-    examples:
-      - The token says which region issued it, so on a miss we ask there.
-      - Fall back to the origin region when replication hasn't caught up.
-      - Read-your-writes after login through a remote lookup on a miss.
-      - A brand-new session may not be here yet, so fetch it from the other side.
-      - Pin the user to the login region for the first few seconds.
-      - Only a local miss pays for the cross-region call.
     alternatives:
       - Route a user to the Region that created the session until it has replicated.
-    followUp:
-      - A user logs in, and the next request reaches the other Region. What happens?
-      - What does it mean when a session isn't found?
     hints:
       - The request can be faster than replication.
       - The token could say where it came from.
@@ -467,16 +328,6 @@ points:
     weight: should
     term: sliding expiration
     text: The sliding expiration is renewed only occasionally, so that reads don't turn into replicated writes.
-    examples:
-      - Only bump lastSeen if it's more than a few minutes old.
-      - Don't touch the TTL on every request.
-      - Debounce session refreshes.
-      - Extend lazily, when half the idle window has passed.
-      - Updating the expiry each time would mean a million writes a second.
-      - Coarse-grained activity timestamps keep the write rate at 1%.
-    followUp:
-      - How does an active user's session stay alive?
-      - What does an ordinary request write?
     hints:
       - Renewing is a write, and writes are replicated.
       - The idle limit needn't be exact.
@@ -498,13 +349,6 @@ points:
     weight: misconception
     term: JWT
     text: A long-lived JWT needs no server-side state and can still be revoked at logout.
-    examples:
-      - Use JWTs, so we need no store, and logout just deletes the token.
-      - Stateless tokens can be invalidated instantly.
-      - A 30-day signed token solves multi-region with no downside.
-      - On logout, the server expires the JWT.
-      - The signature check tells us if the user has signed out.
-      - Revoking the refresh token immediately kills the access token.
     advice: Keep signed tokens short-lived or check a denylist, because a signature can't reflect a later logout.
     learn: [question logout-everywhere]
     check:
@@ -524,13 +368,6 @@ points:
     weight: misconception
     term: logout propagation
     text: In a multi-Region database with asynchronous replication, logout propagation is immediate everywhere.
-    examples:
-      - Global tables keep all regions in sync instantly.
-      - With ConsistentRead, the other region always sees the logout.
-      - Active-active Redis is strongly consistent.
-      - Managed replication means there's no lag to think about.
-      - Once the delete returns, it's gone worldwide.
-      - We get local write latency and global consistency together.
     advice: State the replication lag, because a write that doesn't wait for another Region can't be visible there yet.
     learn: [question mrsc-versus-mrec]
     check:
@@ -551,16 +388,6 @@ points:
     level: 4
     term: revocation deadline
     text: Any caching of validated sessions must fit within the revocation deadline, together with the replication lag.
-    examples:
-      - Web servers can cache a session for ten seconds, well under the one-minute limit.
-      - Cache TTL plus replication lag has to stay below 60 s.
-      - Access tokens live for 30 seconds so that logout still works in time.
-      - An in-process cache cuts reads but delays sign-out.
-      - I budget the minute between propagation and local caching.
-      - Push invalidations to the app servers, with a short TTL as a backstop.
-    followUp:
-      - Could you avoid a lookup on every request?
-      - What would it cost to remember a validation for a while?
     hints:
       - A page load makes many requests with one session.
       - Delays along the way add up.
@@ -582,18 +409,8 @@ points:
     weight: must
     term: DNS failover
     text: Health checks trigger a DNS failover to the surviving Region, which already has the sessions.
-    examples:
-      - Route 53 health checks shift users to the healthy region.
-      - RTO is detection time plus the DNS TTL.
-      - Global Accelerator moves traffic, and the sessions are already there.
-      - If us-east-1 dies, Europe takes over and nobody logs in again.
-      - Keep the TTL at 60 seconds so clients move quickly.
-      - Evacuate the region at the routing layer.
     alternatives:
       - An anycast load balancer moves traffic without waiting for DNS caches.
-    followUp:
-      - An entire Region goes dark. What do its users experience?
-      - How do users reach a working Region, and how long does it take?
     hints:
       - Something has to notice first.
       - Clients remember the old address for a while.
@@ -616,16 +433,6 @@ points:
     weight: must
     term: failover capacity
     text: Each Region has the failover capacity for the entire load in advance, so it normally runs below 50%.
-    examples:
-      - Provision both sides for 100% of global traffic.
-      - "Static stability: don't count on autoscaling during a failover."
-      - Run at under half utilization so one region can absorb the other.
-      - The survivor's load doubles, so it needs 2x headroom.
-      - Pre-scale the cache and web fleet for a region loss.
-      - Load test one region at the full million a second.
-    followUp:
-      - What happens to the healthy Region when the other one fails?
-      - How large is each Region?
     hints:
       - Its traffic changes within a minute or two.
       - New machines take longer than that.
@@ -649,16 +456,6 @@ points:
     level: 4
     term: replication lag
     text: An alarm watches the replication lag, and sensitive actions fail closed when revocations may be out of date.
-    examples:
-      - Send a heartbeat through the pipeline and page if it's 30 seconds old.
-      - During a partition, browsing continues but payments need re-authentication.
-      - Lag is a security metric, since it delays logouts.
-      - A canary logs out in one region and checks the other.
-      - If the replica is stale, check the home region for high-risk operations.
-      - Monitor the age of the oldest unreplicated change.
-    followUp:
-      - Both Regions are up, but they can't reach each other. What happens?
-      - How do you know that logouts are taking effect in time?
     hints:
       - Every local request still succeeds.
       - Not all actions are equally risky.
@@ -682,16 +479,6 @@ points:
     level: 5
     term: staged rollout
     text: A staged rollout goes to one Region at a time, and mass revocations are guarded, because replication spreads mistakes.
-    examples:
-      - Stagger deployments by region with bake time.
-      - A bad bulk delete would replicate everywhere, so rate limit it.
-      - Replication isn't a backup; keep snapshots too.
-      - Logging everyone out would flatten the login service, so add a safety valve.
-      - Never push config to both regions at once.
-      - The replicator pauses if revocations spike abnormally.
-    followUp:
-      - What could log out every user in both Regions at once?
-      - Which failures does a second Region not protect you from?
     hints:
       - The Regions share code and data.
       - Replication copies bad writes too.
@@ -714,16 +501,6 @@ points:
     weight: must
     term: consistency trade-off
     text: The consistency trade-off is local speed and availability in exchange for a short window in which a revoked session still works.
-    examples:
-      - I chose AP, so a logout takes a moment to spread.
-      - We accept eventual consistency to keep reads local.
-      - The price of low latency is a few seconds of stale validity.
-      - Strong consistency would cost a cross-region round trip.
-      - In a disaster we lose the last second of logins and logouts.
-      - I favored staying up over instant global revocation.
-    followUp:
-      - What did you give up in this design?
-      - What would a security reviewer object to?
     hints:
       - The two copies aren't always the same.
       - Think about which difference is dangerous.
@@ -747,16 +524,6 @@ points:
     level: 5
     term: data residency
     text: With more Regions, each session is kept in a home and a backup Region, which lowers cost and supports data residency.
-    examples:
-      - At five regions I'd stop replicating everything everywhere.
-      - Pair regions within a jurisdiction.
-      - Full-mesh replication grows with every region that we add.
-      - Three regions need only 50% spare instead of 100%.
-      - Keep EU sessions in two EU regions and forward travelers' lookups.
-      - Home plus one failover copy is enough.
-    followUp:
-      - How would the design change with six Regions?
-      - What stops scaling as the company expands?
     hints:
       - Every write now goes to every Region.
       - Most users never leave their continent.
@@ -772,17 +539,3 @@ points:
         - option: 33%
           why: The partner takes one extra Region's load and not two.
       explanation: Pairs reduce storage and replication, but each Region still needs room to double its traffic.
-
-twists:
-  - A logout must now take effect everywhere within one second. What changes?
-  - European session data may no longer leave Europe. How do you survive a Regional failure?
-  - A leak forces you to end all 200 million sessions today. How do you do that safely?
-
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you had to balance security against customer convenience.
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you tested a failover and found that it didn't work.
-  - name: Ownership
-    question: Tell me about a time you were responsible for a service that many other teams depended on.
-

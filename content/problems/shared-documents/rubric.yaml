@@ -6,9 +6,6 @@ points:
     term: convergence
     text: Asks whether concurrent edits need convergence without losing anyone's words.
     facts: [conflicts, consistency]
-    followUp:
-      - What would you ask about people working at the same time?
-      - What does correct behavior mean for this product?
     hints:
       - Two people type in the same place at once.
       - Ask what each should see afterward.
@@ -23,9 +20,6 @@ points:
     term: concurrent editors
     text: Asks how many concurrent editors share one document and how many documents are open.
     facts: [editors, traffic, users]
-    followUp:
-      - What would you like to know about the scale?
-      - Which numbers would shape your design?
     hints:
       - There are two different counts.
       - One is for the whole system, and the other is for one document.
@@ -38,9 +32,6 @@ points:
     term: offline editing
     text: Asks whether offline editing is needed.
     facts: [offline]
-    followUp:
-      - What would you ask about the conditions that people work in?
-      - Is there anything about the clients that you need to know?
     hints:
       - Someone's train enters a tunnel.
       - They don't stop typing.
@@ -53,9 +44,6 @@ points:
     term: edit latency
     text: Asks about the edit latency between people and whether there is a version history.
     facts: [latency, history, cursors]
-    followUp:
-      - What would you ask about how the editor should feel?
-      - What else do users expect besides correct text?
     hints:
       - My own typing and other people's have different needs.
       - People also want to go back to yesterday.
@@ -68,13 +56,6 @@ points:
     learn: [lesson estimation]
     term: keystrokes per second
     text: Ten million open documents produce about 2 million keystrokes per second, which batching reduces to 500,000 edits.
-    examples:
-      - 10M docs with a keystroke every 5 seconds is 2M a second.
-      - Batching four characters at a time gives 500K ops per second.
-      - We get millions of tiny changes a second, so clients should bundle them.
-      - Write QPS is about half a million after debouncing.
-      - 2M keystrokes/s ÷ 4 = 500k requests/s.
-      - "It's write-heavy: hundreds of thousands of operations every second."
     estimates:
       - name: keystroke rate
         question: How many keystrokes are typed per second at the peak, before batching?
@@ -88,9 +69,6 @@ points:
         unit: per second
         keywords: [edits, requests, operations, ops, batches, qps, writes]
         calculation: 2 million keystrokes ÷ 4 per edit = 500,000 edits per second.
-    followUp:
-      - How many changes do you receive per second?
-      - What is the write load?
     hints:
       - People think more than they type.
       - Not every character has to be sent alone.
@@ -103,13 +81,6 @@ points:
     learn: [lesson estimation]
     term: server count
     text: For the server count, each document is small and independent, so it fits on one server, and about 1,000 servers share them all.
-    examples:
-      - 10M open docs at 10K per host is 1,000 servers.
-      - A single document easily fits in one process's memory.
-      - Documents are independent, so we shard them over about a thousand machines.
-      - Even 100 editors make only a few hundred ops a second, which one box handles.
-      - 10,000 docs × 50 KB is just 500 MB per node.
-      - The scale comes from the number of documents rather than the size of any one.
     estimates:
       - name: number of document servers
         question: How many servers does it take to hold all the open documents?
@@ -117,9 +88,6 @@ points:
         unit: count
         keywords: [servers, machines, hosts, instances, nodes]
         calculation: 10 million documents ÷ 10,000 per server = 1,000 servers.
-    followUp:
-      - How many machines do you need, and how does the work divide?
-      - Does any one document need more than one machine?
     hints:
       - A hundred people fit in one room.
       - There are ten million rooms.
@@ -130,13 +98,6 @@ points:
     weight: should
     term: write throughput
     text: Storing only the edits takes about 50 MB per second of write throughput.
-    examples:
-      - 500K ops at 100 bytes is 50 MB/s.
-      - The op log grows by up to 4 TB a day.
-      - Deltas cost 50 megabytes a second, while whole documents would be 25 GB/s.
-      - Ingest bandwidth is only tens of MB per second.
-      - That's 180 GB an hour of history at the peak.
-      - Small operations keep the disk writes around 50 MB each second.
     estimates:
       - name: write throughput
         question: How many bytes of edits are written per second at the peak, before replication?
@@ -144,9 +105,6 @@ points:
         unit: bytes per second
         keywords: [throughput, bandwidth, log, storage, written, ingest]
         calculation: 500,000 edits × 100 bytes = 50 MB per second.
-    followUp:
-      - How much data do you write?
-      - How fast does your storage grow at the peak?
     hints:
       - Start from the edit rate.
       - Multiply it by the size of one edit.
@@ -158,16 +116,6 @@ points:
     weight: must
     term: edit operations
     text: Clients send edit operations, such as an insert or a delete, rather than the whole text.
-    examples:
-      - The message is insert(position, text) or delete(position, length), with a base revision.
-      - We send deltas over the socket.
-      - Only the change goes over the wire, never the full document.
-      - Each edit is a small op like "put x after this character."
-      - The client submits a changeset against the version it last saw.
-      - Transmit CRDT updates instead of file contents.
-    followUp:
-      - What exactly does a client send when someone types?
-      - What is in an edit request?
     hints:
       - Whoever sends the whole text overwrites what others typed.
       - Send what I did rather than what I have.
@@ -191,16 +139,6 @@ points:
     weight: should
     term: sequence number
     text: Each operation carries a client ID and a sequence number, so a resent operation is applied once.
-    examples:
-      - Ops have a unique ID, and the server ignores ones it has seen.
-      - Track the highest client_seq per session to drop duplicates.
-      - If the ack is lost, the retry has the same identifier and is just acknowledged again.
-      - Make submitting an edit idempotent.
-      - (clientId, counter) names each change, so replays are harmless.
-      - Dedupe resends so the letter doesn't appear twice.
-    followUp:
-      - A client gets no reply and sends its edit again. What happens?
-      - How does your protocol cope with a lost acknowledgment?
     hints:
       - Inserting twice is different from inserting once.
       - The edit needs a name.
@@ -224,16 +162,6 @@ points:
     weight: must
     term: operation log
     text: Edits are appended to an operation log before they are broadcast, and periodic snapshots keep loading fast.
-    examples:
-      - An append-only ops table keyed by document and revision.
-      - Event sourcing, with a checkpoint to S3 every thousand changes.
-      - To open a doc, load the latest snapshot and replay what came after.
-      - Persist the change first, then send it to the others.
-      - Cassandra holds the edit history, and we compact it into a full copy now and then.
-      - A write-ahead journal per document also gives us version history.
-    followUp:
-      - Where is the document when nobody has it open?
-      - What do you store, and how do you load it?
     hints:
       - You could keep everything that was ever typed.
       - Replaying all of it would be slow.
@@ -257,16 +185,6 @@ points:
     weight: should
     term: ephemeral state
     text: Cursors and presence are ephemeral state, so they are relayed and never stored durably.
-    examples:
-      - Cursor positions live only in the document server's memory.
-      - Presence is broadcast but not written to the log.
-      - Who's online goes in Redis with a short TTL.
-      - Selections are fire and forget, since the next update replaces them.
-      - No need to persist carets; clients re-announce after a reconnect.
-      - Awareness data is throttled and can be dropped.
-    followUp:
-      - How do you handle the other people's cursors?
-      - Does everything that clients send need the same treatment?
     hints:
       - Nobody needs to know tomorrow where a cursor was.
       - If one update is lost, another follows.
@@ -290,18 +208,8 @@ points:
     weight: must
     term: document owner
     text: All of a document's editors connect to the same document owner, a server that orders their edits and broadcasts them.
-    examples:
-      - Route by document ID so everyone's WebSocket lands on one host.
-      - A single session owner assigns revision numbers and relays ops.
-      - Consistent hashing on docId picks the collaboration server.
-      - One actor per document serializes the changes.
-      - The doc's leader sequences edits and pushes them to the other clients.
-      - Each document has a room on one machine that acts as the authority.
     alternatives:
       - With a CRDT, any server accepts edits and relays them through a pub/sub channel for the document.
-    followUp:
-      - I type a letter. How does it get to your screen?
-      - Which machines are involved when three people share a document?
     hints:
       - Our edits have to meet somewhere.
       - One place can decide what came first.
@@ -324,16 +232,6 @@ points:
     weight: must
     term: optimistic updates
     text: The client applies its own edits as optimistic updates and reconciles them with remote edits as those arrive.
-    examples:
-      - Show the keystroke locally right away and sync in the background.
-      - The editor keeps a buffer of pending ops and rebases them on incoming ones.
-      - Typing never waits for the round trip.
-      - "Local-first: update the screen, then tell the server."
-      - Remote changes are transformed against my unacknowledged edits so the text doesn't jump.
-      - Optimistic UI with later reconciliation.
-    followUp:
-      - The server is 150 ms away. How does typing feel?
-      - What does the client do between a keystroke and the server's reply?
     hints:
       - I shouldn't need permission to type.
       - Someone else's edit may arrive while mine is pending.
@@ -356,13 +254,6 @@ points:
     weight: misconception
     term: last write wins
     text: Locking a paragraph, or a last write wins rule, is enough to handle concurrent editing.
-    examples:
-      - We lock the paragraph while someone is typing in it.
-      - The latest save simply wins.
-      - Each client uploads the whole document every few seconds, and the newest timestamp is kept.
-      - A distributed lock on the doc prevents conflicts.
-      - LWW per section is fine for collaboration.
-      - With a strongly consistent database, concurrent saves can't lose anything.
     advice: Merge individual edits, because overwriting loses work and locks block collaborators and offline users.
     learn: [question two-editors-one-page]
     check:
@@ -384,16 +275,6 @@ points:
     level: 4
     term: viewer fan-out
     text: For a very popular document, the editors are capped and the viewer fan-out goes through relays or cached copies.
-    examples:
-      - Limit it to 100 writers and put everyone else in read-only mode.
-      - Read-only users subscribe through a fan-out tier.
-      - Serve a snapshot from the CDN to the big audience.
-      - The owner sends each op to a few relay nodes, which broadcast to thousands.
-      - Readers can be a second behind on replicas.
-      - A hot doc shouldn't hold 50,000 sockets on its primary.
-    followUp:
-      - The CEO sends one document to 50,000 employees. What happens?
-      - How does your design handle a single very popular document?
     hints:
       - Almost all of them only read.
       - Readers can be a little late.
@@ -416,16 +297,6 @@ points:
     weight: must
     term: operational transformation
     text: Concurrent edits are merged by operational transformation, which shifts positions, or by a CRDT, which gives each character a permanent ID.
-    examples:
-      - The server uses OT to adjust my index for the edits I hadn't seen.
-      - Use a sequence CRDT like Yjs or Automerge.
-      - Every character has a unique ID, so inserts refer to neighbors rather than offsets.
-      - If you inserted four characters before mine, my position moves by four.
-      - Rebase the incoming op over everything since its base revision.
-      - RGA with tombstones makes concurrent operations commute.
-    followUp:
-      - Two people change the same line at the same moment. How do you combine the changes?
-      - My edit was made on text that has since changed. What happens to it?
     hints:
       - "\"At position 3\" may no longer be the right place."
       - Either adjust the position or don't use positions.
@@ -449,16 +320,6 @@ points:
     weight: must
     term: reconnect sync
     text: In a reconnect sync, a client reports its last revision, fetches what it missed and rebases its own edits on top.
-    examples:
-      - Offline edits queue in IndexedDB and are merged when the network is back.
-      - The client says it has revision 400, gets the rest, then sends its buffered ops.
-      - Exchange state vectors and send each other the missing updates.
-      - Catch up from the last known version and replay local changes.
-      - After the tunnel, pending edits are transformed against the server's history.
-      - "Like a git rebase: pull, reapply, push."
-    followUp:
-      - Someone has typed for an hour without a network. What happens when it comes back?
-      - How do two copies that have drifted far apart come together?
     hints:
       - Both sides have moved on.
       - Find the last point on which they agree.
@@ -481,13 +342,6 @@ points:
     weight: misconception
     term: total order
     text: Applying the raw edits everywhere in one total order is enough to merge them correctly.
-    examples:
-      - Just put the edits through Kafka so everyone applies them in order.
-      - Sort operations by timestamp and there are no conflicts.
-      - With one sequencer we don't need OT or CRDTs.
-      - A total order solves concurrent editing by itself.
-      - First come, first served on the server, with positions left as they are.
-      - Vector clocks order the edits, so nothing needs adjusting.
     advice: Adjust concurrent edits as well as ordering them, because their positions refer to older text.
     check:
       question: The text is "abcd". Concurrently, Ana deletes position 0 (the a) and Ben deletes position 2 (the c). Every replica applies Ana's edit and then Ben's, unchanged. What is the result?
@@ -506,13 +360,6 @@ points:
     weight: misconception
     term: CRDT overhead
     text: There is no CRDT overhead, and deleted text can be discarded immediately.
-    examples:
-      - CRDTs solve everything with no downside.
-      - A CRDT document is the same size as the plain text.
-      - Deleted characters are simply removed, so there's nothing to garbage collect.
-      - With CRDTs we don't need any metadata.
-      - We can purge tombstones right away.
-      - CRDTs are strictly better than OT in memory and complexity.
     advice: Account for a CRDT's IDs and tombstones, because they grow with the edit history rather than with the text.
     learn: [question tombstone-too-early]
     check:
@@ -533,16 +380,6 @@ points:
     level: 4
     term: collaborative undo
     text: A collaborative undo is a new operation that inverts the user's own edit, so other people's later edits survive.
-    examples:
-      - Ctrl-Z sends the inverse op, transformed against what came after.
-      - Each user has their own undo stack.
-      - We never rewind the log; reverting appends a compensating change.
-      - Restoring an old version is just another edit on top.
-      - Undo only affects my changes and leaves collaborators' alone.
-      - Selective undo by inverting and rebasing.
-    followUp:
-      - What happens when someone wants to take back a change?
-      - How does going back work when several people are editing?
     hints:
       - The last edit in the document may not be mine.
       - Other clients have already built on the history.
@@ -565,16 +402,6 @@ points:
     weight: must
     term: unacknowledged edits
     text: When a document's server dies, another one loads the snapshot and the log, and clients resend their unacknowledged edits.
-    examples:
-      - A new owner rebuilds the doc from storage, and the clients reconnect.
-      - Anything not acked is still in the browser's buffer and gets sent again.
-      - The server's memory is only a cache, so we replay the log elsewhere.
-      - On a crash, reassign the document and recover from the last checkpoint.
-      - Users keep typing locally during failover and sync afterward.
-      - Committed ops are in the database and pending ones are on the devices, so nothing is lost.
-    followUp:
-      - The server dies in the middle of a sentence. What do the writers notice?
-      - How do you recover an editing session after a crash?
     hints:
       - Think about who has the last few letters.
       - Storage and the clients together know everything.
@@ -598,19 +425,9 @@ points:
     weight: must
     term: fencing token
     text: A lease gives each document one owner, and the log checks a fencing token so that a former owner can't write.
-    examples:
-      - Ownership is a lease in etcd, with an epoch that storage verifies.
-      - To prevent split brain, appends are conditional on the next revision number.
-      - A paused server's writes are rejected because its epoch is old.
-      - ZooKeeper elects one leader per doc, and we fence the old one.
-      - A unique constraint on (doc, revision) stops two servers from both committing.
-      - The zombie owner fails its compare-and-set and steps down.
     alternatives:
       - Each append is conditional on its revision being unused, so only one server can win it.
       - With a CRDT, two servers may accept edits at once, because their updates merge.
-    followUp:
-      - The old server was only slow, and it keeps accepting edits. What happens?
-      - What if two servers both believe that they have a document?
     hints:
       - There would be two histories for one text.
       - The storage has to know whom to refuse.
@@ -634,16 +451,6 @@ points:
     level: 4
     term: divergence detection
     text: Clients and the server compare a checksum at known revisions for divergence detection, and the client then resynchronizes.
-    examples:
-      - Send a hash of the text with every hundredth revision.
-      - Alarm on the rate of client-server mismatches.
-      - A transform bug is silent, so we verify content hashes.
-      - If the digests differ, save the local edits and reload from the server.
-      - Fuzz the merge code and monitor convergence in production.
-      - A background job replays logs and compares the result with the snapshots.
-    followUp:
-      - How would you know if two people were seeing different text?
-      - Which failure in this system raises no errors?
     hints:
       - Every request can succeed while a merge is wrong.
       - You can compare texts without sending them.
@@ -666,16 +473,6 @@ points:
     level: 5
     term: versioned format
     text: Operations have a versioned format, and readers are deployed before writers, because old clients and old logs live on.
-    examples:
-      - Ship support for a new op type everywhere before anyone can create it.
-      - Clients negotiate a protocol version, and outdated ones go read-only.
-      - The log is forever, so every old operation must stay replayable.
-      - Two-phase rollout behind a flag so we can roll back safely.
-      - Each document records the minimum client version it needs.
-      - Changing transform rules needs a schema version, since tabs stay open for weeks.
-    followUp:
-      - How do you ship a new kind of edit, such as tables?
-      - What makes deployments risky in this system?
     hints:
       - Some browser tabs have been open for weeks.
       - A rollback has to read what the new code wrote.
@@ -699,16 +496,6 @@ points:
     weight: must
     term: OT versus CRDT
     text: The OT versus CRDT trade-off is that OT needs a central order but little metadata, while a CRDT merges in any order but stores more.
-    examples:
-      - I chose OT because we already have a central server, and documents stay small.
-      - CRDTs are better for long offline periods but carry per-character overhead.
-      - OT's transform functions are tricky, whereas CRDTs cost memory.
-      - If we needed peer-to-peer, I'd switch to a CRDT.
-      - A single sequencer is simpler, at the price of depending on one owner.
-      - Yjs would remove the need for ordering, in exchange for tombstones.
-    followUp:
-      - What was the main alternative to your design, and why didn't you choose it?
-      - When would you merge edits in a different way?
     hints:
       - One approach needs a center.
       - The other needs more memory.
@@ -732,16 +519,6 @@ points:
     weight: should
     term: semantic conflicts
     text: No merge algorithm prevents semantic conflicts, so people need cursors and history to notice and fix a bad merge.
-    examples:
-      - Convergence doesn't guarantee that the sentence makes sense.
-      - Two good fixes can combine into nonsense.
-      - Semantic conflicts still need a human.
-      - Everyone sees the same text, but it may not be what either intended.
-      - After a long offline merge I'd highlight the changes for review.
-      - The algorithm keeps characters, and it can't keep intent.
-    followUp:
-      - What can your merge algorithm not do?
-      - Two people fix the same sentence in different ways. Is the result good?
     hints:
       - Identical is different from correct.
       - Think about who can judge the result.
@@ -764,16 +541,6 @@ points:
     level: 5
     term: home Region
     text: To go global, each document has a home Region near its editors, and ownership moves when they do.
-    examples:
-      - Place the doc's owner in the region where most collaborators are.
-      - Remote editors just see others' changes later, since local typing is instant.
-      - Migrate a document by draining, copying the log and bumping the epoch.
-      - One writer region per document, with async replicas for disaster recovery.
-      - Pin documents to a region for data residency.
-      - I'd avoid cross-region consensus on each keystroke by homing documents.
-    followUp:
-      - How would this work with users on every continent?
-      - What changes when you add a second Region?
     hints:
       - Most collaborators are near each other.
       - Distance doesn't delay my own typing.
@@ -790,17 +557,3 @@ points:
         - option: Their own typing at once, and each other's after about 400 ms
           why: The path is one trip there and one trip back, which is one round trip.
       explanation: Distance delays only remote edits, which is why one home Region per document is acceptable.
-
-twists:
-  - We add tables. Two people delete the same row while a third types in it. What happens?
-  - Nobody but the collaborators may be able to read the text, not even your servers. What changes?
-  - Users want to see who wrote each word. How would you support that?
-
-principles:
-  - name: Think Big
-    question: Tell me about a time a problem seemed impossible until you found the right way to divide it.
-  - name: Earn Trust
-    question: Tell me about a time you and a colleague had the same goal but disagreed about the approach.
-  - name: Learn and Be Curious
-    question: Tell me about a time a paper or an article changed how you built something.
-

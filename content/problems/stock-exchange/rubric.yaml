@@ -5,9 +5,6 @@ points:
     term: matching rules
     text: Asks about the matching rules and the order types.
     facts: [matching-rule, order-types]
-    followUp:
-      - What would you ask about how trading works here?
-      - What do you need to know before you can pair a buyer with a seller?
     hints:
       - Several people may want the same shares.
       - There is more than one way to ask for them.
@@ -21,9 +18,6 @@ points:
     term: latency target
     text: Asks for the latency target, and at which percentile it applies.
     facts: [latency]
-    followUp:
-      - Which number would change your design the most?
-      - What would you ask about how the system must perform?
     hints:
       - The clients are programs.
       - A web service's idea of fast may not apply.
@@ -37,9 +31,6 @@ points:
     term: message volume
     text: Asks about the message volume, its bursts and the busiest stock.
     facts: [traffic, busiest-stock]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you divide the work?
     hints:
       - The market is not open all day.
       - Some stocks get much more attention than others.
@@ -53,9 +44,6 @@ points:
     term: failure tolerance
     text: "Asks about failure tolerance: what may be lost, and whether trading may halt."
     facts: [durability, availability, disaster, priorities]
-    followUp:
-      - What would you ask about a bad day?
-      - Which guarantees must survive a crash?
     hints:
       - Brokers act on a trade as soon as they hear of it.
       - Compare stopping with being wrong.
@@ -68,13 +56,6 @@ points:
     weight: must
     term: messages per second
     text: There are about 21,000 messages per second during trading hours, and about 210,000 in a burst.
-    examples:
-      - 500M over 23,400 seconds is roughly 21k a second.
-      - Ten times that is about 210,000 orders a second at the open.
-      - Divide by six and a half hours, not by 24.
-      - Average ~21k/s, peak ~210k/s.
-      - Call it twenty thousand TPS, and two hundred thousand in bursts.
-      - We have to sustain a couple of hundred thousand orders and cancels each second.
     estimates:
       - name: average message rate
         question: How many messages per second arrive on average while the market is open?
@@ -88,9 +69,6 @@ points:
         unit: per second
         keywords: [peak, burst, bursts]
         calculation: 21,000 per second × 10 = 210,000 per second at the peak.
-    followUp:
-      - How many messages is that each second?
-      - What rate do you design for?
     hints:
       - The market is open for 23,400 seconds.
       - Then account for bursts.
@@ -104,13 +82,6 @@ points:
     weight: must
     term: busiest stock
     text: The busiest stock gets about 21,000 messages per second in a burst, which leaves under 50 microseconds for each.
-    examples:
-      - A tenth of the peak is 21k a second on one symbol.
-      - The hottest ticker gives us about 47 microseconds per order.
-      - One book has to take twenty thousand updates a second, serially.
-      - "Hot symbol: ~21k/s, far beyond a row lock."
-      - A 2 ms commit per order is forty times too slow for the top name.
-      - The limit is the single most active book, not the total.
     estimates:
       - name: peak rate of the busiest stock
         question: How many messages per second does the busiest stock get in a burst?
@@ -118,9 +89,6 @@ points:
         unit: per second
         keywords: [busiest, hottest, hot, stock, symbol, ticker, book]
         calculation: 210,000 per second × 0.1 = 21,000 per second for the busiest stock.
-    followUp:
-      - Which part of that load cannot be divided?
-      - How much time do you have for one order?
     hints:
       - Orders for one stock must take turns.
       - Take its share of the peak.
@@ -133,13 +101,6 @@ points:
     weight: should
     term: storage
     text: The incoming messages take about 50 GB of storage per day, which is small.
-    examples:
-      - 500M times 100 bytes is 50 GB a day.
-      - The journal grows by fifty gigs per session.
-      - About 12 TB a year over 250 trading days.
-      - Even the peak is only 21 MB/s of sequential writes.
-      - A whole day of orders fits on one SSD.
-      - "Log: ~50 GB daily before replication."
     estimates:
       - name: storage per day
         question: How much storage do one day's incoming messages need, before replication?
@@ -147,9 +108,6 @@ points:
         unit: bytes
         keywords: [storage, data, disk, log, journal]
         calculation: 500 million × 100 bytes = 50 GB per day.
-    followUp:
-      - How much data do you record?
-      - Is the amount of data a problem?
     hints:
       - Every message is kept.
       - Multiply their number by the size of one.
@@ -162,16 +120,6 @@ points:
     weight: must
     term: client order ID
     text: Each order has a client order ID and travels over a lasting session, so a broker can resend it safely and recover missed reports.
-    examples:
-      - The broker assigns a ClOrdID, and we ignore repeats.
-      - FIX sessions have sequence numbers for replay after a reconnect.
-      - NewOrder(token, symbol, side, price, quantity) on a persistent TCP connection.
-      - An idempotency key per order, unique for the member and the day.
-      - After a disconnect, resend with the same ID and ask for the missed executions.
-      - Dedupe orders on the firm's own reference.
-    followUp:
-      - A broker's connection drops just after it sends an order. What does it do?
-      - What does an order contain, and how does it reach you?
     hints:
       - The broker cannot tell whether it arrived.
       - Sending it again must be harmless.
@@ -195,16 +143,6 @@ points:
     weight: should
     term: execution reports
     text: Results arrive as execution reports, and a cancellation is only a request that can lose the race with a trade.
-    examples:
-      - We stream accepted, partially filled, filled and canceled events back.
-      - The ack only means that the order is in the book, and fills come later.
-      - A cancel can come back as too late.
-      - Cancels go through the same queue as orders.
-      - One order can produce many asynchronous fill messages.
-      - The broker is not out until it sees the cancel confirmation.
-    followUp:
-      - What does a broker hear after it sends an order?
-      - What does a broker know after it asks to withdraw one?
     hints:
       - An order can trade hours later, in parts.
       - Another message may be just ahead.
@@ -228,16 +166,6 @@ points:
     weight: must
     term: order book
     text: Each stock's order book has sorted price levels with a first-in, first-out queue at each, which gives price-time priority.
-    examples:
-      - Bids and asks are sorted maps from price to a FIFO list.
-      - A tree of price levels, each with a linked list of orders.
-      - Best price first, then earliest arrival.
-      - An array indexed by tick, with a pointer to the best bid and offer.
-      - Match against the head of the queue at the top of the book.
-      - Two sides per symbol, ordered by price and then by sequence number.
-    followUp:
-      - How do you keep the orders that are waiting?
-      - How do you find the order that trades next?
     hints:
       - Two things decide whose turn it is.
       - Group the orders by the first of them.
@@ -261,18 +189,8 @@ points:
     weight: should
     term: order lookup
     text: An order lookup by ID points into a doubly linked queue, so a cancellation takes constant time.
-    examples:
-      - A hash map from order ID to its node makes cancel O(1).
-      - Use a doubly linked list so that we can unlink from the middle.
-      - Most orders are canceled, so removal has to be cheap.
-      - Keep a pointer to each resting order.
-      - A plain heap would need a scan to delete one.
-      - Index the open orders by ID as well as by price.
     alternatives:
       - Mark the order as canceled through a map, and skip it when it reaches the front.
-    followUp:
-      - What happens in memory when an order is withdrawn?
-      - Which operation on the book is the most common, and what does it cost?
     hints:
       - The order can be anywhere in its queue.
       - You need to reach it without searching.
@@ -296,16 +214,6 @@ points:
     weight: must
     term: matching engine
     text: A matching engine keeps each book in memory and changes it from a single thread, with stocks divided among engines.
-    examples:
-      - One thread owns each symbol, so there are no locks.
-      - Match in RAM, LMAX style, with a ring buffer in front.
-      - Partition by ticker, with a single writer per partition.
-      - No database call on the hot path.
-      - An event loop pinned to a core processes orders one by one.
-      - Each book lives in exactly one process.
-    followUp:
-      - Where does the matching happen?
-      - How do you handle many simultaneous orders for one stock?
     hints:
       - They have to take turns anyway.
       - Make each turn as short as possible.
@@ -330,16 +238,6 @@ points:
     weight: must
     term: sequencer
     text: A sequencer gives every input a number in a log, which defines the one order that all components follow.
-    examples:
-      - Stamp each order and cancel with a monotonically increasing sequence number.
-      - All gateways feed one totally ordered log per partition.
-      - The position in the journal decides who was first.
-      - "Event sourcing: the input log is the truth, and the book is derived."
-      - The Raft leader orders the commands before matching.
-      - Write ahead to a journal, and the engine consumes it in order.
-    followUp:
-      - Two orders reach different servers at nearly the same moment. Which is first?
-      - How does everyone agree on what happened, and in which order?
     hints:
       - Someone has to decide.
       - Record the decision before acting on it.
@@ -364,13 +262,6 @@ points:
     weight: misconception
     term: parallel matching
     text: Parallel matching of one stock's orders on more threads or servers raises its throughput without changing the results.
-    examples:
-      - Autoscale the matchers behind a round-robin load balancer.
-      - Shard the orders by user ID so that a hot symbol is spread out.
-      - Use a thread pool to match AAPL orders concurrently.
-      - Split the busy book across several machines by order ID.
-      - Any worker can take the next order from the queue and match it.
-      - If one ticker is hot, just add consumers.
     advice: Divide the work by stock only, because each order's result depends on all the earlier ones for that stock.
     learn:
       - question shard-key-choice
@@ -391,16 +282,6 @@ points:
     weight: should
     term: risk checks
     text: Risk checks on size, price and credit run in memory before an order reaches the book, and count open orders.
-    examples:
-      - The gateway rejects fat-finger orders before sequencing.
-      - Reserve buying power when the order is accepted, and release it on cancel.
-      - Pre-trade limits are cached locally, with no database call.
-      - Price collars, a maximum quantity and a kill switch per member.
-      - Track each firm's exposure, including resting orders.
-      - Validate and throttle at the edge so that the engine only sees good orders.
-    followUp:
-      - A broker's program goes wrong and sends huge orders. What stops it?
-      - What happens to an order before it can trade?
     hints:
       - A trade is hard to take back.
       - An order that is waiting can trade at any time.
@@ -424,16 +305,6 @@ points:
     weight: must
     term: deterministic replay
     text: Deterministic replay of the log rebuilds the same books and trades, so the engine takes nothing from clocks or other outside sources.
-    examples:
-      - The same inputs in the same order give the same fills.
-      - The engine is a pure state machine.
-      - No wall clock, randomness or I/O inside the matcher.
-      - Timestamps come from the sequencer as part of the event.
-      - After a crash, load a snapshot and replay the journal.
-      - The standby consumes the same log and ends up with an identical book.
-    followUp:
-      - The process that holds the books crashes. How do you get them back exactly?
-      - How can a second server be sure to have the same state?
     hints:
       - You have a record of every input.
       - Ask what else could influence the result.
@@ -458,18 +329,8 @@ points:
     weight: must
     term: market data feed
     text: A numbered market data feed goes out apart from matching, and subscribers recover from gaps by retransmission or a snapshot.
-    examples:
-      - Publish book updates over UDP multicast with sequence numbers.
-      - A client that sees a gap asks a replay server.
-      - Snapshot plus incremental deltas for late joiners.
-      - A separate publisher fans out quotes, so slow readers never block the engine.
-      - Send A and B feeds on different networks.
-      - Everyone gets the same tick stream at once, and retail gets a conflated one.
     alternatives:
       - A tier of relays sends the numbered feed over TCP, and disconnects subscribers that fall behind.
-    followUp:
-      - How do 500 subscribers learn about each change?
-      - What happens when a subscriber misses an update?
     hints:
       - The engine cannot wait for the slowest.
       - A receiver must be able to notice what is missing.
@@ -494,13 +355,6 @@ points:
     weight: misconception
     term: timestamp ordering
     text: Timestamp ordering by the clocks of brokers or gateways gives a fair and consistent time priority.
-    examples:
-      - Sort the orders by the timestamp that the client sent.
-      - Each gateway stamps the time, and NTP keeps them in sync.
-      - Whoever has the earlier created_at wins.
-      - Use wall-clock time as the tie breaker across servers.
-      - With nanosecond timestamps, we need no sequencer.
-      - The broker's send time is the fairest order.
     advice: Take priority from the position in one log, because clocks disagree and an earlier message may still be on its way.
     learn:
       - question lww-fast-clock
@@ -523,16 +377,6 @@ points:
     level: 4
     term: tail latency
     text: Controls tail latency by avoiding pauses and queues on the order path, and measures it under bursts.
-    examples:
-      - Preallocate objects so that there is no garbage collection while trading.
-      - Pin threads to cores and busy-poll.
-      - Kernel bypass and a binary protocol cut the jitter.
-      - Keep logging and databases off the critical path.
-      - Replay the market open and look at p99.9, not the mean.
-      - Run the engines at low utilization so that microbursts do not queue.
-    followUp:
-      - Your average is 100 microseconds, but the p99 is 5 ms. Where do you look?
-      - How do you keep the response time predictable?
     hints:
       - Everything waits behind one thread.
       - List what can stop that thread.
@@ -558,16 +402,6 @@ points:
     level: 4
     term: credit allocation
     text: A limit that spans stocks uses credit allocation or a single owner, so that engines never coordinate on an order.
-    examples:
-      - Give each gateway a slice of the member's limit.
-      - Escrow the buying power per partition, and rebalance in the background.
-      - Route all of a firm's orders through one risk process.
-      - No distributed transaction between symbols for exposure.
-      - Each shard spends from its own allowance.
-      - A central risk service hands out budgets off the hot path.
-    followUp:
-      - A member trades on several engines at once. How do you enforce its one limit?
-      - What state is shared between stocks, and where does it live?
     hints:
       - Asking a central service costs a round trip per order.
       - A limit can be divided in advance.
@@ -591,16 +425,6 @@ points:
     weight: must
     term: replicated log
     text: An input is in a replicated log before any acknowledgment or trade is sent, so a failover loses nothing that anyone has seen.
-    examples:
-      - Ack only after a majority has the order.
-      - Hold the fills until the standby confirms the sequence number.
-      - Replicate the journal with Raft across three machines.
-      - Never publish a trade that exists on only one server.
-      - Synchronous replication within the data center, in batches.
-      - Commit first, then release the outputs.
-    followUp:
-      - A server dies just after it reports a trade. Does the trade still exist?
-      - What must be true before you answer a broker?
     hints:
       - Memory on one machine is not enough.
       - The broker acts on your answer at once.
@@ -625,16 +449,6 @@ points:
     weight: must
     term: hot standby
     text: A hot standby follows the same log and takes over, while the old primary is fenced and repeated outputs are dropped by number.
-    examples:
-      - A secondary engine applies every event with its output muted.
-      - Fail over to the warm replica, which already has the book.
-      - Use an epoch number so that the old leader cannot commit.
-      - Leader election by majority avoids split brain.
-      - Downstream dedupes fills by sequence number after a takeover.
-      - Primary-backup with heartbeats and fencing.
-    followUp:
-      - The server that does the matching stops responding. What happens next?
-      - How do you resume trading within seconds?
     hints:
       - Replaying the whole day takes too long.
       - The silent server may not be dead.
@@ -659,13 +473,6 @@ points:
     weight: misconception
     term: software faults
     text: Replicas protect the exchange from software faults as well as from hardware failures.
-    examples:
-      - If the engine crashes on a bug, the standby just takes over.
-      - With three replicas, no single problem can stop trading.
-      - Raft handles any kind of crash.
-      - A bad order only kills the primary.
-      - We can always restart and replay, whatever went wrong.
-      - Redundancy covers bad deployments too.
     advice: Plan a halt and a repair for bugs, because identical replicas fail identically.
     learn:
       - question replica-is-no-backup
@@ -688,16 +495,6 @@ points:
     level: 5
     term: disaster recovery
     text: Disaster recovery uses an asynchronous copy at a distant site, so trading halts while the last trades are reconciled.
-    examples:
-      - The remote site is too far for synchronous replication within 1 ms.
-      - Ship the log asynchronously, and accept a small gap if the building is lost.
-      - Halt, cancel the open orders, confirm the trades with members and reopen.
-      - Active-active across cities cannot give one fair order.
-      - Use the brokers' drop copies to rebuild the missing tail.
-      - Agree on the RPO with the regulator and rehearse the switch.
-    followUp:
-      - You lose the whole data center. What happens to the market?
-      - What does your durability promise leave out?
     hints:
       - Light takes time to travel.
       - Others hold records of the last trades.
@@ -722,16 +519,6 @@ points:
     weight: must
     term: availability trade-off
     text: "States the availability trade-off: one ordered stream per stock gives fairness, but caps its throughput and halts it when in doubt."
-    examples:
-      - I chose consistency, so we halt instead of trading on two books.
-      - A single writer limits how fast one symbol can go.
-      - Without a quorum, the market stops.
-      - We pay a replication round trip on every order to lose nothing.
-      - One site keeps it fast, but it is the main risk.
-      - Fairness and determinism matter more than uptime here.
-    followUp:
-      - What did you trade for what?
-      - Where are the limits of your design?
     hints:
       - Everything for a stock passes through one place.
       - Think about when you would stop the market.
@@ -756,16 +543,6 @@ points:
     level: 5
     term: replay testing
     text: Releases go through replay testing against recorded days, and rule changes take effect at a known point in the log.
-    examples:
-      - Run yesterday's journal through the new build and diff the trades.
-      - Shadow the new engine on the live feed with its output discarded.
-      - Deploy after the close, starting with a few symbols.
-      - Version the matching rules, and switch by a sequenced event.
-      - Keep the old binaries so that auditors can reproduce any day.
-      - Never mix versions that match differently within a replica group.
-    followUp:
-      - How do you change the matching code safely?
-      - What evidence do you want before a new version trades?
     hints:
       - You have a record of every real input.
       - Two versions can be compared output by output.
@@ -784,14 +561,3 @@ points:
         - option: At the moment when it next becomes the primary
           why: Until then, it would follow a different rule from the primary.
       explanation: A rule is part of the state machine, so every replica must change it at the same position.
-twists:
-  - One stock's traffic grows tenfold in a morning. What can you do?
-  - Members want an order that buys one stock and sells another, both or neither. What changes?
-  - The exchange must now trade around the clock. What did you rely on the night for?
-principles:
-  - name: Dive Deep
-    question: Tell me about a time you tracked down a rare spike in latency.
-  - name: Are Right, A Lot
-    question: Tell me about a time you rejected the usual architecture because the numbers ruled it out.
-  - name: Ownership
-    question: Tell me about a time you stopped a system rather than let it produce wrong results.

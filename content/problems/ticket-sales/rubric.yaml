@@ -6,9 +6,6 @@ points:
     term: peak demand
     text: Asks how peak demand compares with the number of seats, and how suddenly the fans arrive.
     facts: [traffic, users, demand]
-    followUp:
-      - What would you like to know about the crowd?
-      - Is there anything about the load that would shape your design?
     hints:
       - Picture the moment when the sale opens.
       - Compare the number of people with the number of seats.
@@ -24,9 +21,6 @@ points:
     term: seat hold
     text: Asks whether there is a seat hold while the fan pays, and for how long.
     facts: [seat-hold]
-    followUp:
-      - What do you need to know about the steps of a purchase?
-      - A fan has picked a seat and is looking for a credit card. What would you ask me?
     hints:
       - Picking takes a second, but paying takes minutes.
       - Other fans want that seat in the meantime.
@@ -39,9 +33,6 @@ points:
     term: assigned seating
     text: Asks whether this is assigned seating or general admission, which decides between a row per seat and a counter.
     facts: [assigned-seating]
-    followUp:
-      - What would you like to know about the inventory?
-      - What exactly is a fan buying?
     hints:
       - Some venues have a standing floor, and others have rows.
       - The inventory is either one number or thousands of items.
@@ -54,9 +45,6 @@ points:
     term: purchase limits and bots
     text: Asks about purchase limits and bots.
     facts: [purchase-limit, bots]
-    followUp:
-      - Who besides fans will show up at 10 a.m.?
-      - What would you ask about the rules for buyers?
     hints:
       - Some people make money on tickets.
       - A script clicks faster than a person.
@@ -69,9 +57,6 @@ points:
     term: double booking
     text: Asks whether double booking is worse than an occasional error or wait.
     facts: [double-booking, consistency, priorities]
-    followUp:
-      - Which kind of mistake would you ask the business about?
-      - What do you need to know about the guarantees?
     hints:
       - Picture two people at the same seat.
       - Under stress, you may have to choose between refusing and being wrong.
@@ -85,13 +70,6 @@ points:
     weight: must
     term: opening peak
     text: Fans arrive at 2,000 per second on average, and the opening peak is about 20,000 per second.
-    examples:
-      - 1.2M users over 600 seconds is 2k a second, and maybe 20k right at the start.
-      - Average arrivals are about 2,000 per second.
-      - I'd plan for a 10x spike at the opening, so 20,000 QPS.
-      - "Peak load: ~20k rps in the first seconds."
-      - Over a million people in ten minutes works out to a couple thousand every second.
-      - Everyone refreshes at 10:00 sharp, so the burst is ten times the 2,000/s mean.
     estimates:
       - name: average arrival rate
         question: On average, how many fans arrive per second during those ten minutes?
@@ -105,9 +83,6 @@ points:
         unit: per second
         keywords: [peak, spike, burst, opening, first seconds]
         calculation: 2,000 per second × 10 = 20,000 per second.
-    followUp:
-      - What request rate do you plan for?
-      - How busy is the front door when the sale opens?
     hints:
       - Divide the crowd by the length of the sale.
       - Fans don't arrive evenly.
@@ -122,13 +97,6 @@ points:
     weight: must
     term: write rate
     text: The write rate is only about 100 seats per second, so the problem is the crowd rather than the sales.
-    examples:
-      - 60k seats in ten minutes is just 100 sales a second.
-      - Writes are tiny, since we can't sell more seats than exist.
-      - One Postgres instance easily handles a hundred bookings per second.
-      - Only 5% of visitors can buy anything, so this is dominated by reads.
-      - "Successful purchases: ~100/s, trivial next to the browsing load."
-      - The database isn't the bottleneck for sales, because there are only 60,000 rows to update.
     estimates:
       - name: seats sold per second
         question: If the concert sells out in those ten minutes, how many seats are sold per second on average?
@@ -136,9 +104,6 @@ points:
         unit: per second
         keywords: [seats, sold, sales, writes, bookings, tickets]
         calculation: 60,000 seats ÷ 600 s = 100 per second.
-    followUp:
-      - How many of those requests change anything?
-      - How much work does the system of record have to do?
     hints:
       - Nobody can buy a seat that doesn't exist.
       - Divide the seats by the length of the sale.
@@ -152,18 +117,8 @@ points:
     weight: must
     term: hold API
     text: The hold API has one call that creates a hold with an ID and an expiration time, and another that pays for it.
-    examples:
-      - POST /holds with the seat IDs returns a holdId and expiresAt, then POST /orders confirms it.
-      - Booking is two steps, reserve and then confirm.
-      - "Endpoints: GET seats, POST reserve, POST purchase with the reservation ID."
-      - The reserve call gives back a reservation token and a deadline, or 409 if the seat is gone.
-      - The client first claims seats and later submits payment in a separate request.
-      - I'd expose /bookings/reserve and /bookings/confirm.
     alternatives:
       - Create an order in a pending state with a deadline, and pay for it in a second call.
-    followUp:
-      - Which calls does a client make to buy a seat?
-      - Walk me through the endpoints from the seat map to the ticket.
     hints:
       - Minutes pass between choosing and paying.
       - The second call needs something that the first one returned.
@@ -186,18 +141,8 @@ points:
     level: 4
     term: signed token
     text: Booking calls require a short-lived signed token that is tied to the account, so bots can't skip the line or share a place.
-    examples:
-      - Admitted users get a JWT that the booking API validates.
-      - The pass is HMAC-signed, bound to the user ID and good for ten minutes.
-      - Without a valid queue token, the reserve endpoint returns 403.
-      - We verify a signed cookie at the edge so that nobody can call the backend directly.
-      - One admission pass per verified account keeps scripts from jumping the line.
-      - Gateway checks the entry ticket's signature and expiry on every call.
     alternatives:
       - Keep the admitted accounts in a server-side set, and check it on every booking call.
-    followUp:
-      - What stops a script from calling your booking endpoint directly?
-      - How does the backend know that a caller is allowed to buy right now?
     hints:
       - Bots don't use your web page.
       - The caller needs proof that can't be forged or handed around.
@@ -220,18 +165,8 @@ points:
     weight: must
     term: seat status
     text: Each seat is one row with a seat status of available, held or sold, plus the hold's owner and expiration time.
-    examples:
-      - "Seats table: event_id, seat_id, status, held_by, expires_at."
-      - A ticket goes from available to reserved to booked.
-      - One DynamoDB item per seat, with its state and who has it until when.
-      - I store the reservation's owner and deadline right on the seat.
-      - Every seat for the show gets its own record, with an enum for free, held and sold.
-      - Key by event and seat number, and track state plus a reserved_until column.
     alternatives:
       - Keep holds as Redis keys with an owner and a TTL, and sales as rows that are unique per event and seat.
-    followUp:
-      - What do you store about a seat?
-      - Which fields does your inventory need?
     hints:
       - There is something between available and sold.
       - That state needs an owner and an end.
@@ -253,18 +188,8 @@ points:
     weight: should
     term: multi-seat transaction
     text: All the seats in an order are claimed in one multi-seat transaction, so a group gets all of them or none.
-    examples:
-      - Reserve the four seats atomically and roll back if any is taken.
-      - TransactWriteItems across the selected seats, all or nothing.
-      - I lock the rows in seat ID order to avoid deadlocks on group bookings.
-      - If fewer rows were updated than seats requested, abort the whole thing.
-      - Keep an event's seats in one database so that a multi-seat booking is a single ACID commit.
-      - "No partial reservations: a family gets every seat or none."
     alternatives:
       - Claim all the seats in one Lua script, or through a single writer per section.
-    followUp:
-      - What happens when someone picks several seats and one is gone?
-      - How do you handle two groups whose choices overlap?
     hints:
       - A family doesn't want three of four seats.
       - Several rows have to change together.
@@ -289,19 +214,9 @@ points:
     weight: must
     term: waiting room
     text: A virtual waiting room admits fans only as fast as the booking service can serve them.
-    examples:
-      - Put a virtual queue in front and let people in a batch at a time.
-      - "Admission control: only a few thousand users can be on the booking page at once."
-      - Everyone gets a place in line in a Redis sorted set, and we release them gradually.
-      - Most visitors sit on a static page that shows their position until it's their turn.
-      - Something like Queue-it shields the backend from the stampede.
-      - We throttle entry to match checkout capacity, and the rest wait.
     alternatives:
       - Run a lottery in advance and give the winners staggered time slots.
       - Queue purchase requests and process them at a fixed rate while fans see their position.
-    followUp:
-      - What does fan number 900,000 see one second after the sale opens?
-      - How does your system cope with the opening rush?
     hints:
       - Most fans won't get a ticket, however fast you are.
       - Think of what a store does at its door on Black Friday.
@@ -327,20 +242,10 @@ points:
     weight: must
     term: conditional write
     text: A hold is one conditional write that succeeds only if the seat is available or its hold has expired, and the loser is told at once.
-    examples:
-      - UPDATE seats SET status='held' WHERE id=? AND status='available'.
-      - I'd use a DynamoDB condition expression to claim the seat only if it's free.
-      - Optimistic locking with a version column on the ticket.
-      - Compare-and-swap from available to reserved.
-      - Check and reserve in one atomic statement instead of reading first.
-      - Take the seat only if nobody has it or the previous reservation ran out.
     alternatives:
       - SELECT FOR UPDATE and the update in one short transaction.
       - Redis SET NX with a TTL for the hold, backed by a unique constraint on the sale.
       - A single writer per section that processes claims in order.
-    followUp:
-      - How does a click on a seat become a reservation?
-      - What exactly do you send to the data store when a fan picks a seat?
     hints:
       - Checking and writing can't be two separate steps.
       - The data store can do the check for you.
@@ -365,18 +270,8 @@ points:
     weight: should
     term: cached seat map
     text: The cached seat map may be a second or two old, because the write decides who gets a seat.
-    examples:
-      - Serve availability from Redis, and it's fine if it's slightly stale.
-      - The seating chart is a bitmap on the CDN with a one-second TTL.
-      - Browsing never touches the primary database.
-      - The map is only a hint, and the real check happens when you reserve.
-      - We publish a snapshot of open seats every second for all viewers.
-      - Seat map reads are eventually consistent and cached at the edge.
     alternatives:
       - Push seat changes to viewers over SSE or WebSockets from an in-memory view.
-    followUp:
-      - Where does the seat map come from when everyone is looking at it?
-      - How do you serve the browsing traffic?
     hints:
       - Ask yourself whether the map has to be exact.
       - Everyone is looking at the same thing.
@@ -401,13 +296,6 @@ points:
     weight: misconception
     term: row lock
     text: Keep a row lock on the seat while the fan enters payment details.
-    examples:
-      - SELECT FOR UPDATE on the seat and keep it until the payment finishes.
-      - The transaction stays open while the user checks out.
-      - I hold a pessimistic database lock for the whole eight minutes.
-      - Begin, lock the seat, wait for the card, then commit.
-      - The row remains locked until they pay, so nobody else can grab it.
-      - If they leave checkout, the open transaction rolls back and frees the seat.
     advice: Record the hold as data and commit at once, because an open transaction ties up a connection for minutes.
     learn:
       - question pool-throughput
@@ -428,13 +316,6 @@ points:
     weight: misconception
     term: reactive autoscaling
     text: Reactive autoscaling will absorb the opening spike.
-    examples:
-      - The auto scaling group will just add servers when the sale starts.
-      - Kubernetes HPA handles the surge, so we don't need a queue.
-      - We scale out on CPU when the traffic hits.
-      - The cloud is elastic, so the 10 a.m. rush takes care of itself.
-      - No need to provision ahead, since instances spin up on demand.
-      - Once the load jumps, more pods come up and nobody sees errors.
     advice: Scale up before a scheduled sale, because the spike is over before new instances are ready.
     learn:
       - question scaling-comes-late
@@ -456,19 +337,9 @@ points:
     weight: must
     term: write serialization
     text: When two fans click the same seat, the database's write serialization means that the second one's condition fails.
-    examples:
-      - The first update wins, and the second affects zero rows.
-      - The loser gets ConditionalCheckFailedException and sees that the seat is taken.
-      - Writes to one row are applied one at a time, so only one click can succeed.
-      - The second transaction waits on the row, rechecks the status and fails.
-      - In a race for a seat, exactly one request commits and the other gets a 409.
-      - Check the affected row count to see who won.
     alternatives:
       - A unique constraint on event and seat rejects the second insert.
       - A single-threaded owner of the seat handles one claim first and refuses the other.
-    followUp:
-      - Two fans click the same seat in the same millisecond. What happens, step by step?
-      - How is a tie between two buyers resolved?
     hints:
       - Something has to decide who was first.
       - Think about what the second request finds.
@@ -494,19 +365,9 @@ points:
     weight: must
     term: hold expiration
     text: Hold expiration is automatic, because the deadline is stored with the seat and the next buyer may take it over without a cleanup job.
-    examples:
-      - If expires_at is in the past, we treat the seat as available.
-      - Abandoned reservations lapse after eight minutes.
-      - "Lazy expiration: the next claim overwrites a stale hold."
-      - The Redis lock has a TTL, so the seat frees itself if the user walks away.
-      - No cron job is needed, since the query compares the deadline with now.
-      - Unpaid seats go back on sale automatically when the timer runs out.
     alternatives:
       - A delayed message releases the seat if the same hold is still unpaid.
       - A Redis key with a TTL represents the hold.
-    followUp:
-      - A fan closes the browser halfway through. What happens to the seat?
-      - How do abandoned seats get back on sale?
     hints:
       - The browser won't tell you that it left.
       - The record can say how long it is valid.
@@ -531,18 +392,8 @@ points:
     weight: must
     term: idempotency key
     text: A charge that timed out may have succeeded, so it is retried with the same idempotency key.
-    examples:
-      - Pass the order ID to Stripe as the idempotency key.
-      - Retries reuse the same payment reference, so the card is charged once.
-      - A timeout doesn't mean failure, so I ask the provider what happened to that charge.
-      - Payment calls are idempotent per reservation.
-      - The provider dedupes on our request ID and returns the original result.
-      - If we hear nothing, we resend with the identical token, which can't double charge.
     alternatives:
       - Look up the charge by the order's reference until the provider gives a final result.
-    followUp:
-      - You ask the provider to charge a card and hear nothing for ten seconds. What now?
-      - How do you handle a payment call that times out?
     hints:
       - A timeout says nothing about the outcome.
       - Asking again is safe if the second request is harmless.
@@ -569,18 +420,8 @@ points:
     level: 4
     term: grace period
     text: A payment gets a grace period, and the sale is confirmed only if the hold still belongs to that order, with a refund otherwise.
-    examples:
-      - If the money arrives after the reservation lapsed and the seat is gone, refund it.
-      - Mark it sold only where hold_id is still mine.
-      - Extend the hold by a couple of minutes once payment starts.
-      - Authorize first, confirm the seat, then capture, and void if we lost the seat.
-      - The hold ID works as a fencing token against a late confirmation.
-      - A slow payment webhook must not overwrite the next buyer's reservation.
     alternatives:
       - Move the seat to a state that can't expire while the charge is in flight, and resolve it from the provider's result.
-    followUp:
-      - The payment succeeds nine minutes after the seat was chosen. What happens?
-      - What if the provider's answer and the fan's deadline cross?
     hints:
       - Two clocks are running, yours and the provider's.
       - The seat may belong to someone else by now.
@@ -604,13 +445,6 @@ points:
     weight: misconception
     term: DynamoDB TTL
     text: DynamoDB TTL deletes a hold at the moment that it expires.
-    examples:
-      - Set a TTL on the DynamoDB item and it disappears after exactly eight minutes.
-      - Dynamo's time to live releases the seat right on time.
-      - I'll use the TTL delete event in DynamoDB Streams as the checkout timer.
-      - DynamoDB removes expired holds instantly, so no timestamp check is needed.
-      - As soon as the TTL attribute passes, the table drops the reservation.
-      - Checking attribute_not_exists is enough, because DynamoDB TTL clears old holds immediately.
     advice: Compare the deadline in your own condition, because DynamoDB can take days to delete an expired item.
     learn:
       - question dynamodb-ttl-is-not-a-timer
@@ -631,13 +465,6 @@ points:
     weight: misconception
     term: Redis lock
     text: A Redis lock alone guarantees that a seat is never sold twice.
-    examples:
-      - With Redlock, double booking is impossible, so the database needs no check.
-      - SETNX guarantees a single owner no matter what fails.
-      - Whoever has the distributed lock can just write the sale unconditionally.
-      - Redis is single-threaded, so two people can never have the same lock.
-      - The replica takes over with all the locks, so failover is safe.
-      - We don't need a constraint, because the cache lock is the source of truth.
     advice: Enforce uniqueness in the system of record, because a lock can expire or be lost in a failover.
     learn:
       - run lock/lease-expired-in-pause
@@ -660,18 +487,8 @@ points:
     weight: must
     term: fault isolation
     text: Fault isolation through timeouts, a bulkhead and a circuit breaker keeps a slow payment provider from taking every thread, while orders wait as pending.
-    examples:
-      - If Stripe hangs, we time out, trip the breaker and leave the order pending.
-      - Payment calls get their own bounded pool, so browsing isn't affected.
-      - Queue the charges and extend the holds until the provider recovers.
-      - Fail fast on the payment dependency instead of piling up threads.
-      - Bulkhead around the PSP, with retries and backoff in the background.
-      - During a payment outage, fans keep their seats and see "processing".
     alternatives:
       - Charge from a queue with a fixed number of workers, and pause admissions while the backlog grows.
-    followUp:
-      - At 10:03, the payment provider starts taking 30 seconds per call. What happens to your service?
-      - How does your design behave when charges become very slow?
     hints:
       - Count the threads that are waiting.
       - A fan who has a seat can hear about the charge later.
@@ -697,18 +514,8 @@ points:
     weight: must
     term: reconciliation
     text: A reconciliation job compares the provider's charges with the orders, and completes or refunds any that a crash left unfinished.
-    examples:
-      - A sweeper looks for orders stuck in pending and asks the provider about them.
-      - Every few minutes, match Stripe's records against our bookings.
-      - If we charged but never issued the ticket, a background job finishes it or refunds.
-      - Reconcile payments with seats sold.
-      - The order is saved before the charge, so another worker can pick it up after a crash.
-      - A periodic audit catches people who paid and have no seat.
     alternatives:
       - A durable workflow or a redelivered message resumes the order after the crash.
-    followUp:
-      - A server dies right after the card is charged. Who notices?
-      - How do you find fans who paid and have no ticket?
     hints:
       - Two systems each know half of the truth.
       - Something has to compare them regularly.
@@ -734,16 +541,6 @@ points:
     weight: should
     term: sale monitoring
     text: Sale monitoring covers the age of pending orders, failed reservations and the admission rate.
-    examples:
-      - I'd alarm on the oldest unpaid order.
-      - "Dashboard: users admitted per second, hold failures and payment backlog."
-      - Watch the reservation error rate and p99 latency.
-      - Page on-call if seats sold per minute drops while people are still waiting.
-      - Track queue length, conversion and charge success in CloudWatch.
-      - One metric for the crowd, one for the seats and one for the money.
-    followUp:
-      - Which three numbers are on your screen at 10 a.m.?
-      - How would you know that the sale is going wrong?
     hints:
       - Think of the crowd, the seats and the money.
       - Ask what grows first when something is stuck.
@@ -770,16 +567,6 @@ points:
     level: 4
     term: load test
     text: Rehearse with a load test above the expected crowd, and scale up before the sale.
-    examples:
-      - Run a game day at twice the expected traffic.
-      - Pre-warm the fleet, caches and tables the day before.
-      - We simulate the on-sale spike with synthetic users ahead of time.
-      - Stress test to 40k rps and fix whatever breaks.
-      - Schedule capacity in advance and do a dry run.
-      - Replay last tour's opening minute against a production-sized stack.
-    followUp:
-      - This sale happens only once. How do you know on Thursday that Friday will work?
-      - What do you do in the week before the sale?
     hints:
       - You can create a crowd yourself.
       - Make it larger and more sudden than you expect.
@@ -805,18 +592,8 @@ points:
     level: 5
     term: home Region
     text: Each event has one home Region for writes, and a failover pauses sales until the old writer is fenced and recent orders are reconciled.
-    examples:
-      - Seat inventory has a single writer Region, never active-active.
-      - Global tables with last writer wins could sell a seat in both Regions.
-      - If we lose the Region, stop selling, promote the replica and check the last charges first.
-      - Async replication has a nonzero RPO, so some sold seats would look free after failover.
-      - Pin each concert to one Region and fence the old primary before resuming.
-      - I'd rather pause the on-sale than risk split brain across data centers.
     alternatives:
       - Replicate synchronously across three Regions with consensus, and accept the extra latency.
-    followUp:
-      - The whole Region goes down at 10:04. Which seats are sold?
-      - How would you run this in more than one Region?
     hints:
       - The last few writes may not have left the Region.
       - Someone else has a record of who paid.
@@ -842,16 +619,6 @@ points:
     weight: must
     term: weakest point
     text: Names the weakest point of the design, such as the admission path, the seat database or the payment provider.
-    examples:
-      - The biggest risk is the payment provider, which we don't control.
-      - My bottleneck is contention on the front-row seats.
-      - The queue service is a single point of failure, since everyone passes through it.
-      - What worries me most is a database failover in the middle of the sale.
-      - The first thing to break at 10x would be the line itself.
-      - "Weak spot: one primary for all of the inventory."
-    followUp:
-      - Which part of this design would keep you up on Thursday night?
-      - Where is this most likely to break?
     hints:
       - Look for what every fan has to pass through.
       - Pick the component whose loss would stop the sale.
@@ -876,16 +643,6 @@ points:
     weight: should
     term: consistency trade-off
     text: "States the consistency trade-off: fans wait and see a slightly stale map so that the sale stays up and correct."
-    examples:
-      - I chose consistency over availability for booking, and the opposite for browsing.
-      - We make people wait rather than show them errors.
-      - The price of caching is that you sometimes click a seat that's gone.
-      - I gave up a real-time map to protect the database.
-      - Longer holds are friendlier, but they tie up inventory.
-      - CP for purchases, AP for viewing.
-    followUp:
-      - What did you give up to get this design?
-      - Which of your choices has a cost for fans?
     hints:
       - Someone waits, or something is out of date.
       - Name both what you gained and what you paid.
@@ -910,16 +667,6 @@ points:
     level: 5
     term: blast radius
     text: Large sales run in their own cells, which limits the blast radius and lets capacity be rented only for the sale.
-    examples:
-      - Give each mega event a dedicated stack so that it can't take down other shows.
-      - Cell-based architecture, partitioned by event.
-      - A hot concert shouldn't be a noisy neighbor for regular ticket sales.
-      - Spin up isolated capacity for the on-sale and tear it down afterward.
-      - With ten tour dates, each gets its own line and its own database shard.
-      - Route by event ID to independent cells with separate quotas.
-    followUp:
-      - How would this evolve into a platform with thousands of events?
-      - What protects ordinary sales when a superstar's tour opens?
     hints:
       - One event can bring more load than all the others together.
       - No purchase spans two events.
@@ -938,14 +685,3 @@ points:
         - option: A shortage of memory on its booking servers
           why: Those servers handle only this sale.
       explanation: A cell isolates only what is inside it, so shared dependencies need a quota for each cell.
-twists:
-  - Ten concerts go on sale in the same minute. What breaks first?
-  - The promoter wants to allocate the best seats by lottery, so that speed no longer matters. What changes?
-  - The Region goes down at 10:04. How do you know which seats are sold?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you had to make customers wait. How did you make it acceptable to them?
-  - name: Bias for Action
-    question: Tell me about a time you had a launch date that couldn't move. What did you cut, and who decided?
-  - name: Dive Deep
-    question: Tell me about a time you tracked down a bug that appeared only under load.

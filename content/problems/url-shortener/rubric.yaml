@@ -7,9 +7,6 @@ points:
     term: read-to-write ratio
     text: Asks about the traffic and the read-to-write ratio.
     facts: [traffic, read-write-ratio]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - There are two kinds of requests.
       - One kind is far more frequent than the other.
@@ -23,9 +20,6 @@ points:
     term: custom alias
     text: Asks whether links expire and whether users can choose a custom alias.
     facts: [link-expiration, custom-alias, retention, edit-delete]
-    followUp:
-      - What would you ask about the control that owners have over a link?
-      - Which options might someone expect when creating a link?
     hints:
       - Think about a link's name and its lifetime.
       - A name that a user picks may already be taken.
@@ -38,9 +32,6 @@ points:
     term: click analytics
     text: Asks whether click analytics are needed, which determines whether browsers may cache a redirect.
     facts: [analytics]
-    followUp:
-      - What else might an owner want after sharing a link?
-      - Is there anything to ask about what happens once a link is in use?
     hints:
       - Think about why companies pay for short links.
       - A marketer wants to know whether a campaign worked.
@@ -52,13 +43,6 @@ points:
     weight: must
     term: redirects per second
     text: The service averages about 40 new links and 4,000 redirects per second.
-    examples:
-      - 100M a month over 2.6M seconds is about 40 writes a second.
-      - Reads are 100x the writes, so roughly 4,000 QPS.
-      - 10 billion redirects a month comes to 3,900 per second.
-      - ~40 wps, ~4k rps, 20k at peak
-      - That's 3.3 million new URLs a day, or 38 each second.
-      - With a 5x peak I'd plan for 20,000 redirects a second.
     estimates:
       - name: average write rate
         question: How many links are created per second, on average?
@@ -72,9 +56,6 @@ points:
         unit: per second
         keywords: [read, redirect, click, visit, lookup]
         calculation: 40 new links per second × 100 clicks ≈ 4,000 per second.
-    followUp:
-      - How many requests of each kind do you need to handle?
-      - What load do those monthly figures put on the service?
     hints:
       - A month has about 2.6 million seconds.
       - Work out the writes first, and then multiply by the clicks per link.
@@ -89,13 +70,6 @@ points:
     weight: should
     term: storage
     text: Storage grows by about 600 GB per year, which is small.
-    examples:
-      - Half a KB times 1.2B rows is roughly 600 gigs a year.
-      - We add 50 GB of links each month.
-      - Ten years of data is only 6 TB.
-      - 500 B/link -> 0.6 TB/yr
-      - At 500 bytes per record, five years needs 3 TB of disk.
-      - The data set is modest, well under a terabyte per year.
     estimates:
       - name: storage per year
         question: How much storage do the links need per year, before replication?
@@ -103,9 +77,6 @@ points:
         unit: bytes
         keywords: [storage, year, disk, data]
         calculation: 1.2 billion links × 500 bytes = 600 GB per year.
-    followUp:
-      - How much data will you have to keep?
-      - How quickly does the database grow?
     hints:
       - There are 1.2 billion new links per year.
       - Each takes about half a kilobyte.
@@ -119,13 +90,6 @@ points:
     weight: should
     term: keyspace
     text: Seven base62 characters give a keyspace of about 3.5 trillion codes, which is enough for centuries.
-    examples:
-      - 62^7 is 3.5 trillion, so seven characters is plenty.
-      - With a-z, A-Z and 0-9, a 7-char slug won't run out.
-      - Six characters gives 57 billion combinations, and I'd take seven for headroom.
-      - base62, length 7, ~3.5T keys
-      - We need 12 billion codes in ten years, a tiny part of a seven-character keyspace.
-      - Seven alphanumeric characters would last thousands of years at this rate.
     estimates:
       - name: number of possible codes
         question: How many different codes can you make from seven case-sensitive letters and digits?
@@ -133,9 +97,6 @@ points:
         unit: count
         keywords: [base62, characters, combinations, keyspace, "62"]
         calculation: 62⁷ ≈ 3.5 trillion codes.
-    followUp:
-      - How long does a short code need to be?
-      - How do you know that you won't run out of codes?
     hints:
       - Count the uppercase letters, lowercase letters and digits.
       - Raise 62 to the length of the code.
@@ -148,16 +109,6 @@ points:
     weight: must
     term: link API
     text: In the link API, a POST creates a link and returns its code, and a GET on the code returns a redirect with a Location header.
-    examples:
-      - POST /links with the long URL returns the short one, and GET /{code} redirects.
-      - "Two endpoints: one to shorten and one to resolve."
-      - createUrl(longUrl, alias?, expiresAt?) returns shortUrl
-      - The client posts the original address and gets back 201 with the slug.
-      - GET /abc123 responds with the target in the Location header.
-      - "REST API: POST /shorten, GET /:id, DELETE /:id"
-    followUp:
-      - What does the API look like?
-      - Which calls do clients make, and what do they get back?
     hints:
       - One call is made by a link's owner, and the other by any browser.
       - A browser has to reach the destination without running any of your code.
@@ -180,16 +131,6 @@ points:
     level: 4
     term: idempotency key
     text: The create call accepts an idempotency key, so a retry returns the same link instead of a second one.
-    examples:
-      - Clients send an Idempotency-Key header on create.
-      - If the POST times out and is retried, we hand back the code we already made.
-      - I'd store a client token with the link to dedupe retries.
-      - request ID on shorten -> same response on replay
-      - Creation has to be safe to retry without minting duplicates.
-      - A repeated request with the same token returns the original result.
-    followUp:
-      - What does a client do when its create call times out?
-      - How does the API behave if a response is lost?
     hints:
       - The first attempt may have succeeded.
       - The server needs a way to recognize the same request.
@@ -214,18 +155,8 @@ points:
     weight: must
     term: primary key
     text: The short code is the primary key and the long URL is the value, so a redirect is a single lookup.
-    examples:
-      - One table keyed by short code, with the long URL, owner and expiry.
-      - "It's a key-value lookup: code in, URL out, then redirect."
-      - DynamoDB with shortCode as the partition key.
-      - urls(code PK, long_url, user_id, created_at)
-      - The server finds the row for the slug and sends the browser to the stored address.
-      - We just need a mapping from short ID to original URL, with no joins.
     alternatives:
       - Decode the code into a numeric ID and look up the row by that ID.
-    followUp:
-      - How do you store links, and how do you find one?
-      - What does a redirect read from your data store?
     hints:
       - Think about what the request contains.
       - The most frequent query should need exactly one lookup.
@@ -250,16 +181,6 @@ points:
     weight: should
     term: expiration time
     text: Each redirect checks the link's expiration time, and expired rows are cleaned up in the background.
-    examples:
-      - Store expires_at and compare it with now on every read.
-      - Expired links return 410, and a nightly job purges them.
-      - DynamoDB TTL deletes lazily, so I still check the timestamp myself.
-      - lazy expiry on read + background sweeper
-      - The cached entry must not outlive the link's expiry date.
-      - If the link is past its end date we refuse to redirect, even if the row is still there.
-    followUp:
-      - What happens when a link reaches the end of its life?
-      - How do you enforce an end date that an owner has set?
     hints:
       - Background deletion doesn't happen on time.
       - Copies of the link may exist outside the table.
@@ -284,19 +205,9 @@ points:
     weight: must
     term: redirect cache
     text: A redirect cache or CDN serves nearly all redirects, which works well because links don't change.
-    examples:
-      - Put Redis in front of the database for popular links.
-      - "Cache-aside: check the cache, and on a miss read the DB and populate it."
-      - CloudFront can answer most redirects at the edge.
-      - LRU memcached, ~90% hit rate
-      - Mappings are immutable, so we can keep the frequently used ones in memory.
-      - Most reads never touch the table because ElastiCache absorbs them.
     alternatives:
       - Use DAX in front of DynamoDB.
       - Serve redirects from read replicas that are sized for the peak.
-    followUp:
-      - How do you keep redirects fast at the peak?
-      - How much of the read traffic reaches your database?
     hints:
       - A link has the same destination tomorrow.
       - Most clicks go to a small share of the links.
@@ -322,20 +233,10 @@ points:
     weight: must
     term: ID range
     text: Each server leases an ID range from a counter and encodes its IDs, so codes are unique without coordination on every write.
-    examples:
-      - Each app server grabs a block of 10,000 numbers and base62-encodes them.
-      - ZooKeeper hands out counter ranges to the hosts.
-      - Use a global counter, fetched in batches, and convert the number to base 62.
-      - A key generation service pre-creates unused codes and gives them out in chunks.
-      - Redis INCRBY 1000, allocate locally, no collisions
-      - Snowflake-style unique IDs, encoded into the slug.
     alternatives:
       - Generate a random code, insert it only if it doesn't exist, and retry on a collision.
       - Hash the URL with a salt, check for a collision on insert, and rehash if there is one.
       - Encode a database sequence in base62, which is enough at 40 writes per second.
-    followUp:
-      - How does a new link get its code?
-      - How do you make sure that two servers never issue the same code?
     hints:
       - A counter never repeats itself.
       - A server doesn't have to ask for one number at a time.
@@ -361,18 +262,8 @@ points:
     weight: should
     term: guessable codes
     text: Sequential IDs make guessable codes, so the IDs are permuted or randomized before they are encoded.
-    examples:
-      - A plain counter lets people enumerate every link.
-      - I'd run the ID through a Feistel cipher so the codes look random.
-      - Shuffle the bits before base62 so nobody can predict the next one.
-      - sequential = scrapable, so obfuscate w/ keyed permutation
-      - Random slugs stop an attacker from walking through other people's URLs.
-      - Encrypt the counter value so consecutive links aren't adjacent.
     alternatives:
       - Draw each code from a cryptographically secure random generator.
-    followUp:
-      - What can someone learn from looking at one of your codes?
-      - Some links are meant for only a few people. How well does your design protect them?
     hints:
       - If my code ends in aab, I might try aac.
       - Unique doesn't have to mean in order.
@@ -395,13 +286,6 @@ points:
     weight: misconception
     term: truncated hash
     text: A truncated hash of the URL is unique enough to use without checking for collisions.
-    examples:
-      - Take the first 7 characters of the MD5 and that's the unique code.
-      - SHA-256 doesn't collide, so a prefix of it is safe.
-      - With 3.5 trillion values we'll never see a collision, so no check is needed.
-      - hash(url)[:7], insert, done
-      - I'll just hash the long URL and cut it to six characters.
-      - Different URLs always give different short hashes.
     advice: Detect collisions with a conditional write, because the birthday paradox makes them appear long before the code space fills.
     learn:
       - question short-code-length
@@ -423,16 +307,6 @@ points:
     weight: must
     term: conditional write
     text: A custom alias is claimed with a conditional write, so the second of two competing users gets a conflict.
-    examples:
-      - PutItem with attribute_not_exists(code), and return 409 if it fails.
-      - A unique constraint on the alias lets only one insert win.
-      - INSERT ... ON CONFLICT DO NOTHING, then tell the loser it's taken.
-      - put-if-absent for vanity names
-      - Checking first is a race, so the database has to reject the duplicate atomically.
-      - The write succeeds only if nobody has that name yet.
-    followUp:
-      - Two people ask for the alias "sale" at the same moment. What happens?
-      - How do you decide who gets a name that several users want?
     hints:
       - Think about what can happen between a check and a write.
       - Let the write itself fail.
@@ -457,18 +331,8 @@ points:
     weight: must
     term: 302 redirect
     text: Use a 302 redirect if clicks are counted, because browsers cache a 301 and stop calling the service.
-    examples:
-      - I'd return 302 so every click still reaches us.
-      - A 301 gets cached by the browser and we lose analytics.
-      - Temporary redirect rather than permanent, since we want to count visits.
-      - "307, not 301: keeps tracking + lets us kill links"
-      - Moved Permanently would cut our load, but repeat visits become invisible.
-      - We respond with Found so that clients ask again each time.
     alternatives:
       - "A 301 with Cache-Control: no-store, so that browsers still ask every time."
-    followUp:
-      - Which status code does a redirect use, and why?
-      - How does your response affect a person's second visit to a link?
     hints:
       - HTTP has permanent and temporary redirects.
       - Think about what a browser remembers.
@@ -491,19 +355,9 @@ points:
     weight: should
     term: click stream
     text: Events go to a click stream and are aggregated later, so the visitor never waits for counting.
-    examples:
-      - Emit a click event to Kafka and let a consumer add them up.
-      - Analytics is async, off the redirect path.
-      - Kinesis -> Lambda -> per-minute counts table
-      - I wouldn't update a counter row on every visit; I'd queue the events and batch them.
-      - We fire and forget a message to SQS, then redirect right away.
-      - A background pipeline rolls up the visits for the dashboard.
     alternatives:
       - Count clicks from CDN or access logs.
       - Count in each server's memory and flush the totals every few seconds.
-    followUp:
-      - How do you count clicks?
-      - What work does a click cause besides the redirect?
     hints:
       - The visitor shouldn't wait for it.
       - Record the event somewhere cheap and add it up later.
@@ -529,18 +383,8 @@ points:
     level: 4
     term: hot key
     text: A viral link is a hot key, so each server keeps it in local memory for a few seconds.
-    examples:
-      - A celebrity's link hammers one shard, so I'd add an in-process cache.
-      - Keep the hottest codes in each host's memory with a 10-second TTL.
-      - L1 Caffeine cache in front of Redis for viral URLs
-      - One key maps to one partition, so a trending link has to be served locally.
-      - Replicate the hot entry across several cache nodes.
-      - When everyone opens the same link, the app servers answer it without a network call.
     alternatives:
       - Let the CDN hold a viral link for a few seconds.
-    followUp:
-      - A celebrity posts one of your links. What happens?
-      - How does your design cope when most clicks go to a single link?
     hints:
       - All of those requests have the same key.
       - A copy that lives for only a few seconds absorbs almost all of them.
@@ -564,13 +408,6 @@ points:
     weight: misconception
     term: base62 encoding
     text: Base62 encoding of a counter makes the codes impossible to guess.
-    examples:
-      - Base62 makes the ID look random, so nobody can guess it.
-      - Once the counter is encoded, users can't tell what comes next.
-      - There are trillions of combinations, so our auto-increment codes can't be enumerated.
-      - base62 = obfuscated, secure enough
-      - The encoding hashes the ID, so it can't be reversed.
-      - Letters and digits hide the sequence, which keeps links private.
     advice: Treat base62 as a number format, because anyone can decode it and add one.
     check:
       question: Codes are a counter encoded in base62, with 3.5 trillion possible values and a billion in use. An attacker creates one link. About how many guesses does it take to find someone else's?
@@ -589,13 +426,6 @@ points:
     weight: misconception
     term: relational database
     text: A relational database cannot handle this many links, so the write load requires NoSQL and heavy sharding.
-    examples:
-      - SQL doesn't scale, so it has to be NoSQL.
-      - 100 million writes a month is far too much for Postgres.
-      - We need Cassandra to keep up with all the inserts.
-      - MySQL can't hold a billion rows, shard 100 ways from day one
-      - This is a huge write volume, so one primary would fall over.
-      - A relational store is impossible at this scale.
     advice: Compare your estimates with what one node can do, because 40 writes per second doesn't justify sharding.
     learn:
       - question shard-or-not
@@ -617,18 +447,8 @@ points:
     weight: must
     term: cache stampede
     text: If the cache is lost, request coalescing and spare database capacity keep a cache stampede from causing an outage.
-    examples:
-      - If Redis dies, all reads hit the DB, so it needs headroom for that.
-      - Use single-flight so only one request per code refills the cache.
-      - Warm a new cache node before it takes traffic.
-      - cold cache -> thundering herd -> coalesce misses, shed the rest
-      - I'd run a cache replica with failover so we never start empty.
-      - Concurrent misses for the same key wait on one database query.
     alternatives:
       - Provision the database to handle the full peak without a cache.
-    followUp:
-      - Your cache restarts empty at the peak. What happens next?
-      - What does the database see when the layer in front of it fails?
     hints:
       - The database normally sees a tenth of the reads.
       - Many of the misses are for the same link at the same time.
@@ -655,16 +475,6 @@ points:
     weight: must
     term: link replication
     text: Link replication spans zones and Regions so that redirects survive an outage, even if link creation pauses.
-    examples:
-      - Run multi-AZ with a read replica in a second Region.
-      - DynamoDB global tables, and Route 53 fails over the redirects.
-      - If the primary is down we can't create links, but reads continue from replicas.
-      - stateless servers in 3 AZs, DB replicated, reads stay up
-      - Every Region has a full copy of the mappings and can redirect by itself.
-      - Losing a data center must not break existing links, so I keep copies elsewhere.
-    followUp:
-      - What happens to your service when a zone or Region goes down?
-      - Which part of the service can be down for ten minutes, and which cannot?
     hints:
       - Compare the harm of a failed redirect with that of a failed create.
       - Data that never changes is easy to copy.
@@ -689,17 +499,7 @@ points:
     weight: should
     level: 4
     term: malicious links
-    text: Malicious links are detected and disabled, and the takedown also reaches every cache.
-    examples:
-      - Check URLs against Safe Browsing at creation and rescan later.
-      - For phishing, flag the row as blocked and purge it from Redis and the CDN.
-      - We need a kill switch for abusive links that invalidates cached copies.
-      - "spam/malware: blocklist + short TTL so takedowns apply fast"
-      - Reported links are disabled and show a warning page.
-      - A scam link has to stop working everywhere, including at the edge.
-    followUp:
-      - Someone uses your service to hide a phishing page. What do you do?
-      - How quickly can you stop a harmful link from working?
+    text: Malicious links are marked as blocked in the database and then evicted from every cache.
     hints:
       - You control where visitors end up.
       - A link that is cached for a day stays dangerous for a day.
@@ -721,17 +521,7 @@ points:
     weight: should
     level: 4
     term: external canary
-    text: Alarms cover redirect errors, p99 latency and the cache hit rate, and an external canary creates and opens links.
-    examples:
-      - I'd alarm on p99 redirect latency and the 5xx rate.
-      - A synthetic probe shortens a URL and follows it every minute.
-      - Watch the cache hit ratio as an early warning.
-      - "CloudWatch: errors, latency, 404 spikes, consumer lag"
-      - Page the on-call when the redirect SLO is burning.
-      - Test from outside so we notice DNS or certificate problems.
-    followUp:
-      - How would you know that the service is broken before customers tell you?
-      - What would you monitor, and what would page someone?
+    text: An external canary creates and opens links, which catches failures that never reach the servers.
     hints:
       - Measure what a visitor experiences.
       - Some failures stop requests before they reach your servers.
@@ -757,18 +547,8 @@ points:
     level: 5
     term: home Region
     text: With writes in several Regions, each gets its own ID range and every alias is claimed in one home Region.
-    examples:
-      - Give each Region a disjoint slice of the ID space.
-      - Global tables are last-writer-wins, so custom aliases go through a single Region.
-      - A conditional put is only local, and two Regions could both grant the same name.
-      - "active-active: region bits in the ID, aliases pinned to one owner"
-      - For vanity names I'd pay for a cross-Region strongly consistent write.
-      - Generated codes can be created anywhere, but a chosen name needs one authority.
     alternatives:
       - Claim aliases in a table that is strongly consistent across Regions.
-    followUp:
-      - What changes if links can be created in several Regions at once?
-      - How do codes stay unique when you go active-active?
     hints:
       - Replication between Regions is usually asynchronous.
       - Generated codes and chosen aliases need different solutions.
@@ -793,16 +573,6 @@ points:
     weight: must
     term: read-heavy workload
     text: The design is optimized for a read-heavy workload of links that rarely change, and it accepts briefly stale data in return.
-    examples:
-      - I optimized for reads, since they outnumber writes 100 to 1.
-      - The whole thing works because mappings are immutable.
-      - The trade-off is availability and speed over freshness.
-      - read-optimized, eventual consistency OK for deletes and counts
-      - I favored fast redirects and accepted that a deleted link lingers briefly.
-      - Write once, read many is what lets me copy the data everywhere.
-    followUp:
-      - What is the main trade-off in your design?
-      - Which property of this problem does your design rely on most?
     hints:
       - Compare the two kinds of requests.
       - Think about how often a link changes.
@@ -825,16 +595,6 @@ points:
     weight: should
     term: weakest point
     text: Names the weakest point, such as dependence on the cache, and the next improvement to make.
-    examples:
-      - The weak spot is that the database can't take the peak without Redis.
-      - With more time I'd add richer analytics.
-      - Next I would rate limit link creation.
-      - "biggest risk: cache dependency; load test it first"
-      - My main bottleneck at 10x is the click pipeline.
-      - The first follow-up would be better abuse detection.
-    followUp:
-      - What would you improve with another week?
-      - Which part of your design worries you most?
     hints:
       - Look for a component whose failure overloads another one.
       - Think about what you have assumed but not tested.
@@ -859,16 +619,6 @@ points:
     level: 5
     term: cost drivers
     text: The main cost drivers are per-click requests and analytics rather than link storage, so that is where to optimize.
-    examples:
-      - Storage is pennies; the bill is the 10 billion requests a month.
-      - Raw click events outgrow the links table, so I'd roll them up and expire them.
-      - I'd track cost per million redirects.
-      - $ driver = per-request fees + click logs, not the DB
-      - At this steady volume, containers are cheaper than API Gateway plus Lambda.
-      - Deleting old links saves almost nothing compared with batching the analytics writes.
-    followUp:
-      - Where does the money go in this design?
-      - If you had to halve the bill, where would you start?
     hints:
       - There are 100 clicks for every link.
       - Compare what you pay per link with what you pay per click.
@@ -887,16 +637,76 @@ points:
           why: That halves the growth, while aggregation removes almost all of it.
       explanation: Click events take 40 times as much space as links, and the product needs only their totals.
 
-twists:
-  - A company wants its links on its own domain. What changes?
-  - A court orders one link to be removed everywhere within an hour. How do you do it, and how do you prove it?
-  - Codes must now be short and clear enough to read aloud on the radio. How do you generate them?
+  - id: alias-retry
+    stage: dive
+    weight: should
+    level: 4
+    term: retried claim
+    text: A retried claim gets its link back instead of a conflict, because the row records who made it.
+    advice: When a conditional write fails, check whether the winner was your own earlier attempt.
 
-principles:
-  - name: Invent and Simplify
-    question: Tell me about a time you improved a design by removing parts of it.
-  - name: Frugality
-    question: Tell me about a time you made a system much cheaper to run. What did you measure?
-  - name: Ownership
-    question: Tell me about a time you took on something important that wasn't your job.
+  - id: hot-counter
+    stage: dive
+    weight: must
+    term: hot counter
+    text: A single row is a hot counter that takes only hundreds of updates per second, however large the server is.
+    advice: Work out the rate on the busiest key, because sharding doesn't divide one key.
 
+  - id: replayed-batch
+    stage: dive
+    weight: should
+    level: 4
+    term: double counting
+    text: A crash or a retry can cause double counting, which is either accepted for analytics or prevented by saving the position with the totals.
+    advice: Say what a crash does to a count, and whether the product can live with it.
+
+  - id: ttl-deadline
+    stage: dive
+    weight: must
+    term: cache TTL
+    text: The cache TTL is shorter than the takedown deadline, because an eviction can be lost or undone by a racing refill.
+    advice: Let a TTL enforce a deadline, and treat eviction as a way to be faster in the usual case.
+
+  - id: alarms
+    stage: failure
+    weight: must
+    term: redirect alarms
+    text: Redirect alarms cover what visitors see, such as the error rate and p99 latency.
+    advice: Page on what visitors experience, and keep CPU and hit rates for diagnosis.
+
+agenda:
+  api:
+    points: [endpoints, temporary-redirect, idempotent-create]
+    pushback: Why that status code for the redirect, and not another? And what does a client get if its create call times out and it tries again?
+    answer: "`POST /links` takes the URL, an optional alias and an expiration date, and returns the code, or 409 if the alias is taken. It carries an idempotency key, so a retry returns the same link. `GET /{code}` returns a 302 with a Location header. Browsers cache a 301, so we would miss repeat clicks and couldn't take a link back. Owners also get `DELETE /links/{code}` and `GET /links/{code}/clicks`."
+  design:
+    points: [key-lookup, cache, expiration]
+    pushback: A link expires at noon, and someone opens it one second later. Follow that request through every place that holds a copy. What do they get?
+    answer: I run a stateless service over one PostgreSQL table whose primary key is the code, so a redirect is one lookup. At 200 writes per second and 6 TB in ten years, it needs no sharding. Reads are 100 times the writes and links never change, so a Redis cache takes about 90% of them. The cached entry includes the expiration time, which every redirect checks, so a link stops on time however late the cleanup job runs.
+  deepDives:
+    codes:
+      points: [id-ranges, unguessable-codes, multi-region-writes]
+      pushback: Now two Regions create links at once, and I'm an attacker who has just made ten links of my own. Can two links get the same code, and can I find other people's?
+      answer: Each server leases a range of 10,000 numbers from a counter, so codes never collide and a crash leaves only a gap. Base62 hides nothing, so each number first goes through a keyed permutation. With one writable database, random codes with a conditional insert and a retry are just as good. A truncated hash is likely to collide within a day. With several Regions, each gets its own ranges, and aliases are claimed in one home Region.
+    click-counts:
+      points: [hot-counter, async-clicks, replayed-batch]
+      pushback: A teammate says to just increment a column and buy a bigger database. What do you tell them? And is your own count still right after a crash in the middle of an update?
+      answer: Updates to one row take turns, so at 2 ms per commit it accepts 500 per second on any server. I emit an event and redirect at once, and a worker adds up ten seconds of events into one write per link. Splitting the counter over 32 keys also works, at the price of a write per click. A worker that crashes before saving its position counts a batch twice. That's fine for analytics, and for billing I'd save the position in the same transaction.
+    alias-race:
+      points: [conditional-alias, alias-retry]
+      pushback: The winner's response is lost, so their client sends the same request again. What are they told?
+      answer: If I check and then save, both requests can pass the check. So I use one conditional write, which is an insert against the primary key or a put with `attribute_not_exists`, and the store picks the winner. When it fails, I read the row. If it has this owner and this idempotency key, the request is a retry, and I return the link. Otherwise I return 409.
+    takedown:
+      points: [takedown, ttl-deadline]
+      pushback: One request read the live row just before the block, and finishes just after you've cleaned up. Can you still promise five minutes?
+      answer: I mark the row as blocked and evict it, from the innermost cache outward, so it usually stops at once. But a request that has already read the row can put it back, and a crash can skip the eviction. So the promise rests on a four-minute TTL, and the TTLs of all layers together stay under five minutes. For a deadline of seconds, I'd push a blocklist to every server.
+  failure:
+    question: At the peak, whatever you cache in restarts empty. What do visitors see, and how do you recover?
+    points: [cold-cache, redirect-availability]
+    pushback: Now the whole Region goes down. What keeps working, and what do you give up?
+    answer: The database suddenly gets ten times its usual reads. Servers coalesce concurrent misses for a code, cap their database concurrency and shed the rest while the cache warms. Links replicate asynchronously to a second Region, which has its own service and cache. It redirects all but the newest links, and creating links waits until the first Region recovers.
+  operations:
+    question: You're on call for this. What pages you, and which part of the bill do you watch?
+    points: [alarms, monitoring, cost]
+    pushback: Every server reports healthy, but customers say that no link has opened for ten minutes. How could that happen, and what would have told you first?
+    answer: I page on the error rate and p99 latency of redirects, and watch the cache hit rate and stream lag as early warnings. Servers never see a request that fails on DNS or an expired certificate, so an external canary creates and opens a link every minute. The bill follows clicks, not links, so I track the cost per million redirects and expire raw click events after a week.

@@ -7,9 +7,6 @@ points:
     term: concurrent viewers
     text: Asks how many concurrent viewers there are and which devices they use.
     facts: [concurrent-viewers, traffic, users, clients]
-    followUp:
-      - What would you like to know about the audience?
-      - Which numbers do you need before you can size this?
     hints:
       - One evening is busier than all of the others.
       - A phone on a train is not a TV in a living room.
@@ -23,9 +20,6 @@ points:
     term: live streaming
     text: Asks who provides the videos and whether there is any live streaming.
     facts: [live-or-on-demand, content-source]
-    followUp:
-      - What would you ask about the content?
-      - What do you need to know about how videos get into the system?
     hints:
       - A studio is different from a teenager with a phone.
       - A football game can't be prepared in advance.
@@ -38,9 +32,6 @@ points:
     term: startup time
     text: Asks about the targets for startup time and uninterrupted playback.
     facts: [playback-quality, latency, priorities, availability]
-    followUp:
-      - What would you ask about the viewing experience?
-      - Which quality goals would you confirm?
     hints:
       - Think about what a customer complains about first.
       - It involves a spinning wheel.
@@ -52,13 +43,6 @@ points:
     weight: must
     term: peak bandwidth
     text: The peak bandwidth is 25 Tbps, or about 3 TB per second, which is too much for one site to serve.
-    examples:
-      - 5M viewers times 5 Mbps is 25 terabits per second.
-      - Egress peaks at roughly 3.1 TB/s.
-      - We push 25,000 Gbps on release night.
-      - About three terabytes leave every second.
-      - 'bandwidth: 5e6 x 625 KB/s'
-      - That's 250 saturated 100-gig links.
     estimates:
       - name: peak bandwidth
         question: How many bytes per second do viewers download at the peak?
@@ -66,9 +50,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, egress, tbps, throughput, terabit]
         calculation: 5 million viewers × 625 KB per second ≈ 3.1 TB per second, which is 25 Tbps.
-    followUp:
-      - How much data do you send on the busiest evening?
-      - What network capacity does this need?
     hints:
       - Start with one viewer.
       - Multiply the viewers by the bitrate.
@@ -81,16 +62,6 @@ points:
     weight: must
     term: origin load
     text: Nearly all video must come from a CDN close to the viewers, so that the origin load is only about 1% of the total.
-    examples:
-      - At that bandwidth, we have to serve from edge caches.
-      - CloudFront takes 99% of the traffic, and S3 gets the misses.
-      - No data center can push that, so cache near the users.
-      - Put cache servers inside ISPs, as Open Connect does.
-      - The origin should handle only a tiny fraction of the bytes.
-      - Send each movie once per city and not once per viewer.
-    followUp:
-      - What does that bandwidth mean for your design?
-      - Where can that much traffic come from?
     hints:
       - The same movie is sent a million times.
       - It needs to travel to each city only once.
@@ -114,13 +85,6 @@ points:
     weight: should
     term: storage per title
     text: The storage per title for a two-hour movie is 4.5 GB at the average bitrate, and several times that across all renditions.
-    examples:
-      - 7,200 seconds at 5 Mbps is 4.5 GB.
-      - One film is about four and a half gigs per quality level.
-      - With the whole bitrate ladder, maybe 20 GB per title.
-      - 2.25 GB an hour, so under 5 GB for a movie.
-      - 'per title: 625 KB/s x 2 h, times a few for other resolutions'
-      - Each movie takes several gigabytes for every version that we keep.
     estimates:
       - name: size of one movie
         question: How large is one rendition of a typical movie at the average bitrate?
@@ -128,9 +92,6 @@ points:
         unit: bytes
         keywords: [movie, film, title, rendition, storage]
         calculation: 7,200 seconds × 625 KB per second = 4.5 GB.
-    followUp:
-      - How much do you store for one movie?
-      - How large is a title once it is ready to stream?
     hints:
       - There are eight bits in a byte.
       - Multiply the length by the bitrate.
@@ -141,13 +102,6 @@ points:
     weight: should
     term: segment requests
     text: Players make about 1.25 million segment requests per second at the peak.
-    examples:
-      - 5M viewers fetching every 4 seconds is 1.25M requests per second.
-      - The CDN sees over a million GETs a second.
-      - Each player asks for 15 chunks a minute, so 75 million a minute.
-      - Edge QPS is about 1,250,000.
-      - 'segments: 5e6 / 4 s'
-      - At a 1% miss rate, that's 12,500 requests a second to the origin out of 1.25 million.
     estimates:
       - name: peak video requests per second
         question: How many requests for video do players make per second at the peak?
@@ -155,9 +109,6 @@ points:
         unit: per second
         keywords: [segment, chunk, request, qps]
         calculation: 5 million viewers ÷ 4 seconds = 1.25 million requests per second.
-    followUp:
-      - How many requests does all of that viewing cause?
-      - What request rate does the delivery path see?
     hints:
       - Each player fetches a little video at a time.
       - Divide the viewers by the seconds in each fetch.
@@ -169,18 +120,8 @@ points:
     weight: should
     term: signed URL
     text: The playback API checks the subscription and returns a short-lived signed URL that the CDN can verify.
-    examples:
-      - POST /playback returns a manifest link with an expiring token.
-      - Use CloudFront signed cookies so that only subscribers get segments.
-      - The edge validates an HMAC without calling us.
-      - Encrypt the video with Widevine or FairPlay, and issue licenses after an entitlement check.
-      - A copied link stops working because it is tied to the session and expires.
-      - Authorize once at play, then tokenized CDN access.
     alternatives:
       - Segments are encrypted with DRM, and only entitled devices get a license.
-    followUp:
-      - Someone posts a movie's URL on a forum. What happens?
-      - What does the player call when a viewer presses Play, and what does it get back?
     hints:
       - The CDN doesn't know your customers.
       - It can verify something that you issued.
@@ -203,16 +144,6 @@ points:
     weight: must
     term: adaptive bitrate streaming
     text: With adaptive bitrate streaming, the player reads a manifest and chooses the quality of each next segment.
-    examples:
-      - The client measures its throughput and switches renditions.
-      - ABR drops to 480p when the buffer runs low.
-      - The player picks from the variants in the HLS playlist.
-      - Start at a low quality for a fast first frame, then step up.
-      - Quality selection happens on the device, so the servers stay stateless.
-      - DASH manifest lists the bitrates, and the app adapts to the network.
-    followUp:
-      - A viewer's connection gets much slower in the middle of a movie. What happens?
-      - How is the picture quality decided?
     hints:
       - Think about who knows the current network speed.
       - There is a new decision every few seconds.
@@ -235,18 +166,8 @@ points:
     weight: must
     term: video segments
     text: Store each title as video segments of a few seconds, each encoded in several renditions.
-    examples:
-      - Cut the video into 4-second chunks at multiple resolutions.
-      - Package it as HLS or DASH with a bitrate ladder.
-      - S3 holds title/rendition/segment files plus a manifest.
-      - Encode 240p through 4K with aligned keyframes.
-      - Small immutable pieces that are easy to cache, in every quality.
-      - CMAF fragments per bitrate.
     alternatives:
       - Each rendition is one fragmented file, which players read with byte-range requests.
-    followUp:
-      - In what form do you store a movie?
-      - What exactly does a player download?
     hints:
       - Nobody waits for 4 GB before the first frame.
       - The connection may change along the way.
@@ -269,16 +190,6 @@ points:
     level: 4
     term: versioned URLs
     text: Segments are immutable and have versioned URLs, so a new encode is published by switching the manifest.
-    examples:
-      - Never overwrite a segment; write the new encode under a new path.
-      - Put an encode ID in the key and cache it for a year.
-      - Long TTL on the media, short TTL on the pointer to it.
-      - Content-hashed file names avoid CDN invalidation.
-      - The catalog row points to the current version, so rollback is one update.
-      - Flip to v2 only when all of its files exist.
-    followUp:
-      - You need to replace a movie that is already cached everywhere. How?
-      - How do you name the video files and set their cache lifetimes?
     hints:
       - People are watching the old one right now.
       - Caches don't all refresh at the same moment.
@@ -302,16 +213,6 @@ points:
     weight: must
     term: ingestion pipeline
     text: The ingestion pipeline and playback are separate systems that share only the finished files.
-    examples:
-      - An offline pipeline transcodes uploads into S3, and the serving side just reads from it.
-      - 'Two paths: content preparation and streaming.'
-      - Studio upload triggers a queue of encoding jobs, well before anyone presses Play.
-      - The write path is asynchronous and can be down without affecting viewers.
-      - Step Functions runs validate, transcode, package and publish.
-      - Master -> encoder workers -> origin bucket -> CDN.
-    followUp:
-      - What are the main parts of the system?
-      - Which components are involved when a title arrives, and which when it is played?
     hints:
       - One side may take hours, and the other has two seconds.
       - They need to meet in only one place.
@@ -334,16 +235,6 @@ points:
     level: 4
     term: origin shield
     text: An origin shield between the edges and storage turns the misses of many edges into one fetch.
-    examples:
-      - 'Use tiered caching: edge, regional cache, then S3.'
-      - A mid-tier cache holds the long tail.
-      - Enable CloudFront Origin Shield to protect the bucket.
-      - Edge misses go to a parent cache and not straight to the origin.
-      - Hundreds of POPs shouldn't each fetch the same chunk from storage.
-      - Cache hierarchy, with hot titles at the edge and colder ones regionally.
-    followUp:
-      - What happens when an edge doesn't have a segment?
-      - How do you serve the less popular titles without overloading storage?
     hints:
       - Each edge has its own cache.
       - They all miss on the same objects.
@@ -367,13 +258,6 @@ points:
     weight: misconception
     term: video storage
     text: The database or the web servers' disks can provide video storage and serve the videos.
-    examples:
-      - Store the movies as BLOBs in PostgreSQL.
-      - The app servers read the video from local disk and stream it.
-      - I'd keep the video chunks in Cassandra and return them through the API.
-      - The user downloads the whole file from our web server and then plays it.
-      - Copy the films onto each backend instance.
-      - MySQL holds the videos, with read replicas for scale.
     advice: Keep video in object storage behind a CDN, because databases and web servers can't hold or deliver that much.
     check:
       question: Movies are stored in a database and streamed by web servers with 10 Gbps links in one Region. What would it take to serve 25 Tbps?
@@ -392,13 +276,6 @@ points:
     weight: misconception
     term: on-the-fly transcoding
     text: It is cheaper to store one copy and use on-the-fly transcoding for each viewer.
-    examples:
-      - We convert the video in real time to suit each device.
-      - Keep only the master and encode when someone presses Play.
-      - The streaming server downscales according to the user's bandwidth.
-      - Storing many resolutions wastes space, so generate them per request.
-      - A Lambda runs FFmpeg for each session.
-      - Transcode at playback time to save on storage.
     advice: Encode once in advance, because storage is cheap and per-viewer encoding is costly and can't be cached.
     check:
       question: A million people will watch a new movie. Compare storing 20 GB of renditions with transcoding the master separately for each viewer. Which costs less?
@@ -418,16 +295,6 @@ points:
     weight: must
     term: parallel encoding
     text: Split a title into chunks for parallel encoding, and retry only the chunks that fail.
-    examples:
-      - Cut the master into one-minute pieces and fan them out to workers.
-      - Each chunk and rendition is its own job on a queue.
-      - Map-reduce style transcoding, stitched together at the end.
-      - Split on GOP boundaries so that hundreds of machines can work at once.
-      - If a Spot worker dies, we redo only its piece.
-      - A DAG of small, idempotent encode tasks.
-    followUp:
-      - A movie takes eight hours to encode, and the studio wants it online tonight. What do you do?
-      - How do you make encoding fast and tolerant of failures?
     hints:
       - Minute 3 doesn't depend on minute 90.
       - Consider how much work a crash should cost.
@@ -451,16 +318,6 @@ points:
     weight: must
     term: cache prewarming
     text: Before a release, use cache prewarming at the edges and collapse concurrent misses into one origin request.
-    examples:
-      - Push the new season to the CDN the night before.
-      - Request coalescing prevents a cache stampede on the first segments.
-      - Pre-position popular titles at the edge during off-peak hours.
-      - Only one fetch per object goes to the origin while the others wait.
-      - We know the premiere time, so warm the caches ahead of it.
-      - Preload the opening minutes in every POP.
-    followUp:
-      - At eight o'clock, a million people start the same new episode. What happens?
-      - How do you prepare for a big premiere?
     hints:
       - The caches have never seen this title.
       - You knew the date weeks ago.
@@ -484,16 +341,6 @@ points:
     weight: should
     term: playback position
     text: Save the playback position about every 30 seconds, and accept that an update may be lost.
-    examples:
-      - The player sends a progress heartbeat twice a minute and on pause.
-      - Bookmarks are best-effort writes to a key-value store.
-      - Writing every second would be 5M writes/s, so throttle it.
-      - Upsert (profile, title) -> offset in Cassandra periodically.
-      - Losing one update only means rewatching a few seconds.
-      - Batch the watch progress asynchronously.
-    followUp:
-      - How does a viewer continue on another device?
-      - Five million players want to remember where they are. How do you handle that?
     hints:
       - Work out the rate for one write per second.
       - Consider what a missed write costs.
@@ -517,13 +364,6 @@ points:
     learn: [lesson real-time-delivery]
     term: WebSockets
     text: On-demand video has to be pushed over WebSockets or UDP, because HTTP is too slow.
-    examples:
-      - I'd stream the frames over a WebSocket.
-      - Video needs UDP because TCP has too much latency.
-      - Use WebRTC to deliver the movies.
-      - Each viewer holds an RTMP connection to a streaming server.
-      - HTTP requests can't keep up with video.
-      - The server pushes chunks down a persistent socket.
     advice: Deliver on-demand video over HTTP, because a buffer hides latency and ordinary caches can serve the segments.
     check:
       question: You deliver recorded movies to 5 million viewers, whose players buffer 30 seconds ahead. What would switching from HTTP segments to WebRTC do?
@@ -542,13 +382,6 @@ points:
     weight: misconception
     term: edge cache
     text: Every edge cache should hold the entire catalog in every quality.
-    examples:
-      - Replicate all of the videos to all CDN nodes.
-      - We push every title to every edge so that there are no misses.
-      - The CDN stores the whole library, so the origin gets no traffic.
-      - Each POP has a full copy of everything.
-      - As soon as it's encoded, each video goes to all edge servers worldwide.
-      - With a CDN, the hit rate is 100%.
     advice: Place content by popularity, because edge storage is limited and most titles are rarely watched in any one place.
     learn: [question zipf-cache-size]
     check:
@@ -570,16 +403,6 @@ points:
     learn: [lesson cdn]
     term: second CDN
     text: The player can switch to a second CDN or another Region by itself.
-    examples:
-      - Use multiple CDNs, with client-side failover.
-      - The manifest lists backup hosts, and the player retries the segment there.
-      - Steer traffic between CloudFront and Akamai by measured quality.
-      - Replicate the origin and playback API to another Region.
-      - If one provider degrades, the buffer covers the switch to the other.
-      - Multi-CDN, active-active.
-    followUp:
-      - Your CDN has a bad evening in Spain. What do viewers there see?
-      - How does playback survive a delivery outage?
     hints:
       - The player has some video buffered.
       - It can be given more than one address.
@@ -602,16 +425,6 @@ points:
     weight: must
     term: graceful degradation
     text: Everything except playback needs graceful degradation, such as by showing a static list when recommendations are down.
-    examples:
-      - If personalization fails, fall back to the most popular titles.
-      - Keep the Play path's dependencies to a minimum.
-      - Circuit breakers and timeouts isolate the noncritical services.
-      - When the bookmark store is down, we just start from the beginning.
-      - Shed reviews and artwork before we shed playback.
-      - Serve a cached home page so that people can still watch.
-    followUp:
-      - The recommendation service is down. What can a viewer do?
-      - Which failures are allowed to stop someone from watching?
     hints:
       - Count the services that Play really needs.
       - A generic page is better than an error.
@@ -635,16 +448,6 @@ points:
     weight: should
     term: rebuffering
     text: Measure startup time and rebuffering in the player, because they are what viewers experience.
-    examples:
-      - Track time to first frame and the stall ratio.
-      - Clients send QoE beacons, sliced by CDN, ISP and device.
-      - Alarm on the share of watch time that is spent buffering.
-      - Watch stream starts per second and playback failures.
-      - Server CPU doesn't tell us whether the video is freezing.
-      - 'Key metrics: join time, rebuffer rate, average bitrate.'
-    followUp:
-      - How do you know that a release night is going well?
-      - Which metrics would you page on?
     hints:
       - The servers can look fine while viewers suffer.
       - One measure is at the start of a video, and one is in the middle.
@@ -668,16 +471,6 @@ points:
     level: 5
     term: failover capacity
     text: Reserve failover capacity and cap bitrates in an emergency, because no provider can absorb terabits of traffic unannounced.
-    examples:
-      - Keep real traffic on every CDN so that its caches stay warm.
-      - Contract for enough headroom to lose the largest provider.
-      - If we're short of bandwidth, drop the 4K rendition and don't drop viewers.
-      - Shift traffic gradually, or the cold backup will flood the origin.
-      - Rehearse evacuations with game days before a big launch.
-      - 'Static stability: the survivors are already provisioned for the load.'
-    followUp:
-      - You lose half of your delivery capacity at the peak. What is your plan?
-      - What has to be true for a failover of this size to work?
     hints:
       - The backup has limits too.
       - You can reduce the demand without turning anyone away.
@@ -701,16 +494,6 @@ points:
     weight: must
     term: delivery cost
     text: Delivery cost dominates, so sending fewer bits with better encoding pays off first.
-    examples:
-      - CDN egress is the largest part of the bill.
-      - AV1 or HEVC cuts the bandwidth by about a third.
-      - Per-title encoding trades compute for cheaper delivery.
-      - Storage is small change compared with traffic.
-      - I'd spend more on compressing the popular titles.
-      - To save money, negotiate CDN rates and lower the bitrate at equal quality.
-    followUp:
-      - The bill is too high. Where do you start?
-      - What is the most expensive part of this design?
     hints:
       - Compare what you pay once with what you pay for each view.
       - The same picture can take fewer bits.
@@ -734,16 +517,6 @@ points:
     weight: should
     term: weakest point
     text: The weakest point is what can't be cached, namely the entitlement and license calls that start every stream.
-    examples:
-      - The DRM license server is the bottleneck on release night.
-      - My biggest worry is the playback API when everyone starts at once.
-      - Auth is per user, so the CDN can't help there.
-      - The control plane is the single point of failure for new streams.
-      - Segments scale easily, but session creation is the risk.
-      - I'd prescale and load test the entitlement check first.
-    followUp:
-      - Which part of your design worries you most?
-      - What can't you move to the edge?
     hints:
       - Something has to know who the viewer is.
       - No stream can start without it.
@@ -766,16 +539,6 @@ points:
     level: 5
     term: codec migration
     text: Start a codec migration with the most-watched titles, and keep the old codec for devices that can't decode the new one.
-    examples:
-      - Re-encode the head of the catalog in AV1 and leave the long tail alone.
-      - Old TVs will need H.264 for years, so we run both.
-      - Choose the manifest by device capability and ramp up while watching quality.
-      - A second format splits the cache, so migrate only where the savings outweigh that.
-      - Prioritize the backfill by watch hours.
-      - Roll out per device model, with a fallback to the existing encodes.
-    followUp:
-      - How would you move the catalog to a more efficient format?
-      - How does this system evolve when most of your devices can't be upgraded?
     hints:
       - The savings depend on views, and the costs depend on titles.
       - A TV stays in use for ten years.
@@ -791,15 +554,3 @@ points:
         - option: 30%
           why: That is the saving on a single stream that uses the new codec.
       explanation: The saving is 30% × 80% × 50%, so device support limits it as much as catalog coverage does.
-
-twists:
-  - We now want to stream a championship game live. Which parts of your design still work?
-  - People want to download movies and watch them on a plane. What changes?
-  - One country orders us to remove a movie there today. How do you do it?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you fought for a level of quality that customers hadn't asked for.
-  - name: Frugality
-    question: Tell me about the largest cost that you have cut. How did you find it?
-  - name: Deliver Results
-    question: Tell me about a time you had to deliver for a launch date that couldn't move.

@@ -6,9 +6,6 @@ points:
     term: upload volume
     text: Asks about the upload volume and how large uploads can be.
     facts: [traffic, data-size, video-length]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you can size this?
     hints:
       - The request rate is only a part of it.
       - A clip and a movie need different handling.
@@ -21,9 +18,6 @@ points:
     term: time to publish
     text: Asks about the time to publish, or how soon an uploaded video must be playable.
     facts: [publish-time, latency]
-    followUp:
-      - What would you ask about the creator's experience?
-      - Which deadlines would you confirm?
     hints:
       - Being uploaded and being playable are different moments.
       - The gap between them decides what can happen in the background.
@@ -35,9 +29,6 @@ points:
     term: video formats
     text: Asks which video formats come in and which must go out.
     facts: [renditions, input-formats, clients]
-    followUp:
-      - What is unclear about "playable on any device"?
-      - What would you ask about the videos themselves?
     hints:
       - Phones record in many different ways.
       - Each output costs compute and storage.
@@ -49,9 +40,6 @@ points:
     term: interrupted uploads
     text: Asks whether an upload may be lost and what happens to interrupted uploads.
     facts: [durability, unreliable-networks]
-    followUp:
-      - What would you ask about things going wrong?
-      - Which guarantees do creators expect?
     hints:
       - Many creators are on cellular networks.
       - Some delete their own copy afterward.
@@ -62,13 +50,6 @@ points:
     weight: should
     term: uploads per second
     text: There are only about 6 uploads per second on average, so the request rate is not the challenge.
-    examples:
-      - 500k a day is about 6 per second.
-      - 500,000 / 86,400 = 5.8 uploads/s.
-      - Average QPS is in the single digits, around six.
-      - Roughly 350 videos a minute.
-      - 'ingest: ~6/s avg, 20/s peak'
-      - We get about 21,000 clips an hour, which is a tiny request rate.
     estimates:
       - name: average uploads per second
         question: How many uploads arrive per second on average?
@@ -76,9 +57,6 @@ points:
         unit: per second
         keywords: [upload, average, video, qps]
         calculation: 500,000 ÷ 86,400 seconds ≈ 6 uploads per second.
-    followUp:
-      - How busy is the upload API?
-      - How often does a new video arrive?
     hints:
       - Start from the daily total.
       - A day has 86,400 seconds.
@@ -89,13 +67,6 @@ points:
     weight: must
     term: worker count
     text: By Little's law, the busy worker count is about 200 at the peak.
-    examples:
-      - 20 per second times 10 seconds is 200 concurrent transcodes.
-      - We need 200 encoder slots at peak, plus headroom.
-      - Little's law gives two hundred jobs in flight.
-      - Each worker does 6 clips a minute, so 1,200 a minute takes 200.
-      - workers = 20 x 10
-      - About 200 FFmpeg processes run at once in the evening.
     estimates:
       - name: busy workers at the peak
         question: How many workers are busy at the peak, without headroom?
@@ -103,9 +74,6 @@ points:
         unit: count
         keywords: [worker, concurrent, slot, transcoder, encoder]
         calculation: 20 uploads per second × 10 seconds = 200 workers.
-    followUp:
-      - How much processing capacity do you need?
-      - How many videos are being converted at once in the evening?
     hints:
       - You know how often they arrive and how long each takes.
       - Multiply the rate by the duration.
@@ -118,13 +86,6 @@ points:
     learn: [lesson estimation]
     term: storage per day
     text: The renditions add 30 TB of storage per day, on top of the originals.
-    examples:
-      - 500k videos x 3 x 20 MB is 30 TB a day.
-      - Each clip yields 60 MB of output, so thirty terabytes daily.
-      - Transcoded files grow by about 11 PB a year.
-      - Storage is close to a petabyte a month before originals.
-      - 'output: 1.5M files x 20 MB'
-      - With the source files it's about 80 TB per day.
     estimates:
       - name: rendition storage per day
         question: How much storage do the renditions add per day, without originals or replication?
@@ -132,9 +93,6 @@ points:
         unit: bytes per day
         keywords: [storage, rendition, output, day]
         calculation: 500,000 videos × 3 renditions × 20 MB = 30 TB per day.
-    followUp:
-      - How quickly does storage grow?
-      - How much data does the pipeline produce?
     hints:
       - Each video becomes several files.
       - Multiply the videos, the renditions and their size.
@@ -145,18 +103,8 @@ points:
     weight: must
     term: presigned URLs
     text: Clients upload the original directly to object storage with presigned URLs.
-    examples:
-      - POST /videos returns a signed S3 URL that the app PUTs to.
-      - The bytes bypass our API servers.
-      - Give the client temporary credentials for one key in the bucket.
-      - Upload straight to blob storage, then tell the backend.
-      - The API handles only metadata and hands out upload links.
-      - Direct-to-S3 with a short-lived signature.
     alternatives:
       - A dedicated upload fleet streams the bytes to storage, apart from the API.
-    followUp:
-      - Which calls does the app make in order to upload a video?
-      - Which path do the bytes take?
     hints:
       - A slow upload can hold a connection for minutes.
       - Your servers add nothing to those bytes.
@@ -179,16 +127,6 @@ points:
     weight: must
     term: 202 Accepted
     text: Completing an upload returns 202 Accepted, and the client polls or is notified when the video is ready.
-    examples:
-      - Respond right away with a video ID and the status "processing".
-      - GET /videos/{id} shows the progress.
-      - Send a push notification when it's published.
-      - 'It''s an async API: acknowledge now, and report the result later.'
-      - The app polls a status endpoint until it says ready or failed.
-      - A webhook or SSE event signals completion.
-    followUp:
-      - The last byte has arrived. What does the creator get back?
-      - How does the app learn that a video is playable?
     hints:
       - Processing can take minutes.
       - The app may be closed by then.
@@ -211,16 +149,6 @@ points:
     weight: must
     term: metadata record
     text: A metadata record in a database holds each video's status and file keys, while the files live in object storage.
-    examples:
-      - A videos table has the owner, the state and the S3 paths.
-      - 'State machine: uploading, processing, published, failed.'
-      - Metadata goes in DynamoDB and the media goes in a bucket.
-      - Each rendition has a row that points to its object.
-      - Postgres tracks where every upload is in the pipeline.
-      - Blobs in S3, pointers and progress in the DB.
-    followUp:
-      - What do you store, and where?
-      - How do you know what stage a video has reached?
     hints:
       - The files are large, and the facts about them are small.
       - A creator wants a list of their videos and how each is doing.
@@ -244,16 +172,6 @@ points:
     level: 4
     term: conditional update
     text: Publish with a conditional update once every output exists, so that a late worker can't expose a partial or deleted video.
-    examples:
-      - Set published only if the status is still processing.
-      - Flip the state after all three renditions are written.
-      - Write the manifest last, as the commit point.
-      - Guard each transition with compare-and-set.
-      - A fan-in step checks that every task is done before going live.
-      - A deleted video stays deleted even if its job finishes afterward.
-    followUp:
-      - When exactly does a video become visible?
-      - A creator deletes a video while it is being processed. What happens?
     hints:
       - Several things must be true first.
       - The record may have changed since the job started.
@@ -276,18 +194,8 @@ points:
     weight: must
     term: durable queue
     text: A durable queue separates uploads from the workers that transcode them in the background.
-    examples:
-      - An S3 event puts a job on SQS, and a worker pool consumes it.
-      - Encoding is asynchronous, off the request path.
-      - The upload service enqueues a task and returns.
-      - If the transcoders fall behind, jobs wait and uploads still succeed.
-      - Kick off a Step Functions workflow for each video.
-      - upload -> message broker -> FFmpeg workers
     alternatives:
       - A workflow engine tracks each video and hands tasks to workers.
-    followUp:
-      - What happens between the end of an upload and a playable video?
-      - How does the conversion work get started?
     hints:
       - The creator shouldn't wait for it.
       - The work must survive a restart.
@@ -310,16 +218,6 @@ points:
     weight: must
     term: renditions
     text: Transcode each video into several renditions in a widely supported format, for adaptive streaming through a CDN.
-    examples:
-      - Produce 360p, 720p and 1080p in H.264.
-      - Package the outputs as HLS with a manifest.
-      - Normalize whatever comes in to a standard bitrate ladder.
-      - Players switch quality with DASH, served from CloudFront.
-      - Encode multiple resolutions so that slow phones can play it too.
-      - FFmpeg makes low, medium and high versions, cut into segments.
-    followUp:
-      - What does the pipeline produce?
-      - How do you make a video playable on every device?
     hints:
       - The original may use a codec that some devices lack.
       - Viewers' connections differ too.
@@ -341,13 +239,6 @@ points:
     weight: misconception
     term: synchronous transcoding
     text: With enough servers, synchronous transcoding can happen within the upload request.
-    examples:
-      - The upload handler runs FFmpeg and then returns the URLs.
-      - At only 20 per second, we can encode synchronously.
-      - The API converts the video before it responds.
-      - If it's slow, we'll add more web servers.
-      - No queue needed; the upload service calls the transcoder and waits.
-      - Process it inline to keep things simple.
     advice: Move transcoding out of the request, because more servers don't make one request any shorter.
     check:
       question: The upload handler transcodes for 10 seconds before responding. The fleet is 60% busy, and the target is a response within a second. What does doubling the fleet do?
@@ -366,13 +257,6 @@ points:
     weight: misconception
     term: message payload
     text: The video itself can travel to the workers as the queue's message payload.
-    examples:
-      - Put the file on Kafka for the transcoders to consume.
-      - The SQS message contains the video bytes.
-      - Base64 the upload into the job payload.
-      - Stream the raw video through RabbitMQ so that we don't need S3.
-      - The queue stores the clip until a worker is free.
-      - Publish the whole file as an event.
     advice: Send a reference in the message, because brokers are built for small records and the original must outlive the job.
     learn: [question payload-or-pointer]
     check:
@@ -392,16 +276,6 @@ points:
     weight: must
     term: multipart upload
     text: A resumable multipart upload sends the file in parts, so a dropped connection repeats only the unfinished ones.
-    examples:
-      - Split the file into 8 MB chunks and retry the ones that fail.
-      - Use the tus protocol to resume from the last offset.
-      - S3 multipart with a checksum for each part.
-      - After reconnecting, the app asks which pieces arrived.
-      - Keep the upload ID on the phone so it can continue later.
-      - Chunked, parallel upload for flaky mobile networks.
-    followUp:
-      - The connection drops at 90% of a 2 GB upload. What happens?
-      - How do uploads cope with bad networks?
     hints:
       - Starting over may never succeed.
       - Most of the bytes have already arrived.
@@ -424,16 +298,6 @@ points:
     weight: must
     term: idempotent jobs
     text: Transcoding uses idempotent jobs, so a duplicate delivery produces the same result.
-    examples:
-      - Output keys are deterministic, so a retry overwrites the same files.
-      - SQS is at least once, so check whether the video is already done.
-      - Dedupe on video ID and rendition.
-      - Running a job twice is harmless.
-      - Upsert the rendition row and don't increment a counter.
-      - Duplicate S3 events mustn't publish or notify twice.
-    followUp:
-      - The same job reaches two workers. What happens?
-      - What makes it safe to run a job again?
     hints:
       - Queues can deliver a message more than once.
       - Think about how outputs are named and counted.
@@ -456,16 +320,6 @@ points:
     weight: should
     term: worker autoscaling
     text: Base worker autoscaling on the backlog per worker or the age of the oldest job.
-    examples:
-      - Scale on queue depth and not on CPU.
-      - Target tracking on messages per instance.
-      - Add transcoders when the oldest message gets too old.
-      - KEDA scales the pods from the SQS length.
-      - The fleet grows with the waiting jobs and shrinks at night.
-      - Desired workers = pending work / acceptable delay.
-    followUp:
-      - How does the fleet follow the load through the day?
-      - Which signal tells you how many workers you need?
     hints:
       - A busy encoder always uses all of its CPU.
       - The waiting work is visible somewhere else.
@@ -489,16 +343,6 @@ points:
     level: 4
     term: parallel transcoding
     text: Split a long video into segments for parallel transcoding.
-    examples:
-      - Cut at keyframes and fan the chunks out to many workers.
-      - GOP-level parallelism makes a long upload as quick as a short one.
-      - A DAG splits, encodes and then stitches.
-      - Only the failed piece has to be redone.
-      - Break ten-minute videos into 30-second tasks.
-      - Map over chunks, and concatenate at the end.
-    followUp:
-      - A ten-minute video takes far longer than a clip. How do you publish it in time?
-      - How do you shorten the processing of a single large video?
     hints:
       - More workers don't help one job.
       - Different parts of a video are independent.
@@ -520,13 +364,6 @@ points:
     weight: misconception
     term: exactly-once delivery
     text: A queue guarantees exactly-once delivery to one worker, so a video can never be transcoded twice.
-    examples:
-      - SQS hides the message, so duplicates can't happen.
-      - Once a worker takes a job, nobody else will get it.
-      - The queue guarantees exactly-once processing.
-      - With FIFO we don't have to think about repeats.
-      - The default visibility timeout is fine for any video.
-      - Each message is consumed just once.
     advice: Extend the visibility timeout during long jobs and expect duplicates, because the queue can't tell slow from dead.
     learn: [run sqs/visibility-timeout, question sqs-heartbeat-or-long-timeout]
     check:
@@ -546,16 +383,6 @@ points:
     weight: must
     term: visibility timeout
     text: A worker deletes its message only after saving the outputs, so the visibility timeout hands a crashed job to another worker.
-    examples:
-      - Ack after the renditions are stored and not before.
-      - If a transcoder dies, the message reappears and is retried.
-      - Workers hold a lease and heartbeat while encoding.
-      - An unacknowledged job is redelivered.
-      - A Spot interruption just puts the task back on the queue.
-      - The original is still in S3, so someone else starts over.
-    followUp:
-      - A worker dies halfway through a video. What happens?
-      - How do you make sure that every job gets finished?
     hints:
       - The worker can't report its own death.
       - Think about when the job leaves the queue.
@@ -578,16 +405,6 @@ points:
     weight: must
     term: dead-letter queue
     text: A video that keeps failing goes to a dead-letter queue after a few attempts, and its creator is told.
-    examples:
-      - Retry three times, then mark the upload as failed.
-      - Corrupt files are poison messages, so send them to a DLQ.
-      - Validate with ffprobe and reject bad input without retrying.
-      - Set maxReceiveCount and alarm on the dead letters.
-      - Don't let one broken clip crash workers forever.
-      - Permanent errors notify the user, and transient ones back off.
-    followUp:
-      - One file crashes the encoder every time. What happens?
-      - How do you handle a video that can't be processed?
     hints:
       - The job keeps coming back.
       - The creator is still waiting for an answer.
@@ -611,16 +428,6 @@ points:
     level: 4
     term: stuck videos
     text: Monitor the time to publish and sweep for stuck videos, because a lost job produces no error.
-    examples:
-      - A reconciler re-enqueues anything that has been processing for too long.
-      - Alarm on p99 from upload to playable.
-      - Writing the row and sending the message is a dual write, so use an outbox.
-      - Watch the age of the oldest unpublished upload.
-      - A periodic scan finds originals that have no renditions.
-      - A canary uploads a clip every minute and checks that it goes live.
-    followUp:
-      - How would you notice a video that never gets published?
-      - The API crashes just after recording an upload. What happens to it?
     hints:
       - The queue may never have heard of it.
       - The database knows how long it has been waiting.
@@ -644,16 +451,6 @@ points:
     level: 5
     term: sandbox
     text: Run the transcoder in a sandbox with access to only one job's files, because it parses untrusted input.
-    examples:
-      - FFmpeg has a history of exploits, so isolate it in a microVM.
-      - No network access and least-privilege credentials for each job.
-      - Set CPU, memory and time limits against decompression bombs.
-      - Assume that a malicious upload can take over a worker.
-      - Each task gets a throwaway container with a scoped token.
-      - Limit the blast radius of a decoder bug to one video.
-    followUp:
-      - What could a malicious upload do to your system?
-      - How do you limit the damage if a worker is compromised?
     hints:
       - Media decoders are large and complex.
       - Consider what the worker is allowed to read and write.
@@ -675,16 +472,6 @@ points:
     weight: must
     term: publishing delay
     text: The main trade-off is that videos have a publishing delay, in return for fast, reliable uploads and a smaller fleet.
-    examples:
-      - I accepted a wait before going live so that uploads never block.
-      - Under load, publishing slows down instead of failing.
-      - Eventual availability is the price of async processing.
-      - We trade time to publish against the cost of idle workers.
-      - The queue adds complexity and lag but buys resilience.
-      - Creators see "processing" for a while, and that's the compromise.
-    followUp:
-      - What did you give up in this design?
-      - What gets worse when the system is overloaded?
     hints:
       - Something has to give during a spike.
       - Think about what the creator sees after uploading.
@@ -708,16 +495,6 @@ points:
     level: 4
     term: Spot Instances
     text: Cut costs by transcoding on Spot Instances and moving originals to archival storage.
-    examples:
-      - Jobs are short and retryable, so use preemptible VMs.
-      - A lifecycle rule sends source files to Glacier.
-      - Storage accumulates, so it soon costs more than compute.
-      - Keep a small on-demand base and burst on Spot.
-      - Abort incomplete multipart uploads after a few days.
-      - Tier the videos that nobody watches to cheaper storage.
-    followUp:
-      - How would you make this cheaper?
-      - Where does the money go after a year?
     hints:
       - The jobs can be interrupted safely.
       - Some files are almost never read again.
@@ -740,16 +517,6 @@ points:
     level: 5
     term: backfill
     text: Run a re-encode of the library as a separate, low-priority backfill with versioned outputs, so that new uploads stay fast and rollback is easy.
-    examples:
-      - Reprocessing gets its own queue and uses spare capacity.
-      - Write the new codec under a new version prefix and switch the pointer.
-      - Start with the most-watched videos and compare quality scores.
-      - Fresh uploads always take priority over the migration.
-      - We keep originals so that we can re-encode with a better profile.
-      - Canary the new encoder, and keep the old files until it's proven.
-    followUp:
-      - You want to move every existing video to a new codec. How?
-      - How does the pipeline handle a change in encoding settings?
     hints:
       - The library is hundreds of times a day's uploads.
       - The new settings may turn out to be faulty.
@@ -765,15 +532,3 @@ points:
         - option: About an hour, until a second backfill job ends
           why: No new backfill job starts while an upload is waiting.
       explanation: A low-priority queue isn't enough for long jobs, so reserve workers for uploads or make the backfill preemptible.
-
-twists:
-  - Creators can now upload three-hour videos. What changes?
-  - Creators want a clip to be watchable within five seconds of finishing the upload. How would you get there?
-  - A major event brings ten times the usual uploads for an hour. What happens, and what do you prioritize?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you improved a slow experience that customers had learned to live with.
-  - name: Frugality
-    question: Tell me about a time you cut the cost of a compute-heavy workload.
-  - name: Dive Deep
-    question: Tell me about a time you tracked down work that was silently getting lost in a pipeline.

@@ -7,9 +7,6 @@ points:
     term: crawl size
     text: Asks about the crawl size and how often pages are revisited.
     facts: [traffic, recrawl]
-    followUp:
-      - What would you like to know about the size of the job?
-      - What do you need from me before you can size this?
     hints:
       - The web doesn't stand still.
       - Think about the volume, and whether the crawl ever ends.
@@ -23,9 +20,6 @@ points:
     term: politeness policy
     text: "Asks about the politeness policy: per-site rate limits and robots.txt."
     facts: [politeness]
-    followUp:
-      - Who else does this system affect, and what would you ask about them?
-      - Is there anything to ask about the sites that we visit?
     hints:
       - Other people pay for the servers that you call.
       - Sites publish rules for visitors like you.
@@ -38,9 +32,6 @@ points:
     term: content types
     text: Asks which content types to keep and whether JavaScript must be rendered.
     facts: [content-types, javascript]
-    followUp:
-      - What would you ask about the pages themselves?
-      - Is anything unclear about what we download?
     hints:
       - A page is more than its words.
       - Media and scripts cost far more than HTML.
@@ -53,13 +44,6 @@ points:
     learn: [lesson estimation]
     term: pages per second
     text: A billion pages per month is about 400 pages per second.
-    examples:
-      - 1B over 2.6M seconds is roughly 400 pages a second.
-      - We need to sustain about 385 fetches per second.
-      - 33 million pages a day, so around 400 QPS.
-      - "Crawl rate: ~400/s."
-      - A billion a month works out to four hundred downloads every second.
-      - Throughput has to average just under 400 URLs per second.
     estimates:
       - name: fetch rate
         question: How many pages must the crawler fetch per second on average?
@@ -67,9 +51,6 @@ points:
         unit: per second
         keywords: [pages, fetch, crawl, rate, qps]
         calculation: 1 billion pages ÷ 2.6 million seconds ≈ 400 pages per second.
-    followUp:
-      - How fast does the crawler have to run?
-      - What rate does the monthly goal imply?
     hints:
       - Convert the month to seconds.
       - A month has about 2.6 million seconds.
@@ -82,13 +63,6 @@ points:
     learn: [lesson estimation]
     term: storage
     text: The crawl downloads about 40 MB per second and needs 100 TB of storage per month before compression.
-    examples:
-      - 1B pages times 100 KB is 100 TB a month.
-      - 400 pages a second at 100 KB each is 40 MB/s inbound.
-      - About 320 Mbps of bandwidth.
-      - Raw HTML is 100 terabytes monthly, maybe 20 gzipped.
-      - "Storage: ~100 TB per crawl cycle."
-      - We ingest a bit over 3 TB every day.
     estimates:
       - name: storage per month
         question: How much page data does one month of crawling produce, before compression and replication?
@@ -102,9 +76,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, download, network, inbound]
         calculation: 400 pages per second × 100 KB ≈ 40 MB per second.
-    followUp:
-      - How much data does this involve?
-      - What comes in over the network, and what piles up?
     hints:
       - Start from the size of one page.
       - Multiply it by the rate, and then by the monthly count.
@@ -116,13 +87,6 @@ points:
     level: 4
     term: Little's law
     text: By Little's law, about 400 fetches are in flight at once, and they mostly wait on the network.
-    examples:
-      - 400 a second times one second each is 400 concurrent connections.
-      - Little's law gives about 400 requests in flight.
-      - We'd need some 400 blocked threads, so use async I/O.
-      - Concurrency is rate times latency, about 400 sockets.
-      - Around four hundred downloads are open at any moment.
-      - "In flight: ~400, I/O-bound."
     estimates:
       - name: concurrent fetches
         question: How many fetches are in flight at once on average?
@@ -130,9 +94,6 @@ points:
         unit: count
         keywords: [concurrent, flight, connections, threads]
         calculation: 400 fetches per second × 1 second ≈ 400 fetches in flight.
-    followUp:
-      - What determines the size of the download fleet?
-      - How much work is in progress at any moment?
     hints:
       - A fetch spends most of its time waiting.
       - Multiply the arrival rate by the duration.
@@ -143,18 +104,8 @@ points:
     weight: must
     term: asynchronous API
     text: Seed URLs go to an asynchronous API that stores them, returns 202 and reports their status later.
-    examples:
-      - POST /seeds takes a list of URLs and returns 202 Accepted.
-      - The submit call just enqueues, and you poll for status.
-      - addUrls(urls, priority) returns a job id right away.
-      - Operators add seeds through an admin endpoint that doesn't wait for the fetch.
-      - GET /urls/{hash} tells you whether it's been crawled yet.
-      - "Seed API: persist, ack, crawl later."
     alternatives:
       - Operators drop a seed file in a bucket, and a loader adds its URLs to the queue.
-    followUp:
-      - How does work get into the crawler from outside?
-      - What interface does an operator use to start a crawl?
     hints:
       - Consider how long a batch of URLs takes to crawl.
       - The caller shouldn't have to wait for that.
@@ -177,19 +128,9 @@ points:
     level: 4
     term: claim check pattern
     text: With the claim check pattern, downstream consumers get an event with a pointer to the stored page, not the page itself.
-    examples:
-      - The message carries the S3 key, not the HTML.
-      - Publish a page-fetched event with the URL and storage location.
-      - Claim-check pattern between the fetcher and the parser.
-      - The indexer subscribes to a feed of file names and offsets.
-      - Write the body first, then enqueue a reference to it.
-      - Keep queue messages tiny by passing only the blob path.
     alternatives:
       - The indexer reads a manifest of completed files at regular intervals.
     learn: [question payload-or-pointer]
-    followUp:
-      - How do other systems get what you have crawled?
-      - What is the contract between the crawler and the indexer?
     hints:
       - Some pages are several megabytes.
       - A message can say where something is.
@@ -212,19 +153,9 @@ points:
     weight: must
     term: object storage
     text: Compressed pages go into object storage, and their metadata goes into a table.
-    examples:
-      - Raw HTML goes to S3 and the URL metadata to DynamoDB.
-      - Blob store for content, database for last crawl time and status.
-      - Pack pages into gzipped WARC files.
-      - The row only holds the location of the body.
-      - Content in HDFS, crawl state in a key-value store.
-      - Batch many pages into one large object to save on PUTs.
     alternatives:
       - A wide-column store on a distributed file system, such as Bigtable, holds both content and metadata.
     learn: [question small-objects-bill]
-    followUp:
-      - Where does everything that you download end up?
-      - What do you store about a page, and where?
     hints:
       - Bodies are written once and read in bulk.
       - Bodies and bookkeeping have different access patterns.
@@ -246,17 +177,7 @@ points:
     weight: should
     term: normalized URL
     text: The URL table is keyed by a hash of the normalized URL and records the last fetch, the content hash and the next due time.
-    examples:
-      - Primary key is the hash of the canonical URL.
-      - "Normalize first: lowercase the host and strip fragments and tracking params."
-      - urls(url_hash, last_crawled, etag, content_hash, next_crawl).
-      - Canonicalize links so that variants map to one row.
-      - Partition the metadata by URL hash so a huge site isn't a hot partition.
-      - One record per URL with status and timestamps.
     learn: [question shard-key-choice]
-    followUp:
-      - How do you identify a page in your data model?
-      - What is the key of your crawl records?
     hints:
       - One address can be spelled in many ways.
       - Clean it up before you use it as a key.
@@ -279,19 +200,9 @@ points:
     weight: must
     term: URL frontier
     text: Fetchers take URLs from a URL frontier, and the links that parsers extract go back into it.
-    examples:
-      - Seeds go into a frontier queue, workers download the pages, and new links get enqueued.
-      - It's a BFS over the web with a distributed queue.
-      - SQS holds the URLs to crawl and a fleet of fetchers polls it.
-      - Fetch, parse, extract links, push them back.
-      - The parser feeds discovered URLs to the scheduler.
-      - A durable to-do list of URLs drives the downloaders.
     alternatives:
       - A scheduler periodically selects due URLs from a table and hands them to fetchers in batches.
     learn: [lesson sqs]
-    followUp:
-      - Walk me through the life of one URL.
-      - How does the crawler know what to do next?
     hints:
       - Each page gives you more work.
       - Something has to remember that work.
@@ -314,19 +225,9 @@ points:
     weight: must
     term: per-host politeness
     text: To enforce per-host politeness, each host has its own queue and delay and is assigned to a single fetcher.
-    examples:
-      - Partition the frontier by domain so one worker owns each site.
-      - Per-host back queues with a next-allowed time, like Mercator.
-      - Hash the hostname to a fetcher, which waits a second between requests.
-      - Rate limit each domain to 1 request per second.
-      - Use the host as the FIFO message group and pause between fetches.
-      - A heap of hosts ordered by when we may hit them next.
     alternatives:
       - Fetchers take an atomic per-host lock or token in Redis before each request.
     learn: [run sqs/fifo-groups]
-    followUp:
-      - A million pending URLs belong to one site. What happens?
-      - How do you keep your fleet from overwhelming a small site?
     hints:
       - Fetchers don't know what the others are doing.
       - Think about how you divide the work among them.
@@ -349,18 +250,8 @@ points:
     weight: must
     term: URL deduplication
     text: For URL deduplication, a set of seen URLs, possibly behind a Bloom filter, keeps a link from being enqueued twice.
-    examples:
-      - Check a visited set before adding a link to the queue.
-      - A Bloom filter tells us whether we've met this URL.
-      - Dedupe URLs with a Redis set of hashes.
-      - Conditional insert into the URL table, and only enqueue if it's new.
-      - 10 bits per URL is 1.25 GB for a billion, with 1% false positives.
-      - Skip links that we already know so cycles don't loop.
     alternatives:
       - A unique key on the URL table rejects links that are already known.
-    followUp:
-      - Every page of a site links to its home page. What happens to those links?
-      - The web has cycles. How does your design cope?
     hints:
       - Most of the links that you extract aren't new.
       - You need a fast membership test.
@@ -383,16 +274,6 @@ points:
     level: 4
     term: pipeline stages
     text: Fetching and parsing are separate pipeline stages, because one is I/O-bound and the other is CPU-bound.
-    examples:
-      - Split the downloader from the parser with a queue in between.
-      - Fetchers use async I/O, and parsers scale by cores.
-      - If parsing fails we can rerun it without refetching.
-      - Pipeline it so each stage scales independently.
-      - Download workers only save HTML, and another pool extracts text.
-      - Decouple network waits from CPU work.
-    followUp:
-      - How do you divide the work on one page among your machines?
-      - Which resources does processing a page use, and when?
     hints:
       - Compare the time spent waiting with the time spent computing.
       - The two kinds of work don't have to share a thread.
@@ -415,16 +296,6 @@ points:
     weight: must
     term: content hash
     text: A content hash detects the same page under different URLs, and SimHash catches near-duplicates.
-    examples:
-      - Checksum the body and skip it if we've stored that hash.
-      - Use SimHash for near-duplicate pages.
-      - Fingerprint the text to catch mirrors.
-      - MD5 the HTML and look it up before indexing.
-      - MinHash over shingles finds pages that are almost the same.
-      - Different URLs can have identical content, so dedupe on the content too.
-    followUp:
-      - A store serves one page under 10,000 addresses. What do you do?
-      - How do you keep mirrors from filling the index?
     hints:
       - The addresses differ, but the words don't.
       - Reduce a long text to a short number.
@@ -447,16 +318,6 @@ points:
     weight: must
     term: crawler traps
     text: A depth limit and a page budget per site defend against crawler traps such as endless calendars.
-    examples:
-      - Cap the depth at 20 hops to escape spider traps.
-      - Each domain gets a maximum number of pages.
-      - Infinite calendars are cut off by a crawl budget.
-      - Drop URLs that are too long or repeat path segments.
-      - Track depth with each URL and stop at a limit.
-      - Flag sites that keep generating links without new content.
-    followUp:
-      - A calendar always links to the next month. When are you done with it?
-      - What if a site can generate new links forever?
     hints:
       - Every one of those links really is new.
       - No site deserves unlimited attention.
@@ -479,16 +340,6 @@ points:
     weight: should
     term: recrawl interval
     text: Pages that changed recently get a shorter recrawl interval, and conditional requests skip unchanged bodies.
-    examples:
-      - Revisit news sites hourly and static pages monthly.
-      - Halve the interval when the page changed, and double it when it didn't.
-      - Send If-Modified-Since or the ETag and get a 304.
-      - Prioritize by change frequency and PageRank.
-      - Use sitemap lastmod to schedule refreshes.
-      - A scheduler re-enqueues URLs according to how often they update.
-    followUp:
-      - When do you go back to a page?
-      - How do you treat a news front page and a poem from 1998?
     hints:
       - Your earlier visits tell you something.
       - HTTP also lets you ask whether anything changed.
@@ -512,16 +363,6 @@ points:
     learn: [lesson caching]
     term: DNS caching
     text: The crawler uses DNS caching, because a lookup before every fetch is slow and overloads the resolver.
-    examples:
-      - Run a local caching DNS resolver.
-      - Name resolution becomes a bottleneck, so keep the IPs.
-      - Cache host-to-IP mappings until the TTL expires.
-      - Resolve asynchronously and prefetch for upcoming hosts.
-      - Put Unbound on every fetcher.
-      - Don't look up the same domain for each page.
-    followUp:
-      - What has to happen before a fetcher can connect to a site?
-      - Where else does the time in a fetch go?
     hints:
       - A URL contains a name, not an address.
       - You ask the same question a million times.
@@ -544,19 +385,9 @@ points:
     weight: must
     term: visibility timeout
     text: A URL is acknowledged only after its page is stored, so a visibility timeout returns a dead fetcher's work to the queue.
-    examples:
-      - If a worker dies, the message reappears and another one takes it.
-      - Lease URLs and requeue them when the lease expires.
-      - Delete from SQS only after the page is in S3.
-      - Commit the Kafka offset after processing.
-      - Checkpoint the frontier so we can resume after a crash.
-      - At-least-once delivery means no URL is lost when a fetcher fails.
     alternatives:
       - Fetchers checkpoint their partition of the frontier, and a replacement resumes from the checkpoint.
     learn: [run sqs/visibility-timeout]
-    followUp:
-      - A fetcher dies with 200 pages in progress. What happens to them?
-      - How does the crawl survive losing a machine?
     hints:
       - Consider when a URL counts as done.
       - Fetching a page twice does no harm.
@@ -579,17 +410,7 @@ points:
     weight: must
     term: exponential backoff
     text: Fetches have a timeout, and failing sites are retried with exponential backoff and eventually dropped.
-    examples:
-      - Time out after 20 seconds and retry later with backoff.
-      - On a 429 or 503, slow down for that host.
-      - After five failures the URL goes to a DLQ.
-      - Double the wait each time a site is down, then give up.
-      - A circuit breaker per domain.
-      - Put a deadline on each download so slow servers can't tie up workers.
     learn: [question timeout-choice, run timeout-retry/full-jitter]
-    followUp:
-      - A site responds after a minute, or never. What does that cost you?
-      - How do you treat a site that keeps failing?
     hints:
       - A waiting connection does nothing useful.
       - Come back later, and later still the next time.
@@ -613,16 +434,6 @@ points:
     level: 4
     term: site owner protections
     text: As site owner protections, the User-Agent identifies the crawler and a contact, and a blocklist stops the crawl of a site immediately.
-    examples:
-      - Put our name and a contact URL in the user agent.
-      - We need a per-domain kill switch.
-      - Site owners can opt out, and on-call can block a host in seconds.
-      - Fetchers check a dynamic denylist before each request.
-      - Identify the bot so webmasters can reach us.
-      - If someone complains, disable their domain through config.
-    followUp:
-      - A site owner says that you took their site down. What happens in the next five minutes?
-      - How do you handle complaints about the crawler?
     hints:
       - How did they know that it was you?
       - You need a control that affects only one site.
@@ -645,16 +456,6 @@ points:
     level: 5
     term: SSRF
     text: Fetchers are isolated from internal networks to prevent SSRF, and size limits contain hostile pages.
-    examples:
-      - Block private IP ranges after resolving the name to stop SSRF.
-      - A link could redirect to the instance metadata endpoint.
-      - Run fetchers in their own VPC with egress only to the internet.
-      - Cap the decompressed size to defuse zip bombs.
-      - Sandbox the parser, since the HTML is attacker-controlled.
-      - The crawler's account has no route to production.
-    followUp:
-      - What can a hostile site do to you?
-      - What risk does the company take by running this system?
     hints:
       - Strangers choose the addresses that you call.
       - Consider what a fetcher can reach from inside your network.
@@ -677,19 +478,9 @@ points:
     level: 5
     term: consistent hashing
     text: Hosts move between fetchers through consistent hashing and leases, so resizing the fleet doesn't violate politeness.
-    examples:
-      - Use consistent hashing so adding a node moves only a few domains.
-      - The old owner must release a host before the new one starts.
-      - Fixed virtual partitions are leased to fetchers.
-      - During a rebalance two workers could hit one site, so hand over ownership.
-      - Drain a partition before reassigning it on deploys.
-      - Keep the next-allowed time with the partition when it moves.
     alternatives:
       - A shared per-host rate limiter makes it unnecessary for a fetcher to own a host.
     learn: [lesson sharding, question modulo-rehash-cost]
-    followUp:
-      - What happens to the crawl while you resize or redeploy the fleet?
-      - How do you add machines without upsetting any site?
     hints:
       - For a moment, machines disagree about who does what.
       - Move little, and hand it over explicitly.
@@ -712,16 +503,6 @@ points:
     weight: must
     term: politeness over speed
     text: The main trade-off is politeness over speed, along with accepting duplicate fetches over lost pages.
-    examples:
-      - I chose being polite over being fast.
-      - I'd rather fetch a page twice than miss it.
-      - We give up freshness on huge sites to respect their limits.
-      - Coverage versus freshness comes out of one fixed budget.
-      - Occasional duplicate work is the price of a simple pipeline.
-      - "Trade-off: slower crawl, but nobody bans us."
-    followUp:
-      - What did you give up in this design?
-      - Which of your choices had a real cost?
     hints:
       - You could crawl much faster.
       - Consider what you prefer when a fetch may or may not have happened.
@@ -745,16 +526,6 @@ points:
     level: 4
     term: scaling bottleneck
     text: "At ten times the scale, the scaling bottleneck is the state that every link passes through: the seen set and the frontier."
-    examples:
-      - The seen-URL store breaks first at 10x.
-      - The frontier is my weakest part.
-      - Dedup lookups grow 50 times faster than fetches, so I'd shard them.
-      - The Bloom filter would saturate with ten billion URLs.
-      - Fetchers scale easily, but the shared URL state doesn't.
-      - DNS and the central queue are the likely bottlenecks.
-    followUp:
-      - What breaks first with ten times as many pages?
-      - Which part of your design worries you most?
     hints:
       - Count operations per page in each component.
       - Each page has about 50 links.
@@ -776,13 +547,6 @@ points:
     weight: misconception
     term: crawl throughput
     text: Adding more fetchers always raises crawl throughput.
-    examples:
-      - If we fall behind on a site, just add workers.
-      - Throughput scales linearly with the number of crawlers.
-      - Autoscale on queue depth and any backlog will drain.
-      - A thousand threads will finish Wikipedia in minutes.
-      - To crawl a big domain faster, spread it over more machines.
-      - The only limit is how many fetchers we run.
     advice: Count the distinct hosts that are ready, because politeness caps the rate at one request per second for each.
     check:
       question: The frontier holds 10 million URLs from 50 hosts, each limited to one request per second. You double a fleet that can fetch 400 pages per second. What is the crawl rate now?
@@ -801,13 +565,6 @@ points:
     weight: misconception
     term: recrawling
     text: Once a URL is marked as visited, it never needs recrawling.
-    examples:
-      - If it's in the visited set, we never crawl it again.
-      - Each URL is fetched exactly once, and then we're done.
-      - The Bloom filter is all the crawl state we need.
-      - Updated pages get picked up when we find links to them again.
-      - When the queue is empty, the crawl is finished for good.
-      - A visited flag per URL is enough.
     advice: Schedule revisits separately from discovery, because the seen set blocks every known URL.
     check:
       question: Links enter the frontier only if they aren't in the seen set, and nothing else adds URLs. A crawled page is edited and gains many new inbound links. When is it refetched?
@@ -826,13 +583,6 @@ points:
     weight: misconception
     term: robots.txt
     text: Sites enforce robots.txt themselves, or the crawler needs to read it only once.
-    examples:
-      - We fetch robots.txt once per domain and keep it forever.
-      - If a page is disallowed, the server will just return 403.
-      - Anything that returns 200 is fine to crawl.
-      - Robots rules don't change, so load them at the start.
-      - The site will block us if we aren't allowed.
-      - Check robots.txt on the first visit and never again.
     advice: Refresh robots.txt daily and check it before fetching, because the rules change and only the crawler enforces them.
     check:
       question: You cached a site's robots.txt a month ago. Last week the owner disallowed /private. What happens when your crawler requests a page there?
@@ -851,13 +601,6 @@ points:
     weight: misconception
     term: exactly-once fetching
     text: A FIFO queue guarantees exactly-once fetching of each page.
-    examples:
-      - SQS FIFO gives exactly-once, so no page is fetched twice.
-      - Kafka transactions mean we never download a URL twice.
-      - The queue guarantees only one worker ever handles a URL.
-      - With exactly-once delivery we don't need idempotent writes.
-      - A lock on the URL rules out duplicate fetches.
-      - Duplicates can't happen because the queue deduplicates.
     learn: [question exactly-once-claim]
     advice: Make storing a page idempotent, because no queue can prevent a repeated fetch after a crash.
     check:
@@ -871,17 +614,3 @@ points:
         - option: The queue cancels the first download before redelivering
           why: The queue has no control over a consumer.
       explanation: Deduplication covers repeated sends. A message that isn't deleted in time is delivered again.
-
-twists:
-  - Breaking news must now reach the index within a minute. What changes?
-  - Half of all pages turn out to be empty unless you run their JavaScript. How do you adapt?
-  - A country forbids keeping copies of its sites' pages for more than a month. How do you comply?
-
-principles:
-  - name: Earn Trust
-    question: Tell me about a time your system caused problems for someone outside your company.
-  - name: Dive Deep
-    question: Tell me about a time you traced bad data to a cause that nobody expected.
-  - name: Frugality
-    question: Tell me about a time you found and eliminated work that nobody needed.
-

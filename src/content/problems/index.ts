@@ -6,8 +6,10 @@
  * 2. `fact-sheet.ts` defines what the interviewer knows, and `rubric.ts` what a good answer covers.
  * 3. `formula.ts` computes the expected estimates from the fact sheet's figures.
  * 4. `model-answer.ts` parses the written answer.
+ * 5. `agenda.ts` joins the rubric and the answer into an interview's open questions.
  */
 
+export { type AgendaQuestion, listAgendaQuestions } from './agenda.ts';
 export { getProblemCatalog, loadProblemCatalog, loadRubric, type ProblemCatalog } from './catalog.ts';
 export type { Figure, QuantityUnit } from './fact-sheet.ts';
 export { evaluateFormula, listFormulaFigures } from './formula.ts';

@@ -21,6 +21,8 @@ export type ModelAnswerSection = (typeof MODEL_ANSWER_SECTIONS)[number];
 interface ModelAnswerPage {
   /** The `###` heading. The text that opens a section has none. */
   readonly title?: string;
+  /** Set if the heading is a deep dive's question, which ends with a comment such as `<!-- codes -->`. */
+  readonly deepDiveId?: string;
   /** The Markdown above and below the page's figure or design. A page has at most one of the two. */
   readonly above: string;
   readonly below: string;
@@ -58,8 +60,9 @@ export function parseModelAnswer(source: string, file: string): ModelAnswer {
     return [
       ...(opening === '' ? [] : [parsePage(opening)]),
       ...titled.map((text) => {
-        const [title = ''] = text.split('\n', 1);
-        return parsePage(text.slice(title.length), title);
+        const [heading = ''] = text.split('\n', 1);
+        const [title, deepDiveId] = heading.split(/ <!-- (\S+) -->$/);
+        return { ...parsePage(text.slice(heading.length), title), deepDiveId };
       }),
     ];
   });

@@ -1,4 +1,4 @@
-/** A problem's `rubric.yaml`: what a good answer covers, and how the interviewer verifies each point. */
+/** A problem's `rubric.yaml`: what a good answer covers, and the agenda on which an interviewer asks for it. */
 import * as z from 'zod';
 import { type FactSheet, QUANTITY_UNITS } from './fact-sheet.ts';
 import { listFormulaFigures } from './formula.ts';
@@ -105,13 +105,9 @@ const rubricPointSchema = z.strictObject({
   term: textSchema,
   /** What a strong answer says or, for a misconception, the false belief. */
   text: textSchema,
-  /** The ways in which candidates make this point. Messages are compared with them. */
-  examples: z.array(textSchema).default([]),
   /** Different designs that meet the point's purpose, and therefore count as making it. */
   alternatives: z.array(textSchema).default([]),
-  /** An open question that leads to the point, and the same question in other words. */
-  followUp: z.tuple([textSchema, textSchema]).optional(),
-  /** The first two hints. The third hint reveals the point itself. */
+  /** Two nudges toward the point, the gentler one first. */
   hints: z.tuple([textSchema, textSchema]).optional(),
   /** What to do next time, for a candidate who missed the point. */
   advice: textSchema,
@@ -120,10 +116,20 @@ const rubricPointSchema = z.strictObject({
   facts: z.array(z.string()).default([]),
   /** A point in the `estimate` stage is verified by these numbers. */
   estimates: z.array(expectedEstimateSchema).default([]),
-  /** A point in any other stage is verified by this question. */
+  /** The quiz after an interview may ask this. */
   check: keyedQuestionSchema.optional(),
 });
 export type RubricPoint = z.output<typeof rubricPointSchema>;
+
+/** What an interviewer needs for one open question. */
+const agendaEntrySchema = z.strictObject({
+  /** The ids of the points to listen for. */
+  points: z.array(slugSchema).min(2).max(4),
+  /** A follow-up that challenges the answer, whichever design the candidate chose. */
+  pushback: textSchema.max(300),
+  /** What a strong candidate would say to both the question and the pushback. */
+  answer: textSchema.max(750),
+});
 
 /** Returns the schema of a rubric, whose references are checked against the problem's fact sheet. */
 export const createRubricSchema = (factSheet: FactSheet) =>
@@ -147,9 +153,14 @@ export const createRubricSchema = (factSheet: FactSheet) =>
         (points) => INTERVIEW_STAGE_IDS.every((id) => points.some(({ stage }) => stage === id)),
         `points for each of the stages ${INTERVIEW_STAGE_IDS.join(', ')}`,
       ),
-    /** Requirement changes to introduce once the design is in place. */
-    twists: z.array(textSchema).min(1),
-    principles: z.array(z.strictObject({ name: z.enum(LEADERSHIP_PRINCIPLES), question: textSchema })).min(1),
+    agenda: z.strictObject({
+      api: agendaEntrySchema,
+      design: agendaEntrySchema,
+      /** By the permanent id on each one's heading in `answer.md`. The first is the problem's central question. */
+      deepDives: z.record(slugSchema.max(24), agendaEntrySchema),
+      failure: agendaEntrySchema.extend({ question: textSchema }),
+      operations: agendaEntrySchema.extend({ question: textSchema }),
+    }),
   });
 export type Rubric = z.output<ReturnType<typeof createRubricSchema>>;
 
@@ -163,8 +174,5 @@ function findPointError(point: RubricPoint, { facts, figures }: FactSheet): stri
   if (unknownFigure !== undefined)
     return `a product of figures in facts.yaml, which has no \`${unknownFigure}\``;
   if (point.weight === 'misconception') return point.check ? undefined : 'a point with a `check`';
-  if (!point.followUp || !point.hints) return 'a point with a `followUp` and `hints`';
-  if (point.stage === 'clarify') return point.facts.length > 0 ? undefined : 'a point with `facts`';
-  if (point.check || (point.stage === 'estimate' && point.estimates.length > 0)) return undefined;
-  return point.stage === 'estimate' ? 'a point with `estimates` or a `check`' : 'a point with a `check`';
+  return point.stage === 'clarify' && point.facts.length === 0 ? 'a point with `facts`' : undefined;
 }
