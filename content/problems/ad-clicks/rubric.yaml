@@ -1,6 +1,5 @@
 points:
   - id: ask-accuracy
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask how exact each use must be, because billing and dashboards need different guarantees.
 
   - id: ask-volume
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the peak rate and the freshness, because they decide between batch and streaming.
 
   - id: ask-invalid-clicks
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: duplicate clicks
@@ -38,7 +35,6 @@ points:
     advice: Ask which clicks are billable, because exclusions shape the whole pipeline.
 
   - id: ask-late-clicks
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: late events
@@ -50,7 +46,6 @@ points:
     advice: Ask how late events can be, because that decides when a total is final.
 
   - id: shard-count
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: shard count
@@ -69,7 +64,6 @@ points:
     advice: Size ingestion for the peak record rate, because small events hit that limit first.
 
   - id: daily-volume
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -94,11 +88,10 @@ points:
     advice: Estimate the raw volume, because keeping every click makes audits and recounts possible.
 
   - id: click-redirect
-    formerId: design.4
     stage: api
     weight: must
     term: click redirect
-    text: The ad links to our endpoint with a unique impression id, and the click redirect follows once we have recorded the click.
+    text: The ad links to our endpoint, and the click redirect follows once we have recorded the click.
     alternatives:
       - An app opens the landing page directly and reports the click and its impression id from a durable retry queue.
     hints:
@@ -142,7 +135,6 @@ points:
       explanation: A signature proves that you issued the URL, not that this is its first use. Replays need deduplication.
 
   - id: minute-rollups
-    formerId: design.3
     stage: data
     weight: must
     term: rollups
@@ -164,7 +156,6 @@ points:
       explanation: "Use the coarsest rows that fit inside the range: 2 days, 2 hours and 30 minutes."
 
   - id: fraud-adjustments
-    formerId: dive.4
     stage: data
     weight: should
     term: billing adjustments
@@ -187,7 +178,6 @@ points:
       explanation: An append-only ledger can't overwrite a repeat, so allow at most one credit per click.
 
   - id: durable-stream
-    formerId: design.1
     stage: design
     weight: must
     term: durable stream
@@ -210,13 +200,13 @@ points:
       explanation: The buffer holds 1,000 × 0.2 = 200 clicks. A click is durable only once the stream confirms the append.
 
   - id: two-paths
-    formerId: design.2
     stage: design
     weight: must
     term: batch billing
-    text: A streaming path feeds the dashboard, and batch billing computes the bill from the raw clicks in S3.
+    text: Batch billing computes the bill from the stored raw clicks, instead of trusting the live counts.
     alternatives:
       - One exactly-once streaming pipeline serves both, and it replays the retained raw log to produce the final numbers.
+      - The bill uses exact totals that are committed together with the click IDs, and the raw clicks are kept for audits.
     hints:
       - They don't have to use the same number.
       - One path can take its time and keep everything.
@@ -256,15 +246,14 @@ points:
       explanation: "Each active ad causes one write per window: 20,000 ÷ 10."
 
   - id: deduplicate
-    formerId: dive.1
     stage: dive
     weight: must
     term: click deduplication
-    text: Click deduplication uses the id, and totals are written idempotently, so retries and replays never count twice.
+    text: Click deduplication uses an ID that is created when the ad is shown, so every retry carries the same one.
     learn: [question exactly-once-consumer, run sqs/duplicate]
     hints:
-      - The stream can repeat records too.
-      - How can you tell that it is the same click?
+      - Two copies of a click need something in common.
+      - Think about who creates the ID, and when.
     advice: Deduplicate by id and overwrite totals, because every hop delivers at least once.
     check:
       question: An aggregator writes a minute's count of 40 and crashes before it saves its offset. After restarting, it computes the same 40 again. Which write keeps the total right?
@@ -279,11 +268,10 @@ points:
       explanation: Writing an absolute value under a deterministic key is idempotent.
 
   - id: event-time
-    formerId: dive.2
     stage: dive
     weight: must
     term: event time
-    text: Clicks are counted by event time, windows stay open for a grace period, and billing waits for late arrivals.
+    text: Clicks are counted by event time, so a late one revises the period in which it happened.
     learn: [lesson stream-processing, question late-events-by-the-hour]
     hints:
       - The click has its own time.
@@ -302,11 +290,10 @@ points:
       explanation: Early results keep the dashboard fresh, and later revisions put each click in the right minute.
 
   - id: hot-ad
-    formerId: dive.3
     stage: dive
     weight: must
     term: hot shard
-    text: A viral ad would create a hot shard, so its key is split and the partial counts are added up.
+    text: To avoid a hot shard, the ad's clicks are spread over several keys, and the partial counts are added up.
     alternatives:
       - Partition the stream by impression id, and combine partial counts by ad in a second step.
     learn: [run kinesis/hot-shard, question kinesis-hot-key]
@@ -327,11 +314,10 @@ points:
       explanation: The suffix must vary between clicks but stay the same for every copy of one click.
 
   - id: replay
-    formerId: failure.1
     stage: failure
     weight: must
     term: checkpoint
-    text: If counting stops, the stream retains the clicks, the job resumes from its checkpoint, and the dashboard shows how stale it is.
+    text: Clicks are still recorded while counting is down, and the job resumes from its checkpoint without losing any.
     learn: [lesson stream-processing, run kinesis/iterator-age, run event-sourcing/projection-crash]
     hints:
       - The clicks were already recorded.
@@ -350,7 +336,6 @@ points:
       explanation: The backlog of 72 million drains at the spare rate of 5,000 per second.
 
   - id: reconciliation
-    formerId: failure.2
     stage: failure
     weight: must
     term: reconciliation
@@ -372,12 +357,11 @@ points:
       explanation: Both sides agree about a click that neither saw. Loss before the log needs another source, such as load balancer request counts.
 
   - id: monitoring
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: consumer lag
-    text: Alarms cover consumer lag, rejected events and sudden changes in click volume.
+    text: Alarms catch a pipeline that is quietly falling behind or dropping clicks, with signals such as consumer lag and click volume.
     learn: [question kinesis-poison-record]
     hints:
       - Nothing crashes.
@@ -400,7 +384,7 @@ points:
     weight: should
     level: 5
     term: parallel run
-    text: In a parallel run, a new version of the counting logic works beside the old one and writes to its own table until the results are verified.
+    text: In a parallel run, the new counting logic writes to its own table until its results are verified.
     learn: [run event-sourcing/replay]
     hints:
       - The input can be read more than once.
@@ -441,7 +425,6 @@ points:
       explanation: Distinct counts can't be added when the sets overlap. The union of the ids gives 1,000, not 1,100.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: dual pipelines
@@ -463,7 +446,6 @@ points:
       explanation: Each rule has to be implemented twice and kept in agreement.
 
   - id: weak-spot
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -541,3 +523,87 @@ points:
         - option: The bill is exact, but some lookups are slower
           why: That is true only if positives are confirmed in an exact store.
       explanation: A false positive makes a new click look like a duplicate.
+
+  - id: reporting-api
+    stage: api
+    weight: should
+    term: reporting call
+    text: A reporting call returns an ad's click counts for a time range and granularity.
+    advice: Cover the advertiser's side of the API too, because its queries decide what you store.
+
+  - id: crash-safe-count
+    stage: dive
+    weight: should
+    term: replayed batch
+    text: A replayed batch changes nothing, because totals are recomputed, overwritten or committed together with the IDs.
+    advice: Walk through a crash between remembering a click and counting it.
+
+  - id: one-key-limit
+    stage: dive
+    weight: should
+    term: one partition
+    text: With the ad as the key, one partition or row takes all of its clicks, however many shards there are.
+    advice: Work out the rate on the busiest key, because more shards don't divide it.
+
+  - id: copies-meet
+    stage: dive
+    weight: should
+    level: 4
+    term: copies of a click
+    text: Copies of a click still meet in one place, for example because they are routed by impression ID rather than at random.
+    advice: When you split a key, check that deduplication still sees both copies.
+
+  - id: billing-cutoff
+    stage: dive
+    weight: should
+    term: cutoff
+    text: A bill becomes final only after a cutoff that allows for late clicks.
+    advice: Say when a number stops changing, and what happens to clicks after that.
+
+  - id: clock-bounds
+    stage: dive
+    weight: should
+    level: 4
+    term: phone's clock
+    text: The phone's clock is checked against times that we trust, such as when the ad was served and the click was received.
+    advice: Bound a client's timestamp before you let it decide a bill.
+
+  - id: stale-dashboard
+    stage: failure
+    weight: should
+    term: stale dashboard
+    text: Advertisers see a stale dashboard that says how old it is, rather than zeros or errors.
+    advice: Show the age of the numbers, or a delay will look like a campaign that has stopped.
+
+agenda:
+  api:
+    points: [click-redirect, reporting-api, signed-token]
+    pushback: I copy an ad's link, and write a script that calls it with other ad IDs and my own landing page. What happens?
+    answer: The ad links to `GET /click?token=...`, which records the click and returns a 302 to the landing page. The ad server creates the token each time it shows an ad, with the impression, ad, price and destination. It's signed with an HMAC, so I reject any link that has been edited. Advertisers call `GET /ads/{adId}/clicks` with a time range and a step, and get a series of counts, after I check that they own the ad.
+  design:
+    points: [durable-stream, stream-aggregation, minute-rollups]
+    pushback: Your top ad gets 500 million clicks a month, and its owner opens a chart of the last week. How many rows does that read?
+    answer: The click service appends each click to a replicated stream and redirects as soon as that's confirmed. Recording is urgent, while counting can take a minute. A stream processor sums clicks in memory, and writes totals every ten seconds, keyed by ad and minute, so the database never sees 50,000 writes per second. I roll those up by hour and day, so a week's chart reads 168 rows, however popular the ad is. Billing reads the same stream.
+  deepDives:
+    exactly-once:
+      points: [deduplicate, crash-safe-count, two-paths, fraud-adjustments]
+      pushback: A phone resends a click a day later, and your counting crashes halfway through that batch. After the invoice goes out, the click turns out to be a bot's. What is the advertiser charged?
+      answer: I deduplicate by the impression ID in the link, because a framework's exactly-once mode sees a phone's retry as a new record. The dashboard can be rough, but the bill comes from a batch job over the archived raw clicks, which keeps one per impression. After a crash, I rerun it, and it publishes each day's result only once. So that click is charged once, and the fraud verdict then adds a credit to an append-only ledger.
+    viral-ad:
+      points: [one-key-limit, hot-ad, copies-meet]
+      pushback: Nobody warned you which ad it would be, and many of its clicks arrive twice. Do the two copies still count as one?
+      answer: If I partitioned by ad, one partition and its worker would take all 5,000 and delay their other ads too. So I partition by impression ID, which spreads clicks evenly, with no hot ad to detect. Both copies of a click reach the same worker, which a random suffix wouldn't guarantee. Each worker drops duplicates and sends a partial count every ten seconds, and a second stage adds up about 60 of those for the ad.
+    late-clicks:
+      points: [event-time, billing-cutoff, clock-bounds]
+      pushback: Phones can report up to 48 hours late, and some have the wrong time. On February 2, one reports a click from January 31. Do you believe it, and which bill is it on?
+      answer: I count a click when it happened, publish early and revise. The stream processor keeps a minute open until its watermark is five minutes past it, and the daily recount adds anything later. A month closes only after the 48-hour cutoff, so a click that makes the cutoff goes on January's bill. I believe the phone's time only if it falls between the token's signed issue time and our receipt time, and otherwise use the nearer of the two.
+  failure:
+    question: Whatever counts your clicks goes down for an hour at the evening peak. What do users and advertisers see, and how do you recover?
+    points: [replay, stale-dashboard, multi-region]
+    pushback: Now suppose that you run in two Regions. One records a click and goes down before replying, so the phone retries in the other. What ends up on the bill?
+    answer: Users notice nothing, because a redirect needs only the stream, which keeps seven days. Advertisers see old numbers, labeled with their time. The job resumes from its checkpoint, and needs spare capacity to clear the backlog while new clicks arrive. With two Regions, each logs its own clicks, so both have this one. Billing waits for both logs and counts distinct impression IDs across them, since adding the two totals would charge twice.
+  operations:
+    question: What do you monitor, and how would you find out that the counts are wrong before an advertiser does?
+    points: [reconciliation, monitoring, reprocessing]
+    pushback: You find a bug that has been undercounting by 2% for three days. How do you ship the fix, and know that the new numbers are right?
+    answer: I alarm on consumer lag, rejected events and drops in volume per app version. A wrong count raises no error, so a daily reconciliation compares each advertiser's streaming totals with a recount of the raw clicks. Two pipelines can drift apart, so they share their counting code. The fix runs as a second consumer group, which replays those days into its own table. I compare it with the old table and the recount, and only then switch the readers.

@@ -322,17 +322,27 @@ const amazonLocker = {
   ],
   deepDives: [
     {
-      question: 'How do you promise space for a package that arrives on Thursday?',
+      question:
+        'A customer picks a locker site on Monday. How do you make sure that there is room when the package arrives on Thursday?',
       coverage: 'partly judged',
       note: 'A site must never be overbooked, but there are no dates.',
     },
-    { question: 'The driver is at the kiosk. Which door opens?', coverage: 'judged' },
     {
-      question: 'The kiosk was offline for three hours. How do you catch up?',
+      question: 'A driver scans a package at the kiosk. How do you decide which door opens?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A kiosk loses its connection for three hours. What happens at the site, and how do you catch up afterward?',
       coverage: 'partly judged',
       note: 'Late and repeated reports are judged, but kiosks are always online.',
     },
-    { question: 'Are six digits secure enough?', coverage: 'not judged', note: 'The judge has no attacker.' },
+    {
+      question:
+        'Customers open a door with a six-digit code. How do you keep anyone else from getting their package?',
+      coverage: 'not judged',
+      note: 'The judge has no attacker.',
+    },
   ],
   hints: [
     {

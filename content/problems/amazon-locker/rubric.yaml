@@ -188,7 +188,7 @@ points:
     stage: design
     weight: must
     term: capacity reservation
-    text: Checkout makes a capacity reservation by size and date, and the door is assigned at deposit.
+    text: Checkout makes a capacity reservation by size and date, so no door sits empty while the package travels.
     hints:
       - Delivery is days away.
       - Doors of one size are interchangeable.
@@ -299,7 +299,7 @@ points:
     stage: dive
     weight: must
     term: best-fit allocation
-    text: With best-fit allocation, a package gets the smallest compartment that fits, without taking space promised to others.
+    text: With best-fit allocation, a package gets the smallest free compartment that holds it.
     hints:
       - Sizes are not equally flexible.
       - Think about the next package.
@@ -320,11 +320,11 @@ points:
     stage: dive
     weight: must
     term: single-use pickup code
-    text: A random single-use pickup code is valid at one site, and failed attempts are rate limited.
+    text: Each package gets a random single-use pickup code that is valid at only one site.
     hints:
       - A guess can match any package at the site.
       - Guessing takes time.
-    advice: Limit attempts at the kiosk, because six digits alone are weak.
+    advice: Make each code random and short-lived, so that knowing one opens nothing else.
     check:
       question: A kiosk holds 100 packages with distinct random six-digit codes, and typing any of them opens its door. What is the chance that one guess opens something?
       correct: 1 in 10,000
@@ -426,7 +426,7 @@ points:
     weight: should
     level: 4
     term: kiosk heartbeats
-    text: Missing kiosk heartbeats raise an alarm and stop new bookings at that site.
+    text: Missing kiosk heartbeats reveal a site that can't report its own failure.
     hints:
       - A dead device reports nothing.
       - Quiet sites are normal at night.
@@ -529,3 +529,98 @@ points:
         - option: "90"
           why: That needs 135 doors on average.
       explanation: At 45 a day, about 68 doors are in use, which leaves room for variation.
+
+  - id: site-full
+    stage: api
+    weight: should
+    term: refusal
+    text: Reserving takes the package's size and a site, and returns a clear refusal when there is no room.
+    advice: Give each call its failure response, because checkout has to offer the customer another site.
+
+  - id: repeated-event
+    stage: dive
+    weight: should
+    term: repeated report
+    text: The server recognizes a repeated report by its sequence number or ID, so it can't free an occupied door.
+    advice: Identify every report, because a lost acknowledgment makes the kiosk send it again.
+
+  - id: throttle-guesses
+    stage: dive
+    weight: should
+    term: rate limited
+    text: Failed attempts are rate limited at each kiosk, without shutting real customers out.
+    advice: Slow guesses down instead of locking the kiosk, or a prankster can close the site.
+
+  - id: keyed-hash
+    stage: dive
+    weight: should
+    level: 4
+    term: stolen disk
+    text: A stolen disk reveals no codes, because they are hashed or encrypted with a key that isn't on it.
+    advice: Protect short codes with a secret key, because a plain hash of six digits is easy to reverse.
+
+  - id: one-assigner
+    stage: dive
+    weight: should
+    term: single writer
+    text: A single writer or an atomic claim assigns each door, so two deposits can't get the same one.
+    advice: Say who assigns doors, because finding a free one and then marking it is a race.
+
+  - id: record-before-unlock
+    stage: dive
+    weight: should
+    level: 4
+    term: door assignment
+    text: The door assignment is saved before the door unlocks, so a restart or a repeated scan gets the same door.
+    advice: Record a physical action before you take it, because you can't roll it back.
+
+  - id: sensor-confirms
+    stage: failure
+    weight: should
+    term: door sensor
+    text: A pickup counts only when the door sensor confirms it, so the customer's code stays valid after a jam.
+    advice: Record what the hardware did, rather than what you told it to do.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: failed pickups
+    text: Alarms cover what people experience at a site, such as failed pickups and failed deposits.
+    advice: Measure outcomes at the door, because healthy servers say little about the kiosks.
+
+agenda:
+  api:
+    points: [endpoints, site-full, device-identity]
+    pushback: Someone pries open a kiosk and copies everything on it. Which of your calls can they make now, and for which sites?
+    answer: Checkout calls `GET /sites` with a location, size and date, and then `POST /reservations` with the package and site, which returns 409 if the site is full. A package has one reservation, so its ID makes a retry harmless. Kiosks report deposits and pickups to `POST /sites/{id}/events`. Each kiosk has its own certificate, which I check against the site in the path, so a thief can act only for that site until we revoke it.
+  design:
+    points: [state-machine, geo-search, async-notify, expiry]
+    pushback: The three days for pickup pass, and the customer never comes. What happens next, and when can another package use that door?
+    answer: At 500 requests per second, one service and one relational database are enough. I store sites with a geospatial index, compartments by site and door, and reservations by package. A reservation goes from reserved to deposited to picked up. The deposit commits with an outbox row, from which a notifier sends the code in the background. After three days, I mark the package expired, revoke the code and send a driver. The door is free only once the driver has removed the box.
+  deepDives:
+    capacity:
+      points: [late-assignment, atomic-claim, overbooking]
+      pushback: A popular site has one space left for Thursday, and two customers check out at once. Who gets it? And since most people pick up early, could you take both?
+      answer: I keep a counter per site, size and day, and book the whole pickup window at checkout. The door is chosen on arrival, because holding one during transit would take 3 million doors, and we have 2 million. Each increment is conditional on there being room, so only one of the two customers succeeds. An early pickup gives its remaining days back. Later, I'd forecast how long packages stay at each site, and overbook up to an agreed rate of failed deposits.
+    offline-kiosk:
+      points: [offline-pickup, offline-tradeoff, event-sync, repeated-event]
+      pushback: The kiosk reports "picked up from door 7," and never hears back. A new package goes into door 7, and then the same report reaches you again. What do your records say?
+      answer: The kiosk downloads its expected packages ahead of time, with a way to verify each code, so deposits and pickups continue. I accept that the server lags, and hold refunds until the site has synced. The kiosk writes numbered events to disk and resends them until they're acknowledged. The server saves the last number in the same transaction as each event's effects, so it skips the repeated pickup, and door 7 stays occupied.
+    pickup-codes:
+      points: [pickup-code, throttle-guesses, keyed-hash]
+      pushback: One thief types guesses all night at a site with 100 full doors, and another walks off with a kiosk's disk. How far does each of them get?
+      answer: Codes are random and valid for one pickup at one site. With 100 full doors, one guess in 10,000 opens something, which takes about eight hours. So after a few failures, the keypad slows to one attempt per minute and raises an alarm, while barcodes, which carry a longer secret, keep working. A laptop can try a million codes against plain hashes in a second, so the disk holds keyed hashes, whose key stays in a secure chip.
+    door-choice:
+      points: [best-fit, one-assigner, record-before-unlock]
+      pushback: The door unlocks, and the power goes out. When it comes back, the driver scans the same package again, and then the next one. Which doors open?
+      answer: I pick the smallest free door that fits, and use a larger one only if enough remain for the large packages that are booked. The kiosk makes the choice, and it serves one person at a time, so there is no race. An atomic claim on the server also works, but only online. The choice is on disk before the door unlocks, so after the outage, the same package gets the same door, and the next package gets another.
+  failure:
+    question: A customer enters the right code, and the door jams shut. What does your system do?
+    points: [broken-door, sensor-confirms]
+    pushback: That site is fully booked for tomorrow, and a technician can't come until next week. What happens to the packages on their way?
+    answer: An unlock command isn't a pickup, so I go by the door's sensor. The door never opened, so the package stays deposited and the code stays valid. I mark the door out of service, request a technician and extend the customer's deadline. I also reduce the site's capacity. I book a few doors below the real count, which should cover tomorrow, and if a package still doesn't fit, we offer its customer a nearby site.
+  operations:
+    question: You're responsible for 20,000 kiosks. How do you know that they're working, and how do you update their software?
+    points: [alarms, heartbeats, firmware]
+    pushback: An update installs cleanly, but it breaks the cellular modem. How many sites does a technician have to visit?
+    answer: I alarm on failed deposits, failed pickups and notification lag. A dead kiosk reports no errors, so each sends heartbeats, and missing ones raise an alarm and stop new bookings there. Updates go out in waves, which halt if kiosks go silent. I can't send a rollback to a kiosk without a modem, so it reverts by itself unless it can check in after an update. No site should need a visit.

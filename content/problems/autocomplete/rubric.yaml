@@ -1,6 +1,5 @@
 points:
   - id: ask-speed-and-load
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the latency target and the load, because they rule out computing suggestions on demand.
 
   - id: ask-ranking
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask how results are ranked, because a shared ranking can be precomputed and cached.
 
   - id: ask-freshness
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: freshness requirement
@@ -38,7 +35,6 @@ points:
     advice: Ask about freshness, because it decides between batch and stream processing.
 
   - id: ask-quality
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: blocked terms
@@ -50,7 +46,6 @@ points:
     advice: Ask about typos and moderation, because both change the serving path.
 
   - id: request-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: requests per second
@@ -69,7 +64,6 @@ points:
     advice: Count a request per keystroke, because that is ten times the search traffic.
 
   - id: index-size
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -126,14 +120,13 @@ points:
       explanation: Everything in the cache key splits the cache. Send analytics identifiers outside of that key.
 
   - id: debounce
-    formerId: dive.4
     stage: api
     weight: should
     term: debouncing
-    text: The client uses debouncing for keystrokes and discards responses that arrive out of order.
+    text: The client uses debouncing, so a burst of keystrokes sends one request.
     hints:
-      - Responses can overtake each other.
-      - The client knows what is in the box right now.
+      - Not every keystroke needs a request.
+      - Think about waiting briefly for the next one.
     advice: Debounce and match responses to the current text, because fast typing wastes requests and reorders answers.
     check:
       question: A search box sends a request only after 150 ms with no keystroke. A customer types six letters, with gaps of 100, 100, 300, 100 and 200 ms between them, and then stops. How many requests are sent?
@@ -148,7 +141,6 @@ points:
       explanation: Requests go out after the third, fifth and sixth letters. Several can be in flight, so responses can still arrive out of order.
 
   - id: top-k-per-prefix
-    formerId: design.1
     stage: data
     weight: must
     term: precomputed suggestions
@@ -175,7 +167,7 @@ points:
     stage: data
     weight: should
     term: search counts
-    text: Search counts are kept per normalized query and day, separately from the serving data.
+    text: Search counts are kept per query and day, so old searches can drop out of the ranking.
     alternatives:
       - Each query has one score that decays exponentially.
     hints:
@@ -195,11 +187,10 @@ points:
       explanation: Add the day that enters the window, and subtract the day that leaves it.
 
   - id: serve-from-memory
-    formerId: design.2
     stage: design
     weight: must
     term: CDN caching
-    text: Suggestions are served from memory, and browser and CDN caching keep the answers close to the customer.
+    text: Suggestions come from memory or from browser and CDN caching, so a keystroke rarely waits for a database.
     learn: [lesson caching, question zipf-cache-size]
     hints:
       - Both disks and distance are slow.
@@ -218,7 +209,6 @@ points:
       explanation: The origin normally gets 25% of 80,000, or 20,000 per second. With a cold CDN, it can get all 80,000.
 
   - id: offline-pipeline
-    formerId: design.3
     stage: design
     weight: must
     term: background pipeline
@@ -243,7 +233,6 @@ points:
       explanation: The worst-case delay is the interval between runs plus the time that a run takes.
 
   - id: like-query
-    formerId: design.4
     stage: design
     weight: misconception
     term: LIKE query
@@ -262,7 +251,6 @@ points:
       explanation: The index is ordered by text, so every match has to be examined to rank by popularity.
 
   - id: replicate
-    formerId: dive.1
     stage: dive
     weight: must
     term: full replication
@@ -287,11 +275,10 @@ points:
       explanation: Replicas add throughput but no capacity for data. Once the index outgrows one server, you have to shard it.
 
   - id: atomic-swap
-    formerId: dive.2
     stage: dive
     weight: must
     term: atomic swap
-    text: Each server loads the new version beside the old one and then makes an atomic swap.
+    text: New rankings replace the old ones in an atomic swap, so no request sees a half-built list.
     alternatives:
       - Start a new fleet with the new version, and shift the traffic to it.
     learn: [question s3-publish-many-files]
@@ -312,11 +299,10 @@ points:
       explanation: Two copies must share the remaining 56 GB, so an atomic swap halves the usable memory.
 
   - id: trending
-    formerId: dive.3
     stage: dive
     weight: should
     term: trending searches
-    text: Counts from the last hour are merged with the long-term ranking so that trending searches appear quickly.
+    text: Trending searches are scored by recent activity, such as a jump in rate or a decayed count, so they can beat long-term totals.
     hints:
       - One hour barely affects a month's totals.
       - A second, much smaller list could help.
@@ -338,7 +324,7 @@ points:
     weight: should
     level: 4
     term: minimum user count
-    text: Popularity counts distinct users and requires a minimum user count, which resists manipulation and keeps private searches out.
+    text: Popularity counts distinct users or requires a minimum user count, so one script can't create a trend.
     hints:
       - One script can search a million times.
       - Count something that is more expensive to fake.
@@ -356,7 +342,6 @@ points:
       explanation: Counting distinct accounts stops repetition, but it is only as strong as the cost of creating an account.
 
   - id: graceful-degradation
-    formerId: failure.1
     stage: failure
     weight: must
     term: graceful degradation
@@ -379,11 +364,10 @@ points:
       explanation: Retries triple the load and prevent recovery. An optional feature should drop a failed request, since the next keystroke replaces it anyway.
 
   - id: warm-replicas
-    formerId: failure.2
     stage: failure
     weight: must
     term: Availability Zones
-    text: Replicas run in several Availability Zones, and a new one loads its data before it takes traffic.
+    text: Replicas in other Availability Zones carry the traffic until the new servers have loaded their data.
     learn: [question static-stability-zones, question fast-failing-host]
     hints:
       - The new server starts with nothing in memory.
@@ -402,7 +386,6 @@ points:
       explanation: A server that does no work looks idle, so its health check must fail until the data is loaded.
 
   - id: blocklist
-    formerId: failure.3
     stage: failure
     weight: should
     term: blocklist
@@ -451,7 +434,7 @@ points:
     weight: should
     level: 4
     term: acceptance rate
-    text: Monitoring covers the age of the index and the acceptance rate of suggestions, as well as latency.
+    text: Monitoring covers quality too, with signals such as the acceptance rate, empty responses or the age of the data.
     learn: [question silent-alarm]
     hints:
       - It can be fast and still useless.
@@ -470,14 +453,13 @@ points:
       explanation: Measure the age of the data itself. Reloading or recaching an old snapshot doesn't make it fresh.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: freshness trade-off
-    text: The freshness trade-off is that precomputing gives up freshness and memory for low latency.
+    text: "Names the freshness trade-off: ranking ahead of time makes reads fast, but leaves the results somewhat out of date."
     hints:
-      - Something is a day old.
-      - Something is stored many times.
+      - Think about what you give up for speed.
+      - An answer that was computed earlier misses the newest searches.
     advice: State what precomputation costs, because it shows when the design would stop fitting.
     check:
       question: You precompute a top-ten list for every prefix, which takes 15 GB. Product now wants a separate ranking for each of 20 regions, over the same prefixes. With lists stored the same way, what happens to total memory and to lookups per request?
@@ -492,7 +474,6 @@ points:
       explanation: Precomputing keeps reads cheap, but each new ranking dimension multiplies the stored answers.
 
   - id: next-steps
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -519,7 +500,7 @@ points:
     weight: should
     level: 5
     term: Regional deployment
-    text: Each Regional deployment serves its own copy of the index for its locale, so no request depends on another Region.
+    text: Each Regional deployment serves its own copy of the index, so no request depends on another Region.
     learn: [question control-or-data-plane]
     hints:
       - Which parts have to be near the customer?
@@ -592,3 +573,91 @@ points:
         - option: About 150 ms
           why: No request takes that long. Each is either a hit or a miss.
       explanation: The slowest 10% of requests are all misses, and that includes the 99th percentile.
+
+  - id: stale-response
+    stage: api
+    weight: should
+    term: outdated response
+    text: The client discards an outdated response that no longer matches what is in the search box.
+    advice: Match each response to its prefix, because responses can overtake each other.
+
+  - id: fast-counts
+    stage: dive
+    weight: should
+    term: streaming job
+    text: A streaming job or frequent small batches get recent searches into the results without a full rebuild.
+    advice: Give the few searches that must be fresh their own fast path.
+
+  - id: prefix-skew
+    stage: dive
+    weight: should
+    term: uneven prefixes
+    text: Shards account for uneven prefixes, with a hash or ranges balanced by load instead of one shard per letter.
+    advice: Check a shard key against real traffic, because letters aren't equally popular.
+
+  - id: hot-prefix
+    stage: dive
+    weight: should
+    level: 4
+    term: hot prefix
+    text: A single hot prefix is cached or replicated, because sharding can't divide one key.
+    advice: Treat the shortest prefixes separately, since a few of them get much of the traffic.
+
+  - id: cache-deadline
+    stage: dive
+    weight: should
+    term: cache lifetimes
+    text: The cache lifetimes of all layers, including the client, add up to less than the five minutes.
+    advice: Add up the TTLs along the path, because you can't purge a phone.
+
+  - id: lasting-block
+    stage: dive
+    weight: should
+    level: 4
+    term: stored separately
+    text: The block is stored separately from the rankings, so new searches or restored data can't undo it.
+    advice: Record the decision to block, because anything that adds data can undo a deletion.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: p99 latency
+    text: Alarms cover what customers feel, such as errors and p99 latency.
+    advice: Measure latency at the client, because the network uses much of the budget.
+
+agenda:
+  api:
+    points: [suggest-endpoint, debounce, stale-response]
+    pushback: A fast typist enters "iph" on a bad connection, and the response for "ip" arrives last. How many requests went out, and what's on the screen?
+    answer: '`GET /suggest?q=iph&locale=en-US` returns the prefix and up to ten ranked suggestions. The app lowercases the prefix and sends no user ID, so everyone can share a cached response. It debounces by waiting about 50 ms after a keystroke, so it sends three requests at most, and fewer for a quick burst. Each response repeats its prefix, so the app discards the late one for "ip" and keeps showing the list for "iph."'
+  design:
+    points: [serve-from-memory, offline-pipeline, query-counts]
+    pushback: Popularity covers the last 30 days. A search was huge five weeks ago, and nobody types it now. How does it leave your suggestions?
+    answer: I separate serving from counting, because only serving is urgent. A keystroke goes through the app's cache and a CDN to a suggest server, which answers from an index in memory. Completed searches go to a stream and then to S3. A background job counts them by normalized query and day, and updates the index. Each day, it adds the newest counts and subtracts the oldest, so a hit from five weeks ago has already dropped out.
+  deepDives:
+    top-ten:
+      points: [top-k-per-prefix, trade-offs, atomic-swap]
+      pushback: The prefix "sh" matches 100,000 searches, and a request for it arrives while you're updating the rankings. How much work does it do, and what does it see?
+      answer: Ranking the matches is the expensive part, and even a plain trie would visit all 100,000. So I precompute the top ten for every prefix, in a hash map or on the trie's nodes, and "sh" is one lookup. That costs 15 GB of memory and a ranking that's about a day old. A server loads each new snapshot beside the old one and swaps a pointer, so a request never waits or sees a half-built list.
+    trending:
+      points: [fast-counts, trending, manipulation]
+      pushback: The new search has 90,000 hits this hour, and its rivals have 2 million each this month. Does it make the top ten? What if one script sent all 90,000?
+      answer: Rebuilding more often isn't enough, because 90,000 never beats a month's total. A streaming job compares each search's rate in the last hour with its usual rate, and publishes the few thousand biggest risers every few minutes. Servers give those up to two of the ten places. I count distinct customers and require a minimum number of them, so one script can't create a trend, and one person's private search is never suggested.
+    spread-load:
+      points: [replicate, prefix-skew, hot-prefix]
+      pushback: Next year, the data is 20 times larger, and far more people still type "s" than "x." What does your busiest server look like?
+      answer: Fifty million prefixes at 300 bytes each take 15 GB, so the problem is traffic rather than size. Every server holds a full copy, and I add replicas behind a load balancer. If the data outgrew memory, I'd split it by locale, drop rare long prefixes, and then shard by a hash of the prefix. Sharding by first letter would overload "s." Even with a hash, a popular prefix lands on one shard, so I'd cache or replicate it.
+    takedown:
+      points: [blocklist, cache-deadline, lasting-block]
+      pushback: People keep searching for that term, a phone fetched it a second before you acted, and tonight someone restores yesterday's data. Can anyone see it after the five minutes?
+      answer: I add it to a blocklist that servers poll every few seconds and apply to every response. The blocklist is separate from the rankings, so neither new searches nor a restore can bring the term back. Cached copies last three minutes in the CDN and one in the app, which adds up to less than five even if a purge fails. I do purge the CDN, but only after the servers have the new list.
+  failure:
+    question: At the peak, a zone goes down with a third of your suggestion servers, and their replacements start with nothing in memory. What do customers see?
+    points: [warm-replicas, graceful-degradation, multi-region]
+    pushback: Now the whole suggestion service in that Region stops answering. What happens in the search box, and what would it take to keep suggesting?
+    answer: They should see nothing, because I run in three Availability Zones with enough spare capacity to lose one. A replacement reports ready only after it has loaded the snapshot. If the whole service is down, the app times out quickly, hides the list and doesn't retry, and search itself still works. To keep suggesting, I'd copy each snapshot to a second Region, which serves it without depending on the first, and send the traffic there.
+  operations:
+    question: You're on call for autocomplete. What do you monitor, and how do you release new rankings safely?
+    points: [alarms, quality-metrics, staged-rollout]
+    pushback: One night, half of the search logs go missing, and every job still succeeds. Responses are fast, with no errors. What tells you?
+    answer: I page on errors and on p99 latency as the client measures it. Suggestions can be fast and useless, so I also watch the age of the data, the share of empty responses and how often people accept a suggestion. Every replica loads the same data, so I release it like code. Comparing the build's coverage with the previous one's should catch the missing logs, and a canary comes next. Meanwhile, the last good snapshot keeps serving.

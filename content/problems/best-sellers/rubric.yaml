@@ -1,6 +1,5 @@
 points:
   - id: ask-scope
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the windows and groupings, because they determine which counts you keep.
 
   - id: ask-freshness
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask about freshness and accuracy, because any slack lets you precompute and approximate.
 
   - id: ask-returns
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: returns and canceled orders
@@ -38,7 +35,6 @@ points:
     advice: Ask about returns, because they decide whether you need a correction path.
 
   - id: stream-size
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: shard count
@@ -63,7 +59,6 @@ points:
     advice: Check both records and bytes, because small events reach the record limit first.
 
   - id: list-size
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -85,7 +80,7 @@ points:
     stage: api
     weight: must
     term: cacheable GET
-    text: A cacheable GET takes a category and one of the fixed windows and returns the ranked products with a timestamp.
+    text: A cacheable GET takes a category and one of the fixed windows, and returns the ranked products.
     hints:
       - Offer only what the requirements need.
       - Identical requests can share an answer.
@@ -107,7 +102,7 @@ points:
     weight: should
     level: 4
     term: outbox
-    text: The order service publishes purchase events with unique ids through an outbox, so checkout never waits for the ranking.
+    text: Purchases reach us through an outbox or a durable queue, so our outage neither blocks checkout nor loses sales.
     alternatives:
       - Change data capture on the order table produces the events.
     learn: [question outbox-dual-write]
@@ -128,11 +123,10 @@ points:
       explanation: An outbox gives at-least-once delivery, so consumers use the event id to drop repeats.
 
   - id: minute-buckets
-    formerId: design.2
     stage: data
     weight: must
     term: time buckets
-    text: Counts are kept per product in one-minute time buckets, and the last hour is the sum of 60 of them.
+    text: Counts are kept per product in short time buckets, and a window is the sum of the most recent ones.
     alternatives:
       - A second consumer reads the stream an hour behind and subtracts each purchase.
     hints:
@@ -152,7 +146,6 @@ points:
       explanation: When the 3:00 bucket opens, the sum covers 2:01 through 3:00. Bucketing makes the window inexact by up to one bucket.
 
   - id: precomputed-lists
-    formerId: design.3
     stage: data
     weight: must
     term: precomputed lists
@@ -176,7 +169,6 @@ points:
       explanation: One write replaces the whole list atomically, and one read returns it.
 
   - id: count-from-stream
-    formerId: design.1
     stage: design
     weight: must
     term: event stream
@@ -199,7 +191,6 @@ points:
       explanation: An order stays in the window for 1,440 runs. A streaming job adds it once and expires it with its bucket.
 
   - id: edge-cache
-    formerId: design.4
     stage: design
     weight: should
     learn: [lesson cdn]
@@ -247,7 +238,6 @@ points:
       explanation: A total enters only by beating the root, which is the weakest of the current top three. The heap ends with 70, 80 and 90.
 
   - id: sort-on-read
-    formerId: design.5
     stage: design
     weight: misconception
     term: on-demand aggregation
@@ -266,7 +256,6 @@ points:
       explanation: Every count must be complete before the top 100 are known.
 
   - id: partition-and-merge
-    formerId: dive.1
     stage: dive
     weight: must
     term: partitioning by product
@@ -291,7 +280,6 @@ points:
       explanation: All 100 winners could be on one worker, and nothing below a worker's 100th can qualify.
 
   - id: hot-product
-    formerId: dive.2
     stage: dive
     weight: must
     term: hot key
@@ -316,7 +304,6 @@ points:
       explanation: The product then needs only one record per producer per second. Splitting its key would also work.
 
   - id: atomic-checkpoint
-    formerId: dive.3
     stage: dive
     weight: should
     term: atomic checkpoint
@@ -341,7 +328,6 @@ points:
       explanation: The worker restores 500 and reads the 50 sales after the saved offset. Events are read twice but affect the count once.
 
   - id: sketch
-    formerId: dive.4
     stage: dive
     weight: should
     learn: [lesson probabilistic-data-structures]
@@ -367,7 +353,6 @@ points:
       explanation: Collisions only add to a counter, so an estimate is never below the true count.
 
   - id: serve-stale
-    formerId: failure.1
     stage: failure
     weight: must
     term: stale list
@@ -390,15 +375,14 @@ points:
       explanation: The TTL deletes the only copy. Overwrite lists without expiring them, and include a timestamp.
 
   - id: recover-and-watch-lag
-    formerId: failure.2
     stage: failure
     weight: must
     term: consumer lag
-    text: Another worker resumes from the last checkpoint, and an alarm watches consumer lag.
+    text: An alarm watches consumer lag or the age of the lists, because stale lists cause no errors.
     learn: [run kinesis/worker-crash-lease, run kinesis/iterator-age]
     hints:
-      - The stream keeps what hasn't been read.
-      - Measure how old the last processed record is.
+      - Every request can succeed while the lists stand still.
+      - Measure how far behind the slowest worker is.
     advice: Alarm on lag and recover from checkpoints, because stale lists cause no errors.
     check:
       question: One of 40 shards has a stuck consumer, so its products slowly drop off the lists. Which alarm catches that soonest?
@@ -413,7 +397,6 @@ points:
       explanation: The maximum exposes a single stuck shard, which totals and averages hide.
 
   - id: recount
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -441,7 +424,7 @@ points:
     weight: should
     level: 5
     term: rank manipulation
-    text: Limits per buyer resist rank manipulation, and operators can suppress a product at serving time.
+    text: A limit on what each buyer contributes resists rank manipulation.
     hints:
       - A high rank is worth money.
       - Limit what any one party can contribute.
@@ -481,14 +464,15 @@ points:
       explanation: Counts can be added across days, but truncated lists can't. Roll up first, and rank last.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: accuracy trade-off
     text: The accuracy trade-off is that the design gives up exact ranks in return for fresh, cheap lists.
+    alternatives:
+      - Keep the ranks exact, and say what that costs.
     hints:
-      - Think about what the nightly correction has to fix.
-      - Who would notice a wrong rank?
+      - Think about which errors a shopper would notice.
+      - Neighbors on a list may be swapped, but a best seller must not be missing.
     advice: Say which inaccuracy you accepted and why, because that choice justifies the design.
     check:
       question: Your live counts come from purchase events and include repeated events and returned orders. Finance wants to pay sellers an exact bonus for each unit that customers keep. What should it be computed from?
@@ -503,7 +487,6 @@ points:
       explanation: The design gave up exactness because ranks tolerate it. Money doesn't.
 
   - id: weak-spot
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -579,3 +562,100 @@ points:
         - option: It is throttled only until the table scales
           why: More table capacity doesn't raise the limit for one item.
       explanation: An item lives in one partition, which accepts about 1,000 write units per second.
+
+  - id: event-fields
+    stage: api
+    weight: should
+    term: purchase event
+    text: Each purchase event has a unique ID, along with the product, quantity and time.
+    advice: Define what comes in as well as what goes out, with an ID that identifies a repeat.
+
+  - id: add-before-cut
+    stage: dive
+    weight: should
+    level: 4
+    term: complete counts
+    text: Explains that a list may be cut to 100 only from complete counts, because a product with scattered sales can miss every local list.
+    advice: Finish adding before you cut, and say why that makes the merge exact.
+
+  - id: timed-expiry
+    stage: dive
+    weight: should
+    term: on a schedule
+    text: Old sales drop out on a schedule, even for a product that gets no new events.
+    advice: Say what lowers a count, because a list changes even when nothing is sold.
+
+  - id: order-time
+    stage: dive
+    weight: should
+    level: 4
+    term: order time
+    text: A sale is counted by its order time, so a delayed event doesn't look like a new sale.
+    advice: Use event time, or every backlog will look like a burst of sales.
+
+  - id: hot-duplicates
+    stage: dive
+    weight: should
+    level: 4
+    term: duplicate events
+    text: Duplicate events are dropped by ID before they are summed, in a place that sees both copies.
+    advice: Check that your remedy for a hot key still lets you recognize a repeat.
+
+  - id: size-counts
+    stage: dive
+    weight: should
+    term: memory for the counts
+    text: Estimates the memory for the counts, a few gigabytes, before choosing between exact and approximate counting.
+    advice: Do the arithmetic before you reach for a sketch.
+
+  - id: sketch-error
+    stage: dive
+    weight: should
+    level: 4
+    term: approximation error
+    text: An approximation error that is harmless for top sellers can scramble a small category.
+    advice: Compare the error with the smallest counts that you have to rank.
+
+  - id: catch-up
+    stage: failure
+    weight: should
+    term: durable log
+    text: Purchases wait in a durable log, so replacement workers catch up from their saved position.
+    advice: Say where events wait during an outage, and where reading resumes.
+
+agenda:
+  api:
+    points: [list-endpoint, event-fields, purchase-event]
+    pushback: Think about how purchases reach you. If your side is down for ten minutes, what happens to checkout, and to those sales?
+    answer: "`GET /categories/{id}/best-sellers?window=1h` returns 100 ranked product IDs and an `asOf` time, but no sales figures. There are only two windows, and everyone gets the same response, so it caches well. Purchases arrive as events with an order line ID, product, category, buyer, quantity and time. The order service saves each one in an outbox with the order, and a relay sends it afterward. If we're down, checkout continues and the events wait."
+  design:
+    points: [count-from-stream, precomputed-lists, edge-cache]
+    pushback: You serve 50,000 views per second, and a sale must show within a minute. Add up the delays from a purchase to a shopper's screen. Do you make it?
+    answer: Purchases go into a durable stream, and workers count each one as it arrives, so I never query the order database. Every ten seconds, the finished lists go to Redis, keyed by category and window. They total only 50 MB, and a view is one read. A CDN keeps each list for 20 seconds and absorbs most views. A few seconds in the stream, ten for publishing and 20 in the CDN leave almost half of the minute to spare.
+  deepDives:
+    top-k:
+      points: [partition-and-merge, heap, add-before-cut]
+      pushback: Say that there are 40 machines, and one category has most of the sales. Convince me that a product that truly ranks 100th there can't be left off the list.
+      answer: I partition by product, which spreads even a huge category and keeps each product's whole count on one worker. Each worker finds its top 100 per category with a min-heap, and a merger picks from at most 4,000 candidates. The true 100th has only 99 products ahead of it anywhere, so it must be on its own worker's list. If purchases were spread at random, it could miss every local list, so I always finish adding before I cut.
+    rolling-window:
+      points: [minute-buckets, timed-expiry, order-time]
+      pushback: A product sells 10,000 units at 2:00 and never sells again, and those events reach you 30 minutes late. When does it leave the hourly list, and what makes that happen?
+      answer: I count each product in one-minute buckets, keep a running total per window, and subtract a bucket when it leaves that window. The edge is off by up to a minute, which ranks can tolerate. A sale goes in the bucket for its order time, so those units leave at 3:00, not 3:30. A timer does the subtracting, because a product that has stopped selling gets no more events and would otherwise stay on the list forever.
+    hot-product:
+      points: [hot-product, hot-duplicates, gaming]
+      pushback: Some of those events are duplicates, and one reseller accounts for thousands of the orders. At that rate, can you keep both from inflating the rank?
+      answer: One product is one key, so 10,000 records per second hit a shard that takes 1,000, and adding shards doesn't help. I split that key over all 40 shards with a suffix. Workers always report their part of a split product, and the merger adds the parts before ranking. The suffix is a hash of the buyer ID, so a duplicate reaches the worker that remembers the original, and that worker can also cap what one buyer contributes.
+    count-storage:
+      points: [size-counts, trade-offs, sketch, sketch-error]
+      pushback: Now there are a hundred times as many things to count, and you get no more memory. What changes, and what does that do to a category whose leader sold 30 units?
+      answer: Five million products with a few dozen counters each take a few gigabytes, so I keep a real count for each in the workers' memory, backed by checkpoints. Ranks can be slightly off, so a late duplicate or a return may count until the nightly correction. With a hundred times the keys, I'd use a count-min sketch and a heap of candidates. It overcounts in proportion to total sales, and an error of 50 would scramble that small category.
+  failure:
+    question: The machines that count purchases crash at the peak, and stay down for 30 minutes. What do shoppers see, and how do you recover?
+    points: [serve-stale, catch-up, atomic-checkpoint]
+    pushback: One of them had counted 500 purchases, and died before recording that it had read them. How many times do those count in the end?
+    answer: Shoppers keep seeing the last published lists, which have no TTL in the store, because an old list is better than an error. Purchases wait in the stream, and replacement workers restore the last checkpoint and catch up from there. A checkpoint holds the counts together with the stream position, so both go back to the same moment. The 500 purchases are read again, but they aren't in the restored counts, so they count once.
+  operations:
+    question: What pages you for this system, and what do you do when a bad release has been miscounting for six hours?
+    points: [recover-and-watch-lag, recount, cost-and-evolution]
+    pushback: Next, the product team wants weekly and monthly lists too. How do you keep that from multiplying the bill?
+    answer: Stale lists cause no errors, so I page on their age and on the maximum consumer lag across shards. Rolling back a release doesn't repair its counts, so I recompute them from an export of the orders into new state, and then switch. Weekly and monthly lists don't need to be a minute fresh, so a batch job builds both from daily totals per product. Daily top lists wouldn't do, because a product can be 101st every day and still make the month's list.

@@ -360,8 +360,16 @@ const chat = {
   monthlyBudget: 540_000,
   notJudged: ['connections and reconnects', 'fan-out to devices', 'membership', 'presence', 'read receipts'],
   deepDives: [
-    { question: 'How does everyone see the same order?', coverage: 'judged' },
-    { question: 'How is a message never lost and never shown twice?', coverage: 'judged' },
+    {
+      question:
+        'Several people write in one conversation at the same moment. How does everyone see the same order?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'Phones lose their connections all the time. How do you make sure that a message is never lost and never shown twice?',
+      coverage: 'judged',
+    },
     {
       question: 'How do you deliver to a group of 500?',
       coverage: 'partly judged',

@@ -1,6 +1,5 @@
 points:
   - id: ask-groups
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the maximum group size, because it sets the fan-out of every message.
 
   - id: ask-offline
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask about offline users and retention, because they decide whether you are building a relay or a storage system.
 
   - id: ask-devices
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: multiple devices
@@ -38,7 +35,6 @@ points:
     advice: Ask about devices and ordering, because both require the server to keep one authoritative history.
 
   - id: ask-scale
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: expected scale
@@ -50,7 +46,6 @@ points:
     advice: Ask for both the message rate and the number of users online, because they size different tiers.
 
   - id: message-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Convert the daily volume to a rate per second, because that is what sizes the write path.
 
   - id: connection-servers
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -88,7 +82,6 @@ points:
     advice: Size the gateway fleet by open connections, because it runs out of memory before it runs out of throughput.
 
   - id: storage
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage
@@ -106,7 +99,6 @@ points:
     advice: Estimate the daily storage, because history that is kept forever needs a store that scales horizontally.
 
   - id: client-message-id
-    formerId: dive.2
     stage: api
     weight: must
     term: client-generated message ID
@@ -131,16 +123,15 @@ points:
       explanation: A retry gets the original result, so the phone can mark the message as sent and put it in the right place.
 
   - id: catch-up
-    formerId: dive.3
     stage: api
     weight: should
     term: catch-up sync
-    text: After a gap or a reconnect, a device sends its last sequence number and gets every message after it in a catch-up sync.
+    text: After a reconnect, a device says how far it got, and receives everything after that in a catch-up sync.
     alternatives:
       - Each device has a durable inbox, and entries stay there until that device acknowledges them.
     hints:
-      - Message 815 arrives right after 813.
-      - The device knows how far it got.
+      - A device has been offline for a day.
+      - It knows the last message that it received.
     advice: Give every device a cursor, because one catch-up call then repairs any missed delivery.
     check:
       question: Messages in a chat are numbered consecutively. A phone has everything through 813 and then receives 815. Its connection drops. What should it ask for when it reconnects?
@@ -155,13 +146,13 @@ points:
       explanation: The cursor is the highest number with no gaps below it. Receiving 815 again is harmless.
 
   - id: partition-by-conversation
-    formerId: design.3
     stage: data
     weight: must
     term: partition key
-    text: Messages have the conversation ID as their partition key and are sorted by sequence number, so catching up is one range read.
+    text: Messages have the conversation ID as their partition key, so loading a chat's history is one range read.
     alternatives:
       - A sharded relational table with a clustered index on the conversation and the sequence number.
+      - Messages are partitioned by recipient, and sorted by conversation and position.
     hints:
       - Start from the most common query.
       - What is read together should be stored together.
@@ -202,7 +193,6 @@ points:
       explanation: Taking the maximum is idempotent and independent of arrival order, and it needs one row per member.
 
   - id: persistent-connections
-    formerId: design.1
     stage: design
     weight: must
     learn: [lesson real-time-delivery]
@@ -211,6 +201,7 @@ points:
     alternatives:
       - Server-sent events or long polling for delivery, with HTTP for sending.
       - Consistent hashing assigns each user to a known gateway, so no registry is needed.
+      - Each gateway subscribes to a pub/sub channel for each of its connected users.
     hints:
       - A server can't open a connection to a phone.
       - Once the phone has connected, you need to find that connection again.
@@ -228,7 +219,6 @@ points:
       explanation: Cleanup can run after a reconnect, so it must be conditional on the connection that it is cleaning up.
 
   - id: store-then-ack
-    formerId: design.2
     stage: design
     weight: must
     term: durable storage
@@ -253,11 +243,10 @@ points:
       explanation: The acknowledgment transfers responsibility to the service, so the message must already be on more than one machine.
 
   - id: offline-push
-    formerId: design.4
     stage: design
     weight: should
     term: push notification
-    text: An offline user gets a push notification and fetches the messages when the app reconnects.
+    text: A device whose app is closed gets a push notification.
     hints:
       - You can't reach the phone, but its operating system's vendor can.
       - The alert doesn't have to carry the message.
@@ -275,7 +264,6 @@ points:
       explanation: A push is only a signal to sync, so dropped or collapsed notifications lose no messages.
 
   - id: polling
-    formerId: design.5
     stage: design
     weight: misconception
     term: polling
@@ -295,11 +283,10 @@ points:
       explanation: Ten million users ÷ 2 seconds is 5 million requests per second, and more than 99% return nothing.
 
   - id: sequence-numbers
-    formerId: dive.1
     stage: dive
     weight: must
     term: sequence number
-    text: The server gives each message a sequence number within its conversation and never orders by device clocks.
+    text: The server decides each message's position, such as with a sequence number, instead of trusting device clocks.
     alternatives:
       - A conditional write that claims the conversation's next number.
       - A log partition per conversation that defines the order.
@@ -321,11 +308,10 @@ points:
       explanation: Server numbers give everyone the same order, which is the order of arrival. A pending message may have to move.
 
   - id: group-fan-out
-    formerId: dive.4
     stage: dive
     weight: should
     term: fan-out
-    text: A group message is stored once, and the fan-out sends only a small notice to each member.
+    text: A group message is stored once, and the fan-out only pushes it, or a notice of it, to the members.
     alternatives:
       - A copy in each member's inbox, written asynchronously, which is affordable because groups are capped at 500.
     hints:
@@ -387,7 +373,7 @@ points:
     weight: should
     level: 5
     term: home Region
-    text: Across Regions, each conversation has a home Region that orders its messages, while users connect to the nearest gateway.
+    text: Across Regions, each conversation has a home Region that orders its messages, so a broken link can't create two orders.
     hints:
       - Two places that both count will produce the same number.
       - The connection and the ordering don't have to be in the same place.
@@ -406,11 +392,10 @@ points:
       explanation: A single order costs a round trip to the home Region, so place the home near most of the members.
 
   - id: reconnect-storm
-    formerId: failure.1
     stage: failure
     weight: must
     term: backoff and jitter
-    text: When a gateway fails, its 100,000 clients reconnect with backoff and jitter, and the servers limit the rate of new connections.
+    text: Clients reconnect with backoff and jitter, so 100,000 of them don't overwhelm the remaining servers.
     hints:
       - All its users notice at the same moment.
       - They shouldn't all come back at the same moment.
@@ -429,14 +414,13 @@ points:
       explanation: Jitter spreads the work without reducing it, so the window must be at least 100,000 ÷ 2,000 seconds.
 
   - id: stale-registry
-    formerId: failure.2
     stage: failure
     weight: must
     term: source of truth
-    text: A stale session registry loses nothing, because the message store is the source of truth and devices catch up from it.
+    text: Messages that were sent to the dead server aren't lost, because storage is the source of truth and devices catch up from it.
     hints:
-      - There are two ways for a message to reach her.
-      - In the second, she asks for it.
+      - A live push isn't the only way to get a message.
+      - Think about what a device does after it reconnects.
     advice: Treat routing data as a hint, because it can never be perfectly current.
     learn: [question state-derived-or-source]
     check:
@@ -452,11 +436,10 @@ points:
       explanation: A gap is visible only once a later number arrives. A periodic sync is what bounds the delay for the last message.
 
   - id: canary
-    formerId: failure.3
     stage: failure
     weight: should
     term: canary accounts
-    text: Synthetic canary accounts message each other continuously, and an alarm watches the end-to-end delivery time.
+    text: An alarm watches end-to-end delivery, for example between canary accounts that message each other continuously.
     hints:
       - Sends can succeed while nothing is delivered.
       - You can create traffic of your own.
@@ -479,7 +462,7 @@ points:
     weight: should
     level: 4
     term: connection draining
-    text: Gateways are deployed a few at a time with gradual connection draining, and they hold little logic so that they rarely change.
+    text: Servers that hold connections are deployed a few at a time, with gradual connection draining.
     hints:
       - A restart looks like a crash to 100,000 users.
       - These connections don't end by themselves.
@@ -520,7 +503,6 @@ points:
       explanation: The chance is 1 − 0.9^20. Cells limit the failure to a tenth of the chats, but far more than a tenth of the users notice.
 
   - id: core-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: durability trade-off
@@ -542,7 +524,6 @@ points:
       explanation: Storing first makes sending depend on the store. The design gives up availability in that minute to keep its guarantee.
 
   - id: end-to-end-encryption
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -563,3 +544,91 @@ points:
         - option: Discarding a message that was sent twice
           why: Deduplication uses the message ID.
       explanation: Old ciphertext wasn't encrypted for the new device, so history must come from another device or an encrypted backup.
+
+  - id: send-and-receive
+    stage: api
+    weight: should
+    term: send call
+    text: The API has a send call that is acknowledged, and a way for the server to push incoming messages.
+    hints:
+      - Follow one message from one phone to another.
+      - The recipient doesn't know when to ask.
+    advice: Describe both directions, because the server also has to speak first.
+
+  - id: history-cursor
+    stage: api
+    weight: should
+    term: cursor pagination
+    text: History uses cursor pagination, so new messages don't shift the pages.
+    advice: Page from a known message, because offsets move in a live conversation.
+
+  - id: device-receipt
+    stage: dive
+    weight: should
+    level: 4
+    term: device's acknowledgment
+    text: Only the device's acknowledgment counts as delivery, and a retry or periodic sync recovers a message that never got one.
+    advice: Plan for losing the last message, because nothing comes after it to reveal the gap.
+
+  - id: order-scope
+    stage: dive
+    weight: should
+    term: within a conversation
+    text: Order is kept only within a conversation, so different conversations need no coordination.
+    advice: Ask for the narrowest order that the product needs, because a global one doesn't scale.
+
+  - id: visible-in-order
+    stage: dive
+    weight: should
+    level: 4
+    term: slow write
+    text: A slow write can't be skipped, because numbering and storing are one atomic step, or because devices detect gaps and fill them.
+    advice: Check what a reader sees when a later number commits first.
+
+  - id: background-delivery
+    stage: dive
+    weight: should
+    term: in the background
+    text: Delivery to the members happens in the background, so the sender's wait doesn't grow with the group.
+    advice: Acknowledge after the durable write, and keep the recipients off the sender's path.
+
+  - id: write-amplification
+    stage: dive
+    weight: should
+    level: 4
+    term: write amplification
+    text: Weighs the write amplification of an inbox per recipient against the extra reads of a shared history.
+    advice: Count the writes per message and the reads per reconnect before you choose.
+
+agenda:
+  api:
+    points: [send-and-receive, history-cursor, read-cursor]
+    pushback: Someone opens a group with 300 unread messages, and scrolls back while new ones keep arriving. Which calls load the history and mark it as read?
+    answer: Each device opens a WebSocket. It sends a conversation ID and a message, gets an acknowledgment, and receives other people's messages on the same connection. Over HTTPS, it creates and lists conversations, and calls `GET /conversations/{id}/messages` with a cursor and a limit. The cursor names a message rather than an offset, so new arrivals don't shift the pages. One receipt says "read up to here," which covers all 300, and I store that position for each member.
+  design:
+    points: [persistent-connections, partition-by-conversation, offline-push]
+    pushback: Ten million people are online. Ana writes to Ben, whose laptop has just moved to a different server and whose phone has the app closed. How does the message find each device?
+    answer: Devices hold WebSockets to about 160 gateways, since polling would take 5 million requests per second. A stateless chat service stores messages partitioned by conversation, so history is one range read. Delivery workers look up each recipient in a session registry, which maps devices to gateways. Ben's laptop updated its entry when it reconnected, so the message goes to the new gateway. His phone has no connection, so it gets a push notification through Apple or Google.
+  deepDives:
+    delivery:
+      points: [store-then-ack, client-message-id, catch-up, device-receipt]
+      pushback: Your server sends Ben the last message of the night just as he enters a tunnel. It never arrives, and neither end notices a disconnect. How does he get it?
+      answer: The sender gets the check mark only once the message is stored in two zones. Until then, the app resends it with the same client-generated ID, so I store it once. Each receiving device remembers how far it has gotten, ignores repeats, and fetches the rest when it reconnects. A successful socket write proves nothing, so only Ben's receipt counts as delivery. Without one, we push again, and his app also compares its position with the server's periodically.
+    ordering:
+      points: [sequence-numbers, order-scope, visible-in-order]
+      pushback: Ana's message reaches you first, but its server stalls for two seconds before saving it. Meanwhile, Ben sends one, and a third phone fetches what's new. Can that phone end up skipping Ana's?
+      answer: Clocks disagree, so the server gives each message a sequence number. I need an order only within a conversation, so each has its own counter. If taking a number and saving were separate steps, the phone could see 814 and never ask for 813. So I do both in one transaction. Once Ana has a number, Ben waits for her commit or rollback, and there are no gaps. That allows about 300 messages per second per conversation, which is plenty.
+    groups:
+      points: [group-fan-out, background-delivery, write-amplification]
+      pushback: Each member has five devices, and most are offline, some for months. How many writes does one message cost, and what does the sender wait for?
+      answer: I store the message once in the conversation's history, and the sender waits only for that write. In the background, a worker finds the connected devices and pushes to them, with one call per gateway. Offline members get a notification, and their devices later read the shared history from their own cursors, so nothing piles up for an abandoned tablet. An inbox per device would make reconnecting a single read, but it costs up to 2,500 writes per message.
+  failure:
+    question: A server with 100,000 connected devices dies. What happens to those users, and to the messages on their way to them?
+    points: [reconnect-storm, stale-registry, multi-region]
+    pushback: Later, you run on two continents, and the link between them fails. What happens in a group with members on both sides?
+    answer: The devices reconnect with exponential backoff and jitter, and the other gateways limit the rate of handshakes. Pushes go to the dead server for a while, but the message store is the source of truth, so devices catch up from it and resend anything unacknowledged. Across continents, each conversation has a home Region that orders its messages. Members who can reach it keep chatting. The others' apps hold their messages and retry, because accepting writes on both sides would create two orders.
+  operations:
+    question: Ten million people are connected. How do you deploy a new version, and how do you know that chat still works?
+    points: [canary, drain-gateways, cells]
+    pushback: A release acknowledges every message, logs no errors and delivers nothing. How soon do you know, and how many people does it reach?
+    answer: Gateways hold no business logic, so most releases drop no connections. When they do change, I drain a few at a time, closing sockets at a steady rate. Canary accounts message each other continuously, and I alarm on their end-to-end delivery time, so that release shows up as soon as their messages are overdue. As we grow, I'd split conversations among independent cells and deploy to one at a time, so it would reach only one cell.

@@ -246,13 +246,22 @@ const checkout = {
   ],
   deepDives: [
     {
-      question: 'Why not use one transaction across the three services?',
+      question:
+        'Inventory, payment and shipping are separate services, and any of them can fail. How do you make an order all or nothing?',
       coverage: 'partly judged',
       note: 'The services are calls that no transaction can include, and the judge checks what you do instead.',
     },
-    { question: 'In what order do you run the steps?', coverage: 'judged' },
+    {
+      question:
+        "An order involves the customer's money, the stock and a shipment. In what sequence do you handle them, and why?",
+      coverage: 'judged',
+    },
     { question: 'The customer cancels just as the order goes to shipping. Who wins?', coverage: 'judged' },
-    { question: 'One deal is in half of all orders. What breaks?', coverage: 'judged' },
+    {
+      question:
+        'During a sale, one deal is in half of your 1,200 orders per second. What breaks, and how do you avoid overselling it?',
+      coverage: 'judged',
+    },
   ],
   hints: [
     {

@@ -1,6 +1,5 @@
 points:
   - id: ask-dependencies
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask who owns each step, because service boundaries decide where transactions end.
 
   - id: ask-invariants
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the invariants first, because they determine the order of your steps.
 
   - id: ask-confirmation
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: confirmation latency
@@ -38,7 +35,6 @@ points:
     advice: Ask what the response must promise, because everything else can leave the request path.
 
   - id: ask-volume
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: peak traffic
@@ -50,7 +46,6 @@ points:
     advice: Ask about sale days, because the peak is when a failed checkout costs the most.
 
   - id: order-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: orders per second
@@ -77,7 +72,6 @@ points:
       - question daily-users-to-rate
 
   - id: in-flight
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: Little's law
@@ -127,7 +121,7 @@ points:
     stage: data
     weight: must
     term: order snapshot
-    text: An order snapshot stores the items, prices and address, which the server computed at checkout.
+    text: An order snapshot stores the items, prices and address as they were at checkout.
     alternatives:
       - Reference immutable versions of the price and the address.
     hints:
@@ -149,7 +143,6 @@ points:
       explanation: The snapshot must hold a price that the server computed and the customer accepted. The client's figure serves only to detect a change.
 
   - id: cart-available
-    formerId: design.4
     stage: data
     weight: should
     term: cart storage
@@ -196,7 +189,6 @@ points:
       explanation: Customers need read-your-writes consistency for an order that they have just placed.
 
   - id: accept-then-process
-    formerId: design.1
     stage: design
     weight: must
     term: asynchronous processing
@@ -222,11 +214,10 @@ points:
       explanation: By Little's law, 1,200 × 2 orders are in progress at once. Responding early moves the work but doesn't reduce it.
 
   - id: saga
-    formerId: design.2
     stage: design
     weight: must
     term: saga
-    text: A saga reserves inventory, takes the payment and ships, with a compensating action for each step that can be undone.
+    text: A saga runs the steps separately, with a compensating action that undoes each earlier one if the order fails.
     alternatives:
       - Try-confirm-cancel, with reservations that expire unless they are confirmed.
     hints:
@@ -249,7 +240,6 @@ points:
       explanation: A compensation can overtake the step that it undoes, so it must leave a record that blocks that step.
 
   - id: conditional-decrement
-    formerId: design.3
     stage: design
     weight: must
     term: conditional update
@@ -278,7 +268,6 @@ points:
       explanation: The losing statements succeed without changing anything. Code that ignores the row count will still oversell.
 
   - id: distributed-transaction
-    formerId: design.5
     stage: design
     weight: misconception
     term: distributed transaction
@@ -300,7 +289,6 @@ points:
       explanation: Two-phase commit blocks, so one crash can stop all sales of a popular item.
 
   - id: idempotent-steps
-    formerId: dive.1
     stage: dive
     weight: must
     term: idempotent steps
@@ -325,7 +313,6 @@ points:
       explanation: A step is idempotent only while its key is remembered. Before a late replay, look up what happened to the payment.
 
   - id: durable-progress
-    formerId: dive.2
     stage: dive
     weight: must
     term: durable workflow state
@@ -352,7 +339,6 @@ points:
       explanation: The saved state says which step is uncertain, and repeating that step reveals its result safely.
 
   - id: irreversible-last
-    formerId: dive.3
     stage: dive
     weight: should
     term: irreversible step
@@ -376,12 +362,11 @@ points:
       explanation: After the irreversible step, a saga can only move forward. Every later step must be one that can be retried until it succeeds.
 
   - id: semantic-lock
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
     term: reserved inventory
-    text: Other orders can see a half-finished one, so its units are marked as reserved inventory and nobody counts on them.
+    text: A half-finished order holds reserved inventory, which others can't buy and which returns if the order fails.
     hints:
       - Each step is visible as soon as it commits.
       - There is a state between available and sold.
@@ -442,11 +427,10 @@ points:
       explanation: The event has to be saved in the same transaction as the order, or be derived from it.
 
   - id: payment-outage
-    formerId: failure.1
     stage: failure
     weight: must
     term: circuit breaker
-    text: When payment is down, orders are still accepted and wait, and a circuit breaker keeps the failure from spreading.
+    text: Orders are still accepted and wait, while a circuit breaker or backoff limits the calls to payment.
     hints:
       - An order that is waiting is still an order.
       - Don't let every thread wait for one service.
@@ -467,7 +451,6 @@ points:
       explanation: 1.44 million ÷ 300 per second = 4,800 seconds, so reservations must outlast a long recovery.
 
   - id: stuck-orders
-    formerId: failure.2
     stage: failure
     weight: must
     term: stuck orders
@@ -491,7 +474,6 @@ points:
       explanation: Activity isn't progress. Measure the time since the order entered its current state.
 
   - id: degrade
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -520,7 +502,7 @@ points:
     weight: should
     level: 5
     term: independent cells
-    text: Customers are split across independent cells that are deployed one at a time, which limits the blast radius of a bad change.
+    text: A release reaches a few customers first, for example through independent cells that are deployed one at a time.
     hints:
       - Replicas all run the same code on the same data.
       - Not every customer has to share one stack.
@@ -541,11 +523,12 @@ points:
       explanation: Cells limit the blast radius only if the bake time between them is longer than a bug takes to show.
 
   - id: eventual-outcome
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: eventual consistency
-    text: "States the price of eventual consistency: for a while, nobody knows whether an accepted order will succeed."
+    text: "States the price of eventual consistency: some customers are thanked, and learn later that their order failed."
+    alternatives:
+      - Reserve the unit before thanking the customer, and accept that ordering then depends on inventory.
     hints:
       - "\"Thank you\" doesn't mean \"it's on its way\"."
       - Sometimes an email has to follow.
@@ -565,11 +548,10 @@ points:
       explanation: Certainty at response time requires a synchronous claim, which costs latency and availability.
 
   - id: hot-item
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: first bottleneck
-    text: Names the first bottleneck in a sale, such as one popular item's stock row or the payment service.
+    text: Names the deal's stock row as the first bottleneck, and relieves it, for example by splitting the stock over several rows.
     hints:
       - Orders aren't spread evenly.
       - Think of one item that everybody wants, or a service that you don't own.
@@ -611,3 +593,126 @@ points:
         - option: Switch a few workers to the new definition, then the rest
           why: One order could alternate between two definitions.
       explanation: Saved progress has meaning only under the definition that produced it.
+
+  - id: server-price
+    stage: api
+    weight: should
+    term: total
+    text: The server computes the total, and asks the customer to confirm again if it has changed since the review page.
+    advice: Never take a price from the client, or charge one that the customer hasn't seen.
+
+  - id: reliable-handoff
+    stage: design
+    weight: should
+    level: 4
+    term: outbox
+    text: An outbox, a change stream or a scan of pending orders ensures that every saved order gets processed.
+    advice: Don't save and then publish as two steps, because a crash between them strands the order.
+
+  - id: isolate-deal
+    stage: dive
+    weight: should
+    level: 4
+    term: own queue
+    text: The deal gets its own queue or limit, so its backlog can't delay other orders.
+    advice: Keep one hot item from occupying the workers that every order needs.
+
+  - id: one-decision
+    stage: dive
+    weight: should
+    term: atomic decision
+    text: One atomic decision, such as a conditional change to the order's status, picks either canceling or shipping.
+    hints:
+      - The status can change right after you read it.
+      - Make both sides compete for the same write.
+    advice: Let one write or one owner decide, because checking and then shipping leaves a gap.
+
+  - id: cancel-outcome
+    stage: dive
+    weight: should
+    term: cancellation
+    text: The customer is told that the cancellation worked only once it has won, and otherwise that it is too late.
+    advice: Confirm a cancellation only when the package can no longer leave.
+
+  - id: late-step
+    stage: dive
+    weight: should
+    level: 4
+    term: late call
+    text: A late call can't strand the stock, because it is waited for, refused or undone again, or its reservation expires.
+    advice: Expect a compensation to overtake the step that it undoes.
+
+  - id: stock-before-charge
+    stage: dive
+    weight: should
+    term: before any money moves
+    text: The stock is secured before any money moves, so a sold-out order needs no refund.
+    advice: Begin with the steps that are likely to fail and cheap to undo.
+
+  - id: authorize-capture
+    stage: dive
+    weight: should
+    level: 4
+    term: authorization
+    text: The payment is split into an early authorization and a capture when the order is ready to ship.
+    advice: Authorize first, because voiding a hold is cheaper than refunding a charge.
+
+  - id: holds-expire
+    stage: dive
+    weight: should
+    level: 4
+    term: holds expire
+    text: Holds expire, on both cards and stock, so a delayed order confirms or renews them before shipping.
+    advice: Check that an earlier step still stands before you pass the point of no return.
+
+  - id: drain-backlog
+    stage: failure
+    weight: should
+    level: 4
+    term: backlog
+    text: The backlog is drained at a controlled rate, which needs capacity beyond the new orders.
+    advice: Size the backlog, and clear it without knocking over the service that has just recovered.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: business outcomes
+    text: Alarms watch business outcomes, such as orders per minute or the share of orders that fail.
+    advice: Compare orders with the forecast, because a broken checkout may log no errors.
+
+agenda:
+  api:
+    points: [place-order-once, order-status, server-price]
+    pushback: A customer reviews a $50 order, and then the price goes up to $55. They click "Place order" in two tabs. How many orders are there, and at what price?
+    answer: "`POST /checkouts` prices the cart on the server, and returns a checkout ID and a total. `POST /orders` takes only that ID and returns 202 with a pending order, which the customer follows with `GET /orders/{id}` or cancels. Since the price changed, both tabs ask them to confirm the new total first. The checkout ID is also the idempotency key, so confirming the same checkout twice creates one order, at the $55 that they agreed to."
+  design:
+    points: [accept-then-process, price-snapshot, reliable-handoff]
+    pushback: The thank-you page is due in one second, and a payment takes two. If your server dies right after its first write, what exactly is stored, and who acts on it?
+    answer: Carts live in a separate key-value store that favors availability. Orders are in a relational database, keyed by order ID, with a copy of the items, prices and address. Payment doesn't fit in the request, so checkout saves a pending order and says thank you, and workers deal with inventory, payment and shipping afterward. The order commits together with an outbox row, which a relay copies to a queue, so it's processed even if the server dies right then.
+  deepDives:
+    all-or-nothing:
+      points: [saga, idempotent-steps, durable-progress, semantic-lock]
+      pushback: A payment call for the last unit times out, and then the machine that made it crashes. What happens to that order, and what does another shopper who wants the unit see meanwhile?
+      answer: No transaction spans three teams' APIs, so I use an orchestrated saga, with compensations such as releasing the stock. The orchestrator saves its progress after each step, so another worker resumes the order. A timeout isn't a refusal, so it repeats the payment call with the same idempotency key, and compensates if the card is declined. Meanwhile, the other shopper sees the item as sold out. The unit is only reserved, so it returns if the order fails or the reservation expires.
+    hot-deal:
+      points: [conditional-decrement, hot-item, eventual-outcome, isolate-deal]
+      pushback: The deal sells out while thousands of orders for it are still in progress. What do those customers see, and what about someone who only ordered toothpaste?
+      answer: Inventory decrements stock only if enough is left, in one conditional update. At 5 ms per lock, that row takes 200 orders per second, and the deal brings 600, so I'd have its units split over ten rows. The deal also gets its own queue, so toothpaste never waits behind it. Our thank-you only means that we received the order, so late buyers get an apology by email. For a very scarce deal, I'd reserve a unit when they click on it.
+    cancel-race:
+      points: [one-decision, cancel-outcome, late-step]
+      pushback: Another customer cancels early, while a slow call to set their items aside is still in flight. It lands after you've finished canceling. What happens to that stock?
+      answer: Canceling and shipping are both conditional updates to the order's status, so exactly one succeeds. I call shipping only after winning that write. If the customer wins, I undo the payment and release the units, and otherwise I tell them that it's too late. A slow reserve call can land after its release, so ideally inventory remembers the release and refuses it. Failing that, I release again after the late call, and the reservation's expiration is the backstop.
+    step-order:
+      points: [irreversible-last, stock-before-charge, authorize-capture, holds-expire]
+      pushback: The warehouse is backed up, and an order waits ten days to be packed. What's on the customer's card during that time, and can you still count on the money and the stock?
+      answer: I start with the steps that are likely to fail and cheap to undo. I reserve the units first, so a sold-out order never touches the card. Then I authorize the payment, which I can void without a refund. I capture it just before the package leaves, and ship last, because that can't be undone. During the wait, the customer sees only a hold. Holds and reservations both expire, so I confirm the reservation and authorize again, under a new key, before capturing.
+  failure:
+    question: The payment service goes down for 20 minutes in the middle of a sale. What do customers see, and what does your system do?
+    points: [payment-outage, drain-backlog, degrade]
+    pushback: It comes back. New orders are still arriving at 1,200 per second, and your own systems are close to their limit. How do you get back to normal?
+    answer: Customers can still order, and their orders stay pending. A circuit breaker stops the payment calls, and I extend the reservations, accepting that unchecked cards tie up stock. Twenty minutes leaves 1.44 million orders, and only capacity beyond the 1,200 new ones per second clears them. So I drain the backlog at a rate that payment can take. If we're short of capacity ourselves, I turn off recommendations and order history before I touch ordering.
+  operations:
+    question: You're on call for checkout. What pages you, and how do you limit the damage from a bad release?
+    points: [alarms, stuck-orders, workflow-versioning, cells]
+    pushback: A release adds a step while thousands of orders are half done, and a few of them stop moving without any error. How do you find them, and how could you have prevented it?
+    answer: I page on orders per minute against the forecast, the compensation rate and the oldest order in each state. That last alarm finds these orders. A sweeper retries or cancels them, and repeated failures go to a person. To prevent it, each order records its workflow version and finishes under that version, so only new orders get the new step. As we grow, I'd split customers into independent cells and deploy to one at a time.

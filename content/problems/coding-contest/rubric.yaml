@@ -91,7 +91,7 @@ points:
     stage: api
     weight: must
     term: asynchronous submission
-    text: An asynchronous submission returns an ID at once, and the browser asks for the verdict later.
+    text: An asynchronous submission returns an ID at once, and the verdict is polled for or pushed later.
     learn: [lesson api-design]
     hints:
       - The tests take seconds.
@@ -201,7 +201,7 @@ points:
     stage: design
     weight: must
     term: sorted set
-    text: The leaderboard is a sorted set that follows the durable scores, with its first page cached.
+    text: The ranking is kept ready, for example in a sorted set, so no view sorts scores in the database.
     learn: [lesson caching]
     alternatives:
       - Sort the totals every few seconds, and serve that snapshot from a CDN.
@@ -287,7 +287,7 @@ points:
     stage: dive
     weight: must
     term: Resource limits
-    text: Resource limits on CPU time, elapsed time, memory, processes and output are enforced from outside.
+    text: Resource limits, including memory, CPU time and elapsed time, are enforced from outside the program.
     hints:
       - List what a program can use up.
       - It can also do nothing for a very long time.
@@ -349,7 +349,7 @@ points:
     weight: should
     level: 4
     term: final standings
-    text: The final standings are computed from the durable record, once every timely submission has a verdict.
+    text: The final standings wait until every submission that was received in time has a verdict.
     hints:
       - Some code is still waiting.
       - Some may be stuck.
@@ -456,11 +456,11 @@ points:
     stage: wrap
     weight: must
     term: time to a verdict
-    text: Alarms cover the time to a verdict, and known solutions check that verdicts are right.
+    text: Beyond the time to a verdict, monitoring checks that verdicts are right, with known solutions or pass rates by language.
     learn: [lesson observability]
     hints:
-      - A verdict can be late.
-      - It can also be quick and wrong.
+      - A verdict can be on time and wrong.
+      - Submit something whose verdict you already know.
     advice: Send code whose verdict you know, because your failures can look like contestants' mistakes.
     check:
       question: A bad image makes every program in a rarely used language fail to compile. Workers report that as an ordinary verdict. Which alarm catches it?
@@ -479,7 +479,7 @@ points:
     weight: should
     level: 5
     term: Scheduled capacity
-    text: Scheduled capacity pays for the peak only around contests, with a policy for when it falls short.
+    text: Scheduled capacity pays for the peak only around contests.
     learn: [lesson estimation]
     hints:
       - A week has 168 hours.
@@ -496,3 +496,117 @@ points:
         - option: Moving it to spare capacity at an 80% discount
           why: That leaves 20% of the bill, and adds interruptions.
       explanation: Six hours' worth out of 168 is under 4%, so the schedule matters more than the rate.
+
+  - id: submit-retry
+    stage: api
+    weight: should
+    term: client-generated ID
+    text: A client-generated ID lets a retry find the original submission and keep its time.
+    advice: Make submitting idempotent, because a retry may arrive after the deadline.
+
+  - id: stored-submission
+    stage: design
+    weight: should
+    term: stored durably
+    text: Each submission is stored durably, with its user, task and code, before it is acknowledged.
+    advice: Keep submissions as the record, because every other result can be computed from them.
+
+  - id: kernel-boundary
+    stage: dive
+    weight: should
+    level: 4
+    term: host's kernel
+    text: A plain container shares the host's kernel, so it needs a stronger boundary, such as a microVM, gVisor or strict system call filtering.
+    advice: Compare sandboxes by what one kernel bug gives an attacker.
+
+  - id: shared-top
+    stage: dive
+    weight: should
+    term: shared copy
+    text: Everyone gets one shared copy of the top 50, which is cached or broadcast and may be a few seconds old.
+    advice: Use the allowed lag, instead of sending every change to every viewer.
+
+  - id: own-rank
+    stage: dive
+    weight: should
+    level: 4
+    term: own rank
+    text: A contestant's own rank is a cheap lookup that doesn't scan everyone ahead of them.
+    advice: Separate the personal part of the page from the part that everyone shares.
+
+  - id: prescale
+    stage: dive
+    weight: should
+    term: started in advance
+    text: Workers are started in advance, because autoscaling reacts too slowly for a rush of a few minutes.
+    hints:
+      - A new machine takes three minutes to be ready.
+      - You know the date and the number of contestants weeks ahead.
+    advice: Scale by the calendar when you know the time of the peak.
+
+  - id: atomic-score
+    stage: dive
+    weight: should
+    term: unique key
+    text: A unique key, a conditional write or a recount keeps two simultaneous verdicts from both adding a point.
+    advice: Let the store settle a race, because two workers can both see a task as unsolved.
+
+  - id: whole-totals
+    stage: dive
+    weight: should
+    level: 4
+    term: whole totals
+    text: The leaderboard gets whole totals rather than increments, so a repeated update changes nothing.
+    advice: Make the last hop idempotent too, or the board will drift from the database.
+
+  - id: poison-job
+    stage: failure
+    weight: should
+    level: 4
+    term: dead-letter queue
+    text: A submission that keeps crashing workers is set aside after a few attempts, such as in a dead-letter queue.
+    advice: Limit retries, or one bad job will work its way through the fleet.
+
+  - id: verdict-delay
+    stage: failure
+    weight: should
+    term: how long submissions wait
+    text: An alarm watches how long submissions wait, such as the age of the oldest pending one.
+    advice: Page on the wait that contestants feel, rather than on how busy the workers are.
+
+agenda:
+  api:
+    points: [async-submit, receipt-time, submit-retry]
+    pushback: A contestant submits two seconds before the end. Your reply is lost, and the browser tries again five seconds later. Does it count?
+    answer: "`POST /contests/{id}/submissions` takes a submission ID, task, language and source. It returns 202 at once, and the browser polls `GET /submissions/{id}` for the verdict. Other calls return the tasks, the top 50 and the user's own score. I stamp a submission with our clock when all of it has arrived. The browser creates the ID, so the retry finds the original submission with its original time, and it counts."
+  design:
+    points: [job-queue, stored-submission, test-versions]
+    pushback: Halfway through the contest, one task's tests turn out to be wrong and get fixed. From what you've stored, how do you know which verdicts to redo?
+    answer: Accepting code is cheap and urgent, while testing is expensive and can wait. So the API saves the submission in a relational database, under its ID, and replies. The database's change stream feeds a queue, from which separate workers pull jobs. Their verdicts update the scores and the leaderboard. Tests live in object storage as immutable versions, and each verdict names its version. After a fix, I rerun the stored code of every submission that was judged by the old one.
+  deepDives:
+    untrusted-code:
+      points: [sandbox, limits, kernel-boundary, containment]
+      pushback: One program sleeps forever, another searches the disk for the expected answers, and a third has a working Linux kernel exploit. How far does each get?
+      answer: I compile and run each submission in a fresh microVM with no network or credentials. A supervisor outside limits CPU, memory, output and elapsed time, which stops the sleeper. It also keeps the answers and compares the output, so there's nothing to find on disk. A container would share the host's kernel, but here the exploit gets only a disposable one. In case someone still escapes, workers live in a separate account without database access, and can report only their own jobs.
+    leaderboard:
+      points: [sorted-board, shared-top, own-rank]
+      pushback: The contestant in 61,204th place wants to see their own rank too, and so does everyone else, every five seconds. What does each of those requests cost?
+      answer: Polling every five seconds makes 20,000 reads per second, while scores change far less often. So I rank on write, by copying each new total from the database to a Redis sorted set. The top 50 are the same for everyone, so each API server caches them for a second. A personal rank is a count of the users with more points, which the set answers in logarithmic time. Pushing every change to everyone would take tens of millions of messages per second.
+    last-minute:
+      points: [prescale, fair-timing, fair-share, final-standings]
+      pushback: One person's script sends 5,000 submissions, and when the contest ends, other people's code is still waiting. What happens to them, and when can you name the winner?
+      answer: At two seconds each, that rate keeps 2,000 cores busy. Machines take three minutes to start, so I bring up 3,000 cores beforehand. Each run gets its own core on the same type of machine, since crowding would make correct programs time out. A user may have only two jobs running, so the script mostly delays itself. Code counts by when we received it, and I name the winner once the database shows no timely submission still pending.
+    score-once:
+      points: [solve-key, atomic-score, whole-totals]
+      pushback: Each task is worth one point. The contestant now sends two different correct solutions to one task, and both finish at the same instant. What does the leaderboard show?
+      answer: A queue can't tell a dead worker from a slow one, so repeats will happen, and I let the first verdict stand. But it's each task that must count once, not each submission. One transaction inserts a row keyed by contest, user and task, and adds a point only if that row is new. Both solutions meet the same key, so they earn one point. I send the leaderboard whole totals and keep the higher one, so repeated or reordered updates are harmless.
+  failure:
+    question: In the middle of a contest, you lose a third of the machines that are running code, and whatever holds the live leaderboard. What happens?
+    points: [worker-crash, rebuild, poison-job]
+    pushback: It turns out that one submission crashes every machine that runs it. What stops it, and what is its author told?
+    answer: A job is deleted only after its verdict is saved, so the lost jobs reappear and other workers run them. We keep accepting code throughout. The leaderboard is only a copy, so I reload the totals from the database and serve the last cached page meanwhile. After three attempts, the bad submission goes to a dead-letter queue for a person to examine. Its author sees it as pending, because I never report our failure as a wrong answer.
+  operations:
+    question: What do you watch during a contest, and how do you keep the cost down when there's only one a week?
+    points: [verdict-delay, monitoring, fleet-cost]
+    pushback: A broken compiler makes every Java submission fail. Verdicts are fast, and no server reports an error. How do you find out?
+    answer: I page on the age of the oldest pending submission, since a verdict is due within 30 seconds. A broken compiler looks just like a contestant's mistake, so known right and wrong solutions run every minute in each language, and an unexpected verdict pages me. The workers drive the bill. At about $120 per hour, they'd cost $20,000 for the whole week, so I schedule them for three hours around the contest, for $360.

@@ -91,7 +91,7 @@ points:
     stage: api
     weight: must
     term: idempotent swipe
-    text: An idempotent swipe is identified by the signed-in user and the target.
+    text: An idempotent swipe, identified by the signed-in user and the target or by a key, is safe to send again.
     learn: [lesson api-design]
     hints:
       - The phone will send it again.
@@ -159,11 +159,11 @@ points:
     stage: data
     weight: should
     term: match list
-    text: Each user has a match list, whose entries have keys that come from the two users.
+    text: An entry in a match list is keyed by the two users, so finding the match twice creates only one.
     learn: [lesson data-modeling]
     hints:
-      - Both people will ask.
-      - Two workers may find the same match.
+      - Both requests may find the match.
+      - Either side should compute the same key for it.
     advice: Derive a match's key from its users, so that finding it twice creates it once.
     check:
       question: Two workers discover the same match at once, one from Ann's like and one from Bob's. Each creates a conversation unless its ID exists. Which ID gives them exactly one?
@@ -247,11 +247,11 @@ points:
     weight: should
     level: 4
     term: cached deck
-    text: A cached deck holds only candidate IDs, which are checked again when they are served.
+    text: Candidates from an index or a cached deck are checked against the current profile when they are served.
     learn: [lesson caching]
     hints:
-      - A search finds more than one batch.
-      - People move, and people leave.
+      - An index or a cache can be out of date.
+      - Think about the last step before a card is sent.
     advice: Cache the expensive choice, but check visibility when you serve it.
     check:
       question: Decks are cached for an hour as lists of IDs. Bob hides his profile, and must stop being served within a minute. He is in 40,000 cached decks. What achieves that?
@@ -421,7 +421,7 @@ points:
     stage: failure
     weight: should
     term: graceful degradation
-    text: With graceful degradation, decks get simpler when ranking or search fails, and swipes still work.
+    text: With graceful degradation, a slow ranker times out and decks fall back to a simpler order.
     learn: [lesson circuit-breaker]
     hints:
       - Some steps only improve the result.
@@ -444,7 +444,7 @@ points:
     weight: should
     level: 5
     term: single authority
-    text: With several Regions, each pair needs a single authority that sees both likes.
+    text: With several Regions, the check goes to a single authority, such as the home Region of the pair or of each like.
     alternatives:
       - Check for a match again whenever a replicated like arrives.
     hints:
@@ -467,7 +467,7 @@ points:
     stage: wrap
     weight: must
     term: missed matches
-    text: An audit looks for missed matches, alongside alarms on matching lag and empty decks.
+    text: An audit finds missed matches by comparing mutual likes with the stored matches.
     learn: [lesson observability]
     hints:
       - Nobody can report a like that they never saw.
@@ -506,3 +506,114 @@ points:
         - option: Removing his row from the live profile database
           why: The snapshot still has it.
       explanation: Absence can't win against an older write, but a tombstone can.
+
+  - id: separate-paths
+    stage: design
+    weight: should
+    term: separate stores
+    text: Swipes and profile searches have separate stores or services, because one is write-heavy and the other needs rich queries.
+    advice: Choose storage for each workload, instead of making one store suit both.
+
+  - id: matches-by-user
+    stage: design
+    weight: should
+    term: under both users
+    text: A match is stored or indexed under both users, so either person's list loads in one query.
+    advice: Store a match where each of its two users will look for it.
+
+  - id: long-history
+    stage: dive
+    weight: should
+    level: 4
+    term: long history
+    text: A long history isn't loaded for every deck, because only the candidates are looked up, or a Bloom filter stands in for it.
+    advice: Size the check for your heaviest user, not the average one.
+
+  - id: phone-filter
+    stage: dive
+    weight: should
+    term: recent cards
+    text: The phone filters out or reports its recent cards, because the server may not have those swipes yet.
+    advice: Remember the swipes that are still in flight when the next deck is built.
+
+  - id: repeat-steps
+    stage: dive
+    weight: should
+    term: safe to repeat
+    text: Every step is safe to repeat, so a retry creates no second match or notification.
+    advice: Give each step a key that stays the same on a retry.
+
+  - id: finish-all-steps
+    stage: dive
+    weight: should
+    level: 4
+    term: remaining steps
+    text: A retry completes the remaining steps, instead of stopping because the match already exists.
+    advice: Treat an existing row as proof that the work started, not that it finished.
+
+  - id: swipes-isolated
+    stage: failure
+    weight: should
+    term: isolated
+    text: Swipes and matches are isolated from ranking and search, so they keep working.
+    advice: Keep a slow dependency from using up the threads that your essential path needs.
+
+  - id: rebuild-index
+    stage: failure
+    weight: should
+    level: 4
+    term: derived copy
+    text: The search index is a derived copy that can be rebuilt from the stored profiles.
+    advice: Say which store is the source of truth, and how each copy is restored.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: matching lag
+    text: Alarms cover what users experience, such as matching lag, slow swipes and empty decks.
+    advice: Watch the product's outcomes by city, because an empty deck is still a successful response.
+
+  - id: replay-likes
+    stage: failure
+    weight: should
+    level: 4
+    term: replaying the likes
+    text: The lost matches are repaired by replaying the likes that are already stored.
+    advice: Plan the repair as well as the rollback, because those people will never see each other's cards again.
+
+agenda:
+  api:
+    points: [swipe-api, deck-api]
+    pushback: Someone swipes once a second on a train, where half of their requests time out. Do they ever wait for a card, and what do the retries do?
+    answer: "`GET /deck` returns 20 profiles, and the phone asks for more when five are left, so the next card is usually there already. `PUT /swipes/{targetId}` takes a like or a pass. The swiper comes from the session, and the two users identify the swipe, so the phone can retry in the background without creating a second one. `GET /matches` pages through the matches with a cursor, and two more calls set the user's preferences and location."
+  design:
+    points: [separate-paths, swipe-key, matches-by-user]
+    pushback: A celebrity joins, and gets a million likes in one evening. Where do those writes land, and what does it take to load their list of matches?
+    answer: Swipes are 18 TB a year with simple queries, while profiles are 50 GB with complicated ones, so I separate them. A deck service searches a copy of the profiles. A swipe service writes to DynamoDB, keyed by swiper and then target, and mutual likes become matches and notifications. The celebrity's million likes are spread over a million swipers' keys, so no partition gets hot. A match has a row under each user, so either person's list is one query.
+  deepDives:
+    mutual-like:
+      points: [detect-match, consistent-read, match-rows, regions]
+      pushback: Their requests reach different servers, and your database's replicas are 100 ms behind. Do they still match? What if the two are served from different Regions?
+      answer: If both requests look before saving, both find nothing. So I commit each like first, and then look for the opposite one, and the later lookup must find it. That takes a strongly consistent read, never a lagging replica. Both lookups may succeed, so the match's ID is the two user IDs in sorted order, which makes a duplicate harmless. One atomically updated row per pair also works. Across Regions, I'd read the opposite like in its author's home Region.
+    deck:
+      points: [geo-index, stale-decks, location-privacy]
+      pushback: Ann hides her profile because a stalker keeps faking his location to see how far away she is. Can she still turn up in his next deck, and what could he have learned already?
+      answer: A geospatial index returns a few hundred nearby people who fit the filters, and the model ranks only those. I cache the leftover IDs for a few minutes, but load the profiles as I serve each deck, so Ann drops out once she hides. Three exact distances would locate her, and rounding them isn't enough. So I move every position to the center of a cell about a kilometer wide before storing it, and he can learn only her cell.
+    no-repeats:
+      points: [seen-filter, long-history, phone-filter]
+      pushback: One user has 100,000 swipes on record, and their last five haven't left the phone yet when it asks for more cards. What does that request cost, and can any card repeat?
+      answer: I look up just the few hundred candidates in the user's swipe history, and drop those that I find. That's exact, and the cost per candidate doesn't grow with the history, although I may have to search further for a heavy user. If those reads dominated the bill, I'd keep a Bloom filter per user, whose errors only hide someone new. The server can't know about the last five swipes, so the phone drops any card that it has recently held.
+    half-match:
+      points: [finish-match, repeat-steps, finish-all-steps]
+      pushback: The match is already in Ann's list, nobody has been notified, and neither phone sends anything again. What happens next, and could Ann be told twice?
+      answer: The saved like is in the table's change stream, and the worker records its position only after writing both lists and announcing the match. After a crash, it gets the like again, with no help from the phones. It doesn't stop at Ann's row, which proves only that someone started. It repeats every step, since an insert does nothing if its row exists, and the notifier recognizes the pair's key. The app also reloads its matches when it opens.
+  failure:
+    question: At the evening peak, the ranking model starts taking ten seconds per call. What do users see?
+    points: [degrade, swipes-isolated, rebuild-index]
+    pushback: Now whatever finds nearby profiles goes down too, and loses its data. What still works, and how do you get it back?
+    answer: I give the ranker a short timeout, and then sort by recent activity, so users get slightly worse decks on time. If the search index goes down too, cached decks last a few minutes, and then there are no new cards. Swipes and matches keep working, because they share no threads with the deck service and never use the index. The index is only a copy of 50 GB of profiles, so I rebuild it from the profile table.
+  operations:
+    question: You're on call for this app. What do you monitor, and what pages you?
+    points: [alarms, monitoring, replay-likes]
+    pushback: A release silently drops one match in a hundred. There are no errors, and nobody complains. How do you find out, and what do you do for those people?
+    answer: Besides errors and latency, I page on the age of the oldest unprocessed like, since a match is due in five seconds, and on empty decks by city. Nobody can report a missed match, because each person assumes that the other passed. So a daily job joins an export of the likes with the match lists, and alarms on mutual likes that have no match. I roll back the release and replay those likes, which is safe because matching is idempotent.

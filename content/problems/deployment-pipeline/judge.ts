@@ -260,17 +260,26 @@ export default {
   ],
   deepDives: [
     {
-      question: 'How do you know that a release is bad?',
+      question:
+        'A bug gets past the tests. How do you catch it before it reaches most customers, with nobody watching?',
       coverage: 'not judged',
       note: 'The alarms are given.',
     },
-    { question: 'An alarm fires just as the release is promoted. What runs?', coverage: 'judged' },
+    {
+      question:
+        'An alarm fires just as a release is being promoted to more hosts. How do you make sure that the right version ends up running?',
+      coverage: 'judged',
+    },
     {
       question: 'How do you roll back 10,000 hosts in ten minutes?',
       coverage: 'partly judged',
       note: 'The polls and their deadline are judged, but not distributing the package.',
     },
-    { question: 'The release changes how data is stored. Can you still roll back?', coverage: 'not judged' },
+    {
+      question:
+        'A release changes how a service stores its data. How do you ship it so that you can still roll back?',
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

@@ -100,7 +100,7 @@ points:
     stage: api
     weight: should
     term: deployment resource
-    text: Starting a release returns a deployment resource that can be watched, paused and rolled back, and a repeated request returns the same one.
+    text: Starting a release returns a deployment resource that can be watched, paused and rolled back.
     hints:
       - No connection stays open for that long.
       - The same merge can be reported twice.
@@ -167,6 +167,8 @@ points:
     weight: must
     term: release history
     text: Keep a durable release history with a status for each version that changes only by conditional writes.
+    alternatives:
+      - A single writer for each service applies promotions and failures in order, against the stored status.
     hints:
       - The current version alone does not say where to go back to.
       - Some changes of status must be refused.
@@ -210,7 +212,7 @@ points:
     stage: design
     weight: must
     term: waves
-    text: Roll out in waves that start with a canary and grow by zone and Region, with a bake time after each.
+    text: Roll out in waves that start with a few hosts and grow by zone and Region.
     hints:
       - Not every host needs it at the same time.
       - Some problems take a while to appear.
@@ -232,7 +234,7 @@ points:
     stage: design
     weight: should
     term: regional caches
-    text: Distribute packages through regional caches or peers, and download them before the switch.
+    text: Packages come from regional caches or peers, so thousands of downloads don't wait on one source.
     hints:
       - One release is 5 TB of downloads.
       - They are all the same bytes.
@@ -254,9 +256,10 @@ points:
     stage: design
     weight: should
     term: rolling batches
-    text: Replace hosts in rolling batches that keep enough capacity, and drain each host before stopping it.
+    text: Hosts switch in rolling batches that are large enough for the deadline, but leave enough capacity to serve.
     alternatives:
       - Start a second fleet with the new version, and shift traffic to it gradually (blue-green).
+      - Keep the old fleet running, and move the traffic back to it.
     hints:
       - A restarting host serves nothing.
       - It also had requests in progress.
@@ -318,7 +321,7 @@ points:
     stage: dive
     weight: must
     term: automatic rollback
-    text: An automatic rollback points hosts at the last good artifact, which they still have, without a new build.
+    text: An automatic rollback returns to the last good artifact, without a new build.
     hints:
       - A build alone takes ten minutes.
       - The hosts were running something good a moment ago.
@@ -362,11 +365,11 @@ points:
     weight: should
     level: 4
     term: release ordering
-    text: Enforce release ordering for each service and stage, so that an older release never overtakes a newer one and waiting releases are combined.
+    text: Release ordering follows the commits, so an older release never overtakes a newer one.
     hints:
-      - A rollout takes far longer than the gap between merges.
-      - The later build contains the earlier change.
-    advice: Admit one release at a time to a stage, because overlapping rollouts overwrite each other and confuse the alarms.
+      - Builds can finish out of order.
+      - Think about where a version's number comes from.
+    advice: Number releases by commit, because a slow build of older code can finish last.
     check:
       question: A service merges three changes per hour. Its canary stage holds one release at a time for an hour, and every change goes through separately, in order. About how long does a change that is merged after eight hours wait to enter?
       correct: 16 hours
@@ -384,7 +387,7 @@ points:
     weight: should
     level: 4
     term: artifact signing
-    text: Use artifact signing with provenance, and keep signing keys and production credentials out of the builds.
+    text: With artifact signing, a host runs only what our own build system produced.
     hints:
       - A checksum says only that the bytes are intact.
       - A build runs scripts from its dependencies.
@@ -468,7 +471,7 @@ points:
     weight: should
     level: 4
     term: missing metrics
-    text: Treat missing metrics as a reason to pause, and require enough traffic before a wave passes.
+    text: Too little traffic or missing metrics hold the rollout, because silence isn't evidence of health.
     hints:
       - An alarm needs data.
       - A quiet service at night produces very little.
@@ -508,10 +511,10 @@ points:
     stage: wrap
     weight: should
     term: bake time
-    text: The main trade-off is bake time, which catches more bugs but delays every change, including urgent fixes.
+    text: Each stage has a bake time, which slows every release in return for catching bugs that take a while to show.
     hints:
-      - Most of a rollout is waiting.
-      - The first waves teach you the most.
+      - A memory leak doesn't show in the first minute.
+      - Think about what happens between one stage and the next.
     advice: Say what your waiting buys, because slow pipelines lead to larger and riskier releases.
     check:
       question: Ten Regions deploy one after another, and each takes three hours. You regroup them into waves of one, two, three and four Regions. What changes for a bug that shows within an hour in any Region?
@@ -530,7 +533,7 @@ points:
     weight: should
     level: 5
     term: circular dependency
-    text: Avoid a circular dependency with an audited emergency path that works without the pipeline, and update the pipeline itself in waves.
+    text: An emergency path that works without the pipeline avoids a circular dependency.
     hints:
       - You cannot use it to repair it.
       - Its login service is deployed by it too.
@@ -568,3 +571,87 @@ points:
         - option: 95%
           why: That is the share of good releases that it lets through.
       explanation: For each bad release, about five good ones are stopped, so teams will learn to override the gate.
+
+  - id: named-version
+    stage: api
+    weight: should
+    term: names a version
+    text: A rollback call names a version or carries an idempotency key, so repeating it doesn't go back further.
+    advice: Avoid relative commands, because a retry applies them again.
+
+  - id: data-stays
+    stage: dive
+    weight: should
+    term: old code
+    text: Recognizes that old code will meet new data, during the rollout or after a rollback.
+    advice: Ask what the previous version does with the records that the new one writes.
+
+  - id: rollback-floor
+    stage: dive
+    weight: should
+    level: 4
+    term: oldest safe version
+    text: The pipeline knows the oldest safe version, and won't roll back past it on its own.
+    advice: Record how far back each release can go, so that a rollback can't cause a worse outage.
+
+  - id: failed-is-final
+    stage: dive
+    weight: should
+    term: failed version
+    text: A failed version stays failed, so a late or repeated request can't bring it back.
+    advice: Keep a permanent record of a failure, instead of only moving a pointer back.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: stuck rollouts
+    text: Alarms cover the pipeline's own job, such as stuck rollouts, slow rollbacks and hosts on the wrong version.
+    hints:
+      - A rollout can stop without any error.
+      - Compare what should be running with what is.
+    advice: Page on the promises that the pipeline makes, and leave each service's alarms to its owners.
+
+  - id: false-alarms
+    stage: failure
+    weight: should
+    level: 4
+    term: false alarms
+    text: False alarms are measured and reduced, because teams bypass checks that they don't trust.
+    advice: Work out what share of rollbacks are needless before you tighten a gate.
+
+agenda:
+  api:
+    points: [async-deployment, named-version]
+    pushback: An engineer asks for a rollback, the call times out, and their script sends it twice more. Which version do they end up on?
+    answer: '`PUT /services/{s}/releases/{version}` takes a commit and a package digest. A rollout lasts hours, so the call creates a resource, and a `GET` on it returns the status and progress. Engineers can post to its `/pause`, or to `/fail` to roll it back. Every call names a version, so marking version 9 as failed three times still leaves them on version 8. A call that meant "go back one" would have gone back three.'
+  design:
+    points: [build-workers, immutable-artifact, desired-state, signed-artifacts]
+    pushback: During a release to 10,000 hosts, 100 are unreachable, and autoscaling adds 50 more afterward. What do those hosts end up running, and how do they know that it's really our build?
+    answer: A merge queues a build on a fresh virtual machine. It produces one artifact, stored under its digest, and those same bytes go through every stage. A database holds releases by service and version, and an orchestrator sets a target digest for each group of hosts. An agent on each host checks its target every ten seconds and converges to it, so returning and new hosts catch up by themselves. A separate service signs each artifact, and agents refuse anything unsigned.
+  deepDives:
+    bad-release:
+      points: [waves, canary-analysis, speed-and-safety, missing-signals]
+      pushback: This bug fails 1% of requests. It's 3 a.m., the new version has served 100 requests, and no alarm has fired. Does the release move on?
+      answer: I roll out in waves, from a canary of a few hosts to one Region, zone by zone, and then to more Regions. Each wave bakes, because some bugs take an hour to show. A canary disappears in fleet-wide metrics, so I compare its errors and latency with those of old hosts, and roll back if it's worse. This release waits, since that bug has a 37% chance of hiding in 100 requests. A wave needs enough traffic to pass, and missing metrics pause it.
+    fast-rollback:
+      points: [automatic-rollback, rolling-capacity, distribution]
+      pushback: It's peak traffic, a restart takes 90 seconds, and 3,000 of the hosts are so new that they never had the old 500 MB package. Do you still make it, without downtime?
+      answer: A build alone takes ten minutes, so I point the hosts back at the last good package, which they keep on disk. They drain and restart in five batches of 20%, which takes 7.5 minutes, plus about one for check-ins. That's safe because a service can spare a third of its hosts. The new hosts need 1.5 TB in all, too much for one server, so they download from a cache in each zone while the first batch restarts.
+    data-format:
+      points: [data-stays, compatible-changes, rollback-floor]
+      pushback: A million records are already in the new format when someone finds an older bug, and asks to go back three versions. What does your system do?
+      answer: A rollback restores the code and leaves the data, and old and new versions run side by side for hours. So I use two releases. The first reads both formats and still writes the old one. Once it's everywhere and has baked, the second starts writing the new one. Going back one version is then safe, but three versions back, nothing can read those records. Each release declares the oldest version that it can return to, and the pipeline pages a person instead of going further.
+    promotion-race:
+      points: [release-history, failed-is-final, overlapping-releases]
+      pushback: Version 5 has failed, and version 6 is live. Now a stalled request to promote 5 arrives, and a slow build of version 4 finishes. What do the hosts run?
+      answer: I keep a row for each release, and every change of status is a conditional write. Failed is final, so the alarm wins in either order, and the stalled promotion of 5 changes nothing. A lease wouldn't be enough, because its holder can stall after checking it. The fleet runs the highest version whose status is promoted. Versions follow the order of commits rather than of finished builds, so 4 can't overtake 6, and the hosts stay on 6.
+  failure:
+    question: Your deployment system goes down with hundreds of rollouts half done. What happens to those services, and to the rollouts?
+    points: [static-stability, orchestrator-recovery, self-deployment]
+    pushback: The cause is a bad release of the deployment system itself, and another team needs a rollback right now. How do you do either fix?
+    answer: Services keep running what they have, because an agent never treats silence as an order to stop. Each Region has its own targets and packages, so autoscaling still works. Progress is in the database, and steps are safe to repeat, so any orchestrator can resume the rollouts later. For both fixes, I use an audited emergency tool that marks a version as failed directly in a Region, without the pipeline. That mark wins over anything sent later, and we rehearse it.
+  operations:
+    question: Two thousand services depend on your pipeline. What pages you, and how do you know that it makes them safer?
+    points: [alarms, false-alarms, platform-adoption]
+    pushback: One release in a hundred is bad, but your checks also stop 5% of the good ones, and teams start switching them off. What do you do?
+    answer: I page on stuck rollouts, on hosts that differ from their target, and on the time from an alarm to a finished rollback. For safety, I track how far bad releases get. With those numbers, five of every six rollbacks are false alarms, so the teams have a point. I'd track false alarms for each check, and fix the noisiest first. Most teams never change a default, so I'd provide waves and alarms that are safe without any tuning.

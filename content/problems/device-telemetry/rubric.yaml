@@ -1,6 +1,5 @@
 points:
   - id: ask-load
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the count, the interval and the size, because every estimate follows from those three.
 
   - id: ask-uses
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask who needs the data and how soon, because different deadlines call for separate paths.
 
   - id: ask-offline
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: offline devices
@@ -38,7 +35,6 @@ points:
     advice: Ask about offline devices, because late data and reconnect bursts are the hard part of this problem.
 
   - id: ask-retention
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: retention and resolution
@@ -50,7 +46,6 @@ points:
     advice: Ask about retention and resolution, because they determine most of the storage cost.
 
   - id: report-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Work out the report rate first, because it rules out writing each report to one database.
 
   - id: bandwidth-and-shards
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: shard count
@@ -94,7 +88,6 @@ points:
     learn: [lesson estimation, question kinesis-shard-count]
 
   - id: yearly-storage
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage per year
@@ -112,7 +105,6 @@ points:
     advice: Estimate a year of data, because the result shows why you need rollups.
 
   - id: device-identity
-    formerId: design.4
     stage: api
     weight: should
     term: per-device credentials
@@ -134,7 +126,6 @@ points:
       explanation: Per-device credentials contain a theft only if the server ties each report to the authenticated identity.
 
   - id: deduplicate-reports
-    formerId: dive.3
     stage: api
     weight: must
     term: sequence number
@@ -159,11 +150,10 @@ points:
       explanation: The next 5,000 reports look like duplicates. Persist the counter, or add a boot ID to the key.
 
   - id: time-series-layout
-    formerId: design.3
     stage: data
     weight: must
     term: partitioning by device and time
-    text: Use partitioning by device and time so that a chart is one range read, and roll old data up into cheaper storage.
+    text: Partitioning by device and time spreads the writes, and lets a chart read only a small range.
     hints:
       - Data that is read together should be stored together.
       - Start with whose data it is, and then when.
@@ -182,11 +172,10 @@ points:
       explanation: Time buckets bound a partition's size, at the cost of one range read for each bucket that a query touches.
 
   - id: event-time
-    formerId: dive.2
     stage: data
     weight: must
     term: event time
-    text: Record both the event time and the arrival time, because reports arrive late and device clocks can be wrong.
+    text: Charts use the event time, which is checked against the server's time because device clocks can be wrong.
     hints:
       - The server knows something that the device doesn't.
       - A report can also be hours old when it arrives.
@@ -205,7 +194,6 @@ points:
       explanation: Comparing the device's clock with the arrival time gives an offset that corrects the whole batch.
 
   - id: ingest-stream
-    formerId: design.1
     stage: design
     weight: must
     term: durable stream
@@ -228,7 +216,6 @@ points:
       explanation: The backlog is 85 MB per second for 7,200 seconds. A stream hides an outage from devices only while it can hold the backlog.
 
   - id: independent-consumers
-    formerId: design.2
     stage: design
     weight: must
     term: separate consumers
@@ -289,11 +276,10 @@ points:
       explanation: With tiny objects you pay for requests, so combine thousands of reports in each one.
 
   - id: reconnect-storm
-    formerId: dive.1
     stage: dive
     weight: must
     term: reconnect jitter
-    text: After an outage, devices use reconnect jitter and send their newest report first, with the backlog throttled behind it.
+    text: Reconnect jitter or admission limits keep a million devices from arriving at the same moment.
     hints:
       - They have all been waiting for the same moment.
       - An alert shouldn't wait behind last night's data.
@@ -312,7 +298,6 @@ points:
       explanation: The newest readings wait behind 360 million reports. Sending them first takes only 20 seconds and reveals urgent faults.
 
   - id: detect-silence
-    formerId: dive.4
     stage: dive
     weight: should
     term: last-seen time
@@ -394,7 +379,6 @@ points:
       explanation: In the worst case, the report waits 60 seconds for the flush, 60 for the next query and 30 for its result.
 
   - id: checkpoint-and-replay
-    formerId: failure.1
     stage: failure
     weight: must
     term: checkpoint
@@ -417,7 +401,6 @@ points:
       explanation: Retention ignores checkpoints, so it must exceed the time that it takes to notice and repair a failure.
 
   - id: poison-record
-    formerId: failure.2
     stage: failure
     weight: must
     term: dead-letter queue
@@ -440,7 +423,6 @@ points:
       explanation: By default the batch is retried until it expires, which blocks tens of thousands of devices.
 
   - id: staged-firmware
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -467,7 +449,7 @@ points:
     weight: should
     level: 4
     term: consumer lag
-    text: Alarm on consumer lag for each shard, and keep spare capacity so that a consumer can catch up.
+    text: An alarm watches consumer lag, because processing can fall behind without any errors.
     hints:
       - A slow consumer produces no errors.
       - New reports keep arriving while it recovers.
@@ -490,7 +472,7 @@ points:
     weight: should
     level: 5
     term: alert suppression
-    text: Treat mass silence as one incident and use alert suppression for individual devices, so that our own outage doesn't alarm millions of owners.
+    text: Mass silence is treated as one incident, with alert suppression, so our own outage doesn't alarm millions of owners.
     hints:
       - Every device looks dead at once.
       - Compare one device's silence with that of its peers.
@@ -508,11 +490,10 @@ points:
       explanation: Every last-seen time is at least 15 minutes old. Suppression must last until the fleet has had time to report again.
 
   - id: resolution-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: downsampling
-    text: The main trade-off is downsampling, which gives up detail in old data in return for a much lower storage cost.
+    text: Downsampling gives up detail in old data in return for a much lower storage cost.
     hints:
       - Few people look at one minute of last winter.
       - Say what that saves.
@@ -530,7 +511,6 @@ points:
       explanation: Sums, counts and minimums combine exactly into longer periods.
 
   - id: weakest-point
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: regional outage recovery
@@ -572,3 +552,116 @@ points:
         - option: Updated devices are rounded to whole degrees
           why: The consumers don't know that the two fields are related.
       explanation: A report can parse and still be misread. Teach the consumers both formats before any device sends the new one.
+
+  - id: endpoints
+    stage: api
+    weight: should
+    term: history query
+    text: Devices have an acknowledged call for reports, and engineers have a history query by device and time range.
+    advice: Cover both kinds of client, because one only writes and the other only reads.
+
+  - id: check-on-arrival
+    stage: design
+    weight: should
+    term: as they arrive
+    text: Alert rules run on reports as they arrive, instead of querying the stored history.
+    advice: Evaluate rules in the stream, because a scheduled query uses up the minute that you have.
+
+  - id: batch-writes
+    stage: dive
+    weight: should
+    term: large batches
+    text: Reports are written in large batches, instead of one request or object each.
+    advice: Multiply any cost per write by 14 billion reports a day.
+
+  - id: cheap-tier
+    stage: dive
+    weight: should
+    level: 4
+    term: cheap storage
+    text: Rarely read history goes to cheap storage, such as compressed files in an object store, at the price of slower queries.
+    advice: Put a price on each kind of storage, and let the ratio of writes to reads decide.
+
+  - id: newest-first
+    stage: dive
+    weight: should
+    term: backfill
+    text: Current reports go first, and the backfill is throttled behind them, so alerts stay on time.
+    advice: Separate live reports from old ones, because the urgent report is the last in line.
+
+  - id: hysteresis
+    stage: dive
+    weight: should
+    level: 4
+    term: hysteresis
+    text: Hysteresis or a minimum duration keeps a reading near the threshold from opening the alert again and again.
+    advice: Make an alert harder to close than one good reading.
+
+  - id: alert-at-least-once
+    stage: dive
+    weight: should
+    term: at least once
+    text: An alert is sent at least once, because it is marked as done only after the notification service has accepted it.
+    hints:
+      - Recording an alert and sending it are two steps.
+      - Try the crash between them, in both orders.
+    advice: Order the steps so that a crash repeats an alert instead of losing it.
+
+  - id: alert-key
+    stage: dive
+    weight: should
+    term: idempotency key
+    text: An idempotency key lets the notification service drop a repeated alert.
+    advice: Pair retries with a key that the receiver can recognize.
+
+  - id: key-per-failure
+    stage: dive
+    weight: should
+    level: 4
+    term: one failure
+    text: The key identifies one failure of one device, so it is the same on a replay and different next month.
+    advice: Derive the key from the data, because a random one changes on every replay.
+
+  - id: alert-probe
+    stage: failure
+    weight: should
+    term: end to end
+    text: The time from a report to its alert is measured end to end, for example with a synthetic device.
+    advice: Test the whole alert path continuously, because no alerts can look like good news.
+
+agenda:
+  api:
+    points: [endpoints, deduplicate-reports, device-identity]
+    pushback: One thermostat misses your acknowledgment, reboots and sends the report again. Another has been taken apart, and claims to be its neighbor. How do you recognize each case?
+    answer: Devices publish reports over MQTT, on one long-lived connection, and resend them until they're acknowledged. Each report has its readings, a measurement time, a boot ID and a sequence number. It keeps those when it's resent, even after a reboot, so I can drop the copy. Every device has its own revocable certificate, and I take the device ID from that, never from the message. Engineers call `GET /devices/{id}/history` with a time range and a step.
+  design:
+    points: [ingest-stream, independent-consumers, check-on-arrival]
+    pushback: Your history storage slows to a crawl for an hour, while 170,000 reports per second keep coming. A furnace fails. Does its owner still hear within a minute?
+    answer: Gateways append each report to a durable stream, keyed by device, and only then acknowledge it. Two consumers read the stream, each from its own position. A detector checks reports as they arrive, keeps each device's last few readings, and calls the notification service. A writer saves the history for the charts. If storage slows down, only the writer falls behind, and its reports wait in the stream. The detector never queries the history, so the owner hears on time.
+  deepDives:
+    history:
+      points: [time-series-layout, batch-writes, resolution-trade-off, cheap-tier]
+      pushback: We earn very little per device, and most reports are never read. What drives your bill, and what does it take to chart one thermostat for last January?
+      answer: Writes dwarf reads, so I keep compressed Parquet files in S3, grouped by day and device group, and sorted by device and time. An object per report would cost $72,000 a day, while two-minute batches cost under $4. That leaves storage, at about $5,000 a month for 30 days of raw reports before compression. After that, I keep only each hour's sum, count, minimum and maximum. Last January is then 744 rows from one group's files, which takes a couple of seconds.
+    mass-reconnect:
+      points: [reconnect-storm, newest-first, event-time]
+      pushback: It's January, and one of those homes has a dead furnace, 360 saved reports and a clock that has reset to 1970. When does its owner hear, and what does its chart show?
+      answer: Devices reconnect with backoff and jitter, or a million handshakes would arrive together. Each sends its newest report first, so the owner hears within a minute of reconnecting. The other 360 million reports go to a throttled backfill topic, and take about 75 minutes. The detector ignores anything older than its state, so they can't close the alert. Charts use the measurement time. When a device's clock is far from the gateway's, I shift that boot's reports by the difference.
+    one-alert:
+      points: [alert-state, detect-silence, hysteresis]
+      pushback: In one home, the temperature wobbles around your threshold all night. In another, the thermostat itself dies. How many alerts does each owner get?
+      answer: Each gets one. I keep an alert state for every device, and notify only when it changes. An alert opens and closes at different thresholds, so a reading that wobbles near the line doesn't reopen it. A dead thermostat sends nothing that could trigger a rule, so a timer fires ten minutes after its last report. I measure that against progress in the stream, so a detector that's merely behind doesn't declare everyone silent.
+    alert-crash:
+      points: [alert-at-least-once, alert-key, key-per-failure]
+      pushback: After the crash, an hour of reports is processed again. Next month, the same furnace fails for a second time. How do you tell those two apart?
+      answer: Saving the state and notifying are two steps. If I saved first, a crash would leave the failure on record with nobody told. So I notify and then save, and a crash makes me send it again. The notification service drops the repeat by its idempotency key. I build that from the device and the report that opened the failure, so a replay produces the same key, and next month's failure gets a new one. Without deduplication, I'd still take two alerts over a frozen pipe.
+  failure:
+    question: A malformed report crashes whatever processes it, over and over, for two hours. What happens to the other reports, and how do you recover?
+    points: [poison-record, checkpoint-and-replay, correlated-silence]
+    pushback: While fixing it, someone takes ingestion down for 15 minutes. Owners are supposed to hear when a device has been silent for ten. What do they get?
+    answer: Everything behind that report in its shard waits, but nothing is lost, because the stream keeps at least a day and the consumer resumes from its checkpoint. It shouldn't take two hours, so after a few tries, I move a report to a dead-letter queue and go on. While ingestion is down, devices keep their reports, but all 10 million look dead. I treat mass silence as one incident, which pages us and pauses the owners' silence alerts.
+  operations:
+    question: How do you know that alerts are going out on time, and how do you ship new firmware to 10 million devices?
+    points: [alert-probe, consumer-lag, staged-firmware, schema-evolution]
+    pushback: The next firmware changes the report format. On one model, it also breaks Wi-Fi, and some other devices won't update for years. What happens to each group?
+    answer: A synthetic device reports a failure, and I'm paged if its alert takes more than a minute. I also alarm on consumer lag for each shard, since a slow consumer produces no errors. Firmware goes to 0.1% of the devices, and then out in waves. A device that can't check in rolls back by itself, so the broken model recovers, and I stop the rollout. Every report carries a format version, and the servers keep understanding all of the old ones.

@@ -274,12 +274,14 @@ const digitalWallet = {
   deepDives: [
     { question: 'Two devices spend the same money at once. What happens?', coverage: 'judged' },
     {
-      question: 'Why not change both balances in one distributed transaction?',
+      question:
+        "The sender's and the recipient's accounts are on different database servers. How do you move the money without losing or creating any?",
       coverage: 'partly judged',
       note: 'Transfers between shards are judged, but the notation has no distributed transactions.',
     },
     {
-      question: "The credit doesn't go through. When do you give the money back?",
+      question:
+        "A transfer doesn't reach its recipient, whose account may be frozen or just unreachable. When does the sender get the money back?",
       coverage: 'judged',
       followUp: 'closed-account',
     },

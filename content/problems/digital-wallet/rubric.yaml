@@ -119,7 +119,7 @@ points:
     stage: api
     weight: must
     term: idempotency key
-    text: Each transfer carries an idempotency key from the app, which is saved in the same transaction as the debit.
+    text: Each transfer carries an idempotency key from the app, which tells a retry from a second payment.
     hints:
       - Two requests can stand for one intention.
       - Only the app knows which ones do.
@@ -165,7 +165,7 @@ points:
     stage: data
     weight: must
     term: double-entry ledger
-    text: An append-only, double-entry ledger records every movement, and each stored balance changes in the same transaction as its entry.
+    text: An append-only, double-entry ledger records every movement, so any past balance can be reproduced.
     alternatives:
       - An event log is the record, and balances are derived from it by a single writer per account.
     hints:
@@ -221,6 +221,7 @@ points:
     alternatives:
       - One writer per account handles its transfers in order.
       - Serializable transactions with retries.
+      - Lock the row with SELECT FOR UPDATE before checking the balance.
     hints:
       - A balance can change after you read it.
       - Let the database decide as it writes.
@@ -364,7 +365,7 @@ points:
     stage: dive
     weight: should
     term: read-your-writes consistency
-    text: The sender needs read-your-writes consistency, so balances are read from the primary and a copy never authorizes a debit.
+    text: The sender gets read-your-writes consistency, for example by reading the balance from the primary.
     alternatives:
       - Read from a replica only once it has reached the version of the user's last write.
     hints:
@@ -390,7 +391,7 @@ points:
     weight: should
     level: 4
     term: hot account
-    text: A hot account is limited by the lock on its row, so its credits are batched or spread over subaccounts.
+    text: A hot account has its credits batched or spread over subaccounts.
     hints:
       - All of those transfers change the same row.
       - Adding money needs no check of the balance.
@@ -414,7 +415,7 @@ points:
     weight: should
     level: 4
     term: two-phase commit
-    text: Compares two-phase commit, which changes both balances together but holds locks while in doubt, with a saga that leaves money in transit.
+    text: Weighs two-phase commit, which holds locks while in doubt, against separate commits, which leave money in transit.
     hints:
       - Both databases could promise before either commits.
       - Ask what they do while they wait for the decision.
@@ -508,7 +509,7 @@ points:
     stage: failure
     weight: should
     term: reconciliation
-    text: Reconciliation checks balances against entries, debits against credits and the total against the bank, and alarms on old money in transit.
+    text: A separate reconciliation checks the books, such as balances against entries and the total against the bank.
     hints:
       - A wrong balance causes no error.
       - Several records should agree with one another.
@@ -558,7 +559,7 @@ points:
     stage: wrap
     weight: must
     term: consistency trade-off
-    text: "States the consistency trade-off: a debit is refused when its shard is unavailable, and a credit may arrive late."
+    text: "States the consistency trade-off: while a balance is unavailable, debits are refused rather than approved from a stale copy."
     hints:
       - Think about a minute in which one database is down.
       - The two sides of a transfer are affected differently.
@@ -583,6 +584,8 @@ points:
     level: 5
     term: account migration
     text: Account migration to new shards keeps one writer per account, and moves the deduplication records with the balance.
+    alternatives:
+      - A distributed database moves the partitions itself, and keeps its transactions correct throughout.
     hints:
       - Two copies of a balance could both be spent.
       - Messages are still on their way during the move.
@@ -601,3 +604,92 @@ points:
         - option: A credit in transit is lost for good
           why: It is retried until it reaches the new shard.
       explanation: The past entries are what recognizes a repeat, so they have to arrive before the first write does.
+
+  - id: exact-amounts
+    stage: api
+    weight: should
+    term: integer cents
+    text: Amounts are integer cents or exact decimals, never floating-point numbers.
+    advice: State the type of an amount, because rounding errors create and destroy money.
+
+  - id: row-limit
+    stage: dive
+    weight: should
+    term: one balance
+    text: Updates to one balance take turns, which allows only hundreds per second, however many shards there are.
+    advice: Work out the rate that one row allows from how long each update locks it.
+
+  - id: hot-withdrawal
+    stage: dive
+    weight: should
+    level: 4
+    term: large debit
+    text: A large debit is still checked against an exact balance, which stays in one place or is gathered first.
+    advice: Say what your remedy for credits does to spending.
+
+  - id: isolate-account
+    stage: dive
+    weight: should
+    level: 4
+    term: own queue
+    text: The busy account gets its own queue or shard, so other people's transfers don't wait behind it.
+    advice: Keep one account's backlog away from its neighbors.
+
+  - id: unknown-outcome
+    stage: dive
+    weight: should
+    term: unknown outcome
+    text: A timeout is an unknown outcome, so the transfer is retried or looked up instead of refunded.
+    advice: Wait for a definite answer, or both people may end up with the money.
+
+  - id: final-rejection
+    stage: dive
+    weight: should
+    level: 4
+    term: rejection is recorded
+    text: A rejection is recorded under the transfer's ID, so a late copy can never be credited.
+    advice: Store refusals as well as successes, so that every repeat gets the same answer.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: unfinished transfers
+    text: Alarms cover failed or unfinished transfers, such as the age of the oldest one in transit.
+    advice: Page on money that hasn't arrived, because its sender sees no error.
+
+agenda:
+  api:
+    points: [idempotency-key, exact-amounts, history-cursor]
+    pushback: Ann sends Bo $5, the call times out, and her app tries again. Then she sends him another $5 on purpose, while he's paging through his history. What does he see?
+    answer: "`POST /transfers` takes a transfer ID, a recipient and a positive amount in whole cents, and returns the status or an error for insufficient funds. The sender comes from the session. The app creates the ID when Ann taps Send, so her retry returns the original transfer, while her second tap makes a new one. Bo gets two payments. `GET /balance` returns his balance, and `GET /entries` continues from the last entry that he saw, so new transfers don't shift his pages."
+  design:
+    points: [ledger, shard-by-account, current-balance]
+    pushback: Ann checks her balance a moment after paying. Years later, an auditor asks you to prove what it was at that moment. Where does each answer come from?
+    answer: A stateless service sits in front of relational databases. We'll outgrow one machine within three years, so I shard by account, keeping an account's balance, transfers and entries together. Every movement appends lines that sum to zero to a double-entry ledger, and a stored balance changes in the same transaction as its entry. Ann reads from her shard's primary, because a stale balance could make her pay again. Entries are never edited, so the auditor adds them up to that moment.
+  deepDives:
+    cross-shard:
+      points: [durable-credit, idempotent-credit, two-phase-commit]
+      pushback: Whatever drives the transfer crashes just after its write to the recipient's side, and stays down for a minute. Can both people use their accounts meanwhile, and what happens when it returns?
+      answer: I commit the debit together with an outbox record of the credit that we owe, and a worker retries that credit until it's applied. It saves the transfer's ID in the transaction that raises the balance, so the repeat after the crash does nothing. Both accounts stay usable, at the price of money being briefly in transit. Two-phase commit changes both balances together, but keeps them locked while its coordinator is down. With a small team, I'd use a database that manages such transactions.
+    double-spend:
+      points: [conditional-debit, lock-order]
+      pushback: Ann has $100, and sends Bo $60 from her phone and $70 from her tablet. At that same instant, Bo pays Ann $10. Who waits for whom, and can anything get stuck?
+      answer: An ordinary transaction isn't enough, because both requests can read $100 and pass the check. So I put the check in the write, and subtract only where the balance covers the amount. The second update waits for the first, changes no row and reports insufficient funds. Each of my transactions changes only one balance, so Bo's payment can't deadlock with Ann's. If one transaction changed both accounts, I'd always lock the lower account ID first.
+    hot-account:
+      points: [row-limit, hot-account, hot-withdrawal, isolate-account]
+      pushback: In the middle of the fundraiser, the charity wants to spend everything that it has received, and a stranger on the same database is waiting for $20. What happens to each?
+      answer: Every credit locks the charity's row, so at 2 ms each it takes 500 per second, however many shards I have. I collect its credits for 100 ms and apply them in one transaction, each with its own ledger line. The balance stays in one row, so spending what has been credited is an ordinary debit. Subaccounts would also work, but I'd have to gather the money first. The charity gets its own queue, so the stranger's $20 doesn't wait behind it.
+    undelivered:
+      points: [return-undeliverable, unknown-outcome, final-rejection]
+      pushback: Ann gets her money back because Bo's account is frozen. An hour later it's unfrozen, and a delayed copy of the same transfer arrives. Who has the money?
+      answer: I never refund on a timeout, because the credit may have committed, so I keep retrying while the money stays in transit. The recipient's shard decides each transfer once, and stores either "credited" or "rejected" under its key. Only a rejection triggers the return, which marks the transfer as returned and restores Ann's balance in one transaction. The delayed copy finds that stored rejection, even though the account is open again, so only Ann has the money.
+  failure:
+    question: A database server that holds balances dies just after you've told someone "sent." What happens to that transfer, and to new ones?
+    points: [synchronous-standby, trade-off, region-loss]
+    pushback: Now you lose the whole Region, and have to continue from another. Could Bo have money there that Ann never paid, and when do you let people spend again?
+    answer: I reply only once a standby in another zone has the commit, so the transfer survives. Until the standby takes over, I refuse that shard's debits rather than guess from a copy, and its credits wait. In another Region, each shard is missing a different last moment, so a credit can outlive its debit. Before anyone spends, I fence the old Region, rebuild the missing debits and resend the missing credits. A transfer can still be lost on both sides, and the business must know that.
+  operations:
+    question: What pages you, and how would you find out that a bug is creating or losing a few cents at a time?
+    points: [alarms, reconciliation, resharding]
+    pushback: Next quarter, you have to move 10 million accounts to new database servers while transfers and retries keep arriving. How do you keep the books right?
+    answer: I page on failed transfers and on the age of the oldest one in transit. A wrong balance raises no error, so a separate job checks that each balance equals its entries, that each debit has one credit or return, and that the total matches the bank. I move accounts in groups, with a brief freeze, so each has one writer at all times. Their transfer and credit records move with them, or a retry would be paid twice.

@@ -1,6 +1,5 @@
 points:
   - id: ask-staleness
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask how stale each kind of data may be, because that decides what you can cache and how you invalidate it.
 
   - id: ask-load
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the size and the rates, because either memory or throughput will set the number of nodes.
 
   - id: ask-database
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: database load
@@ -38,7 +35,6 @@ points:
     advice: Ask for the database's capacity, because it tells you whether the cache is an optimization or a necessity.
 
   - id: node-count
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -57,7 +53,6 @@ points:
     advice: Size the cluster by both memory and throughput, because the larger result wins.
 
   - id: hit-ratio
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: hit ratio
@@ -106,7 +101,7 @@ points:
     stage: api
     weight: must
     term: cache API
-    text: The cache API is get, set with a TTL and delete, with a batched get for pages that need many keys.
+    text: The cache API is get, set with a TTL and delete.
     hints:
       - Keep it small.
       - One page may need dozens of values.
@@ -125,7 +120,6 @@ points:
       explanation: The share is 1 − 0.99^20. Parallel batches save round trips, but a wide fan-out magnifies tail latency.
 
   - id: negative-caching
-    formerId: dive.4
     stage: api
     weight: should
     learn: [lesson caching]
@@ -150,7 +144,6 @@ points:
       explanation: Negative caching helps only with repeated keys. Here it also fills the cache with markers that nobody reads.
 
   - id: lru-eviction
-    formerId: design.4
     stage: data
     weight: should
     term: LRU eviction
@@ -198,7 +191,6 @@ points:
       explanation: Versioned keys keep formats apart, but while both are live, every write must invalidate both.
 
   - id: cache-aside
-    formerId: design.1
     stage: design
     weight: must
     learn: [lesson caching]
@@ -223,7 +215,6 @@ points:
       explanation: With cache-aside, an entry changes only when it is deleted, evicted or expired.
 
   - id: consistent-hashing
-    formerId: design.2
     stage: design
     weight: must
     term: consistent hashing
@@ -248,7 +239,6 @@ points:
       explanation: Only the removed node's keys move, and its many small ranges go to different nodes.
 
   - id: invalidate-on-write
-    formerId: design.3
     stage: design
     weight: must
     term: cache invalidation
@@ -274,7 +264,6 @@ points:
       explanation: The commit and the delete aren't atomic, so even the right order leaves a short window of stale reads.
 
   - id: modulo-hashing
-    formerId: design.5
     stage: design
     weight: misconception
     term: modulo hashing
@@ -294,7 +283,6 @@ points:
       explanation: Nearly the whole cache misses at once, so one failed node becomes a database outage.
 
   - id: stampede
-    formerId: dive.1
     stage: dive
     weight: must
     term: cache stampede
@@ -319,14 +307,15 @@ points:
       explanation: Coalescing works within the scope of its lock. Getting down to one query takes a lease in the shared cache.
 
   - id: stale-set
-    formerId: dive.2
     stage: dive
     weight: must
     term: stale-set race
-    text: In a stale-set race, a slow reader can put back an old value after the delete, so fills need a lease, a version or a short TTL.
+    text: In a stale-set race, a slow reader puts back an old value, so fills need a lease or a version check.
+    alternatives:
+      - Only the change stream writes to the cache, so readers never fill it.
     hints:
-      - Write out the steps of both, interleaved.
-      - The cache could refuse a value that was read too long ago.
+      - A reader may be partway through a miss when the price changes.
+      - Interleave the reader's steps with the writer's, and see who touches the cache last.
     advice: Guard fills with a lease or a version, because a late fill can undo an invalidation.
     learn: [question cache-aside-race, run lock/fencing-token]
     check:
@@ -342,7 +331,6 @@ points:
       explanation: A delete invalidates fills that began before it, while a later miss gets a new lease and caches the current value.
 
   - id: hot-key
-    formerId: dive.3
     stage: dive
     weight: must
     term: hot key
@@ -407,11 +395,10 @@ points:
       explanation: Deletes are safe to repeat, so invalidation needs only at-least-once delivery.
 
   - id: node-failure
-    formerId: failure.1
     stage: failure
     weight: must
     term: replica failover
-    text: A failed node turns a twentieth of the reads into misses, so it needs replica failover or the database must be protected.
+    text: Replica failover keeps a failed node's reads from all becoming misses.
     alternatives:
       - A small standby pool takes the failed node's keys, with a limit on database queries.
     hints:
@@ -432,7 +419,6 @@ points:
       explanation: The dead node's 50,000 reads join 19,000 ordinary misses, which more than triples the load.
 
   - id: cold-start
-    formerId: failure.2
     stage: failure
     weight: must
     term: cold cache
@@ -455,7 +441,6 @@ points:
       explanation: One admitted read in five misses, so the database supports 250,000 per second. Raise the limit as the hit ratio climbs.
 
   - id: monitor-hits
-    formerId: failure.3
     stage: failure
     weight: should
     term: cache monitoring
@@ -502,7 +487,7 @@ points:
     learn: [lesson cells]
     level: 5
     term: blast radius
-    text: Critical and bulk workloads use separate cache pools, and changes roll out gradually, to limit the blast radius.
+    text: Critical and bulk workloads use separate cache pools or memory quotas, to limit the blast radius.
     hints:
       - They all compete for the same memory.
       - A replica copies mistakes faithfully.
@@ -520,14 +505,13 @@ points:
       explanation: Isolation gives up the sharing of spare capacity, so each pool must be sized for its own working set.
 
   - id: freshness-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: staleness trade-off
     text: The staleness trade-off buys speed, so decisions that need current data, such as stock at checkout, bypass the cache.
     hints:
-      - Go back to the requirements.
-      - One kind of data may not be old.
+      - Extra copies can lag. Think about which readers can't accept that.
+      - Showing a product and selling it need different guarantees.
     advice: Say which reads bypass the cache, because bounded staleness is still wrong for some decisions.
     check:
       question: Product pages show stock from a cache with a 60-second TTL, while checkout atomically checks and decrements it in the database. The last unit sells at noon, just after the cache was filled, and nothing invalidates the entry. What does a shopper see at 12:00:30?
@@ -542,7 +526,6 @@ points:
       explanation: Bypassing the cache for the decision prevents overselling. The remaining cost is an occasional disappointed shopper.
 
   - id: hard-dependency
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -587,3 +570,104 @@ points:
         - option: A miss finds no row and caches the product as absent
           why: The replica still has the previous version of the row.
       explanation: The delete overtakes the data. Invalidating from the local replica's log keeps them in order.
+
+  - id: batched-get
+    stage: api
+    weight: should
+    term: batched get
+    text: A batched get fetches many keys in one round trip.
+    alternatives:
+      - Pipeline the gets, or send them in parallel.
+    advice: Count the round trips for a whole page, because they cost more than the lookups.
+
+  - id: constant-time-eviction
+    stage: design
+    weight: should
+    term: constant time
+    text: A hash table and a doubly linked list make lookups and evictions take constant time.
+    alternatives:
+      - Approximate the order by sampling a few keys, or with a clock algorithm.
+    advice: Be ready to describe the data structures inside one node, because interviewers often ask you to code them.
+
+  - id: ring-membership
+    stage: dive
+    weight: should
+    term: cluster membership
+    text: Clients or proxies learn the cluster membership from a configuration service or through gossip, so they agree on each key's node.
+    advice: Say who does the routing, and how they hear that the nodes have changed.
+
+  - id: gradual-rebalancing
+    stage: dive
+    weight: should
+    level: 4
+    term: gradual rebalancing
+    text: Gradual rebalancing, or warming the new node first, keeps the misses on moved keys within the database's capacity.
+    advice: Turn the share of keys that move into database reads per second before you call it small.
+
+  - id: one-key-one-node
+    stage: dive
+    weight: should
+    term: same node
+    text: All of one key's reads go to the same node and overload it, however many shards there are.
+    advice: Compare the busiest key's rate with one node's limit, because hashing spreads only different keys.
+
+  - id: concurrent-misses
+    stage: dive
+    weight: should
+    term: concurrent misses
+    text: Concurrent misses all send the same query until the entry is refilled, which can overload the database.
+    advice: Multiply the key's read rate by its load time to see how many queries one expiration causes.
+
+  - id: refill-timeout
+    stage: dive
+    weight: should
+    level: 4
+    term: refill timeout
+    text: A refill timeout lets another caller take over when the one that is loading the entry dies.
+    alternatives:
+      - Each server reloads independently, with one query at a time, so none waits for another.
+    advice: Whenever others wait for one caller, say what happens if it never finishes.
+
+  - id: bounded-fallback
+    stage: failure
+    weight: should
+    term: load shedding
+    text: Callers cap their database queries and use load shedding for the excess.
+    advice: Put a limit on every fallback, because the database can carry only a twentieth of the reads.
+
+agenda:
+  api:
+    points: [key-value-api, batched-get, negative-caching]
+    pushback: One page shows 50 products, and ten of them no longer exist in the database. What calls does it make each time someone loads it?
+    answer: I offer `get(key)`, `set(key, value, ttl)` and `delete(key)`, with opaque values of up to 100 KB. That page makes one `getMany` call instead of 50 round trips in a row. Each result is a hit, a miss or "absent," which is a marker that the database has no such row. It lasts 30 seconds, so the ten missing products don't reach the database on every load.
+  design:
+    points: [cache-aside, lru-eviction, constant-time-eviction]
+    pushback: Zoom in on one node. It's full, with 50 million entries, and another one arrives. What goes, and how do you find it in well under a millisecond?
+    answer: "A terabyte needs about 20 nodes, which services reach through a client library. I use cache-aside: a service asks for a key such as `catalog:product:12345`, reads the database on a miss and stores the result with a TTL. That keeps the cache independent of the database. Each node has a hash table and a doubly linked list of the same entries. A hit moves its entry to the front, and a full node evicts the least recently used one from the back, both in constant time."
+  deepDives:
+    partitioning:
+      points: [consistent-hashing, ring-membership, gradual-rebalancing]
+      pushback: You go from 20 nodes to 21 at a million reads per second, and the database can take only 50,000. How do 300 callers switch over without overloading it?
+      answer: With the hash modulo the node count, about 95% of the keys would move. I use consistent hashing with virtual nodes, so the new node takes about 5%, evenly from the others. A configuration service publishes the ring, and the client library calls the owner directly. But 5% is still nearly 50,000 misses per second on top of the usual ones, so I move a few ranges at a time and let each warm up.
+    invalidation:
+      points: [invalidate-on-write, stale-set, reliable-invalidation]
+      pushback: A reader misses, fetches $10 and stalls. Meanwhile, a batch job that knows nothing about the cache commits $12. The reader wakes up. What do shoppers see a minute later?
+      answer: A TTL of seconds would ruin the hit ratio, so writers commit and then delete the key. Since a writer can crash or ignore the cache, an invalidator also deletes every key that appears in the database's change stream. The stalled reader could still put $10 back. So a miss hands out a lease, a delete cancels it, and the node rejects a fill without a valid one. The next reader loads $12.
+    hot-key:
+      points: [one-key-one-node, hot-key, freshness-trade-off]
+      pushback: That product sells out while everyone is looking at it. How long do they still see it in stock, and can anyone buy it?
+      answer: That is twice what a node can serve, and more shards don't help, because one key lives on one node. I cache it for a second in each application server, so 300 servers send the cluster about 300 reads per second. I don't invalidate those copies, so a page can show it in stock for an extra second. Nobody can buy it, because checkout bypasses every cache and makes a conditional write in the database.
+    stampede:
+      points: [concurrent-misses, stampede, refill-timeout]
+      pushback: The key gets 20,000 reads per second from 300 servers, and the first server that tries to reload it crashes. What do the others do?
+      answer: At 20,000 reads per second and 10 ms to load, about 200 readers miss together. They slow down the database, so even more miss. Each server therefore combines its own requests, and the cache node gives just one caller a lease to reload. The others retry shortly, or use the expired value if they can. The lease expires after a second or two, so if its holder crashes, another caller takes over.
+  failure:
+    question: A cache node that serves 50,000 reads per second dies at the peak. That's as much as the whole database can take. What happens?
+    points: [node-failure, bounded-fallback, cold-start]
+    pushback: Now a bad configuration change restarts every node at once, all empty, at a million reads per second. How do you get the store back?
+    answer: A replica in another zone takes over, and I replay recent invalidations that it may have missed. Meanwhile, each server caps its concurrent database queries and sheds the excess. With everything empty, an unlimited fallback would overload the database twentyfold, and the cache would never fill. So I keep that cap, preload the most popular keys and admit traffic gradually, starting with checkout.
+  operations:
+    question: Many teams share this cache. What do you monitor, and how do you keep one team's change from hurting the others?
+    points: [monitor-hits, versioned-keys, separate-pools]
+    pushback: Tomorrow, the catalog team changes the format of every cached product, and old and new code will run side by side for an hour. How should they ship it?
+    answer: I alarm on the hit ratio, evictions and invalidation lag, since a drop from 98% to 96% doubles the database's load. Critical and bulk workloads get separate pools, so one can't evict the other's entries. The catalog team puts a schema version in its keys, so neither release misreads the other's values. The new version starts empty, so they ramp it up slowly and invalidate both versions in the meantime.

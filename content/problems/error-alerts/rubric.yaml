@@ -1,6 +1,5 @@
 points:
   - id: ask-condition
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Pin down the alert condition, because it determines what you store and compute.
 
   - id: ask-speed-and-errors
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask about speed and the cost of each mistake, because they set your windows and thresholds.
 
   - id: ask-volume
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: log volume
@@ -38,7 +35,6 @@ points:
     advice: Ask for the volume during an outage, because that is when the system must work.
 
   - id: raw-volume
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: raw log volume
@@ -69,7 +65,6 @@ points:
     advice: Estimate the raw volume, because it shows that you should reduce the data before moving it.
 
   - id: counter-volume
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -88,11 +83,10 @@ points:
     advice: Size the aggregates, because they show how small the central system can be.
 
   - id: report-api
-    formerId: dive.1
     stage: api
     weight: must
     term: idempotent report
-    text: Each report carries its host, time window and sequence number, which makes it an idempotent report that counts in the right window even when late.
+    text: An idempotent report has a stable identity, such as its host and time window, so a resend doesn't count twice.
     alternatives:
       - Hosts send cumulative counters with timestamps, so a repeated report changes nothing.
     learn: [question exactly-once-consumer, run crdt/wrong-merge]
@@ -117,7 +111,7 @@ points:
     weight: should
     level: 4
     term: alert silences
-    text: Owners can tune rules, acknowledge an incident and set alert silences for a limited time.
+    text: Engineers get calls to manage their alerts, such as tuning rules, acknowledging incidents and setting alert silences.
     hints:
       - They need more than receiving pages.
       - People forget to undo things.
@@ -138,7 +132,7 @@ points:
     stage: data
     weight: must
     term: time bucket
-    text: Errors and requests are counted per service, error type and time bucket, with a bounded set of keys.
+    text: Counts are kept per service, error type and time bucket, so that raw messages never become keys.
     hints:
       - Error messages contain ids and timestamps.
       - Keep the number of keys small.
@@ -178,7 +172,6 @@ points:
       explanation: An open incident doesn't prove that anyone was told. Track delivery separately, and retry until it is confirmed.
 
   - id: count-on-host
-    formerId: design.1
     stage: design
     weight: must
     term: local aggregation
@@ -202,11 +195,10 @@ points:
       explanation: The rate is 20,000 × 10 ÷ 10. It depends on the number of distinct keys, not on the number of errors.
 
   - id: stream-to-evaluators
-    formerId: design.2
     stage: design
     weight: must
     term: sliding window
-    text: The sums go through a stream to workers that keep a sliding window for each service.
+    text: Workers combine all of a service's hosts into one sliding window, and decide from that.
     alternatives:
       - The sums go into a time-series database, and evaluators query the last few minutes on a schedule.
     learn: [lesson rate-limiting, lesson kinesis]
@@ -227,7 +219,6 @@ points:
       explanation: The sum is 120 from when the second bucket enters until the first leaves. Fixed minutes would miss this burst.
 
   - id: baseline
-    formerId: design.3
     stage: design
     weight: must
     term: baseline
@@ -251,11 +242,10 @@ points:
       explanation: Past incidents contaminate a baseline. The median stays at 100, so one outlier doesn't hide the next outage.
 
   - id: group-alerts
-    formerId: design.4
     stage: design
     weight: should
     term: alert grouping
-    text: Alert grouping turns alerts with the same cause into one incident, which pages one owner and escalates if nobody responds.
+    text: Alert grouping turns alerts with the same cause into one incident, which pages one owner.
     hints:
       - One team can fix it.
       - The others would only lose sleep.
@@ -273,7 +263,6 @@ points:
       explanation: Grouping turns four pages into one, but its wait adds directly to the time that it takes to alert.
 
   - id: query-all-logs
-    formerId: design.5
     stage: design
     weight: misconception
     term: log queries
@@ -292,11 +281,10 @@ points:
       explanation: The latest minute hasn't been indexed, so the outage looks like a healthy system.
 
   - id: hysteresis
-    formerId: dive.2
     stage: dive
     weight: must
     term: hysteresis
-    text: "Hysteresis prevents flapping: an alert fires after a sustained breach and clears only below a lower threshold."
+    text: "Hysteresis prevents flapping: an alert clears only below a lower threshold, or after a long healthy period."
     learn: [run circuit-breaker/flapping]
     hints:
       - Each crossing could be a page.
@@ -315,7 +303,6 @@ points:
       explanation: It fires in the fourth minute, stays open through the dip to 4% and clears in the eighth. The last breach is too short.
 
   - id: error-storm
-    formerId: dive.3
     stage: dive
     weight: should
     term: log sampling
@@ -383,7 +370,6 @@ points:
       explanation: Each day is only about 20% above the past week's average. A fixed limit would catch it.
 
   - id: independence
-    formerId: failure.1
     stage: failure
     weight: must
     term: independent alerting
@@ -406,11 +392,10 @@ points:
       explanation: Independence must hold for every call between detecting a problem and sending the page, including name resolution.
 
   - id: missing-data
-    formerId: failure.2
     stage: failure
     weight: must
     term: heartbeat
-    text: Missing data raises an alert, and an external heartbeat check pages if the alerting system itself goes quiet.
+    text: An external heartbeat check pages if the alerting system itself goes quiet.
     learn: [run gossip/failure-suspicion, question silent-alarm]
     hints:
       - A dead process logs nothing.
@@ -429,7 +414,6 @@ points:
       explanation: A heartbeat proves only that the code that sends it is running. Produce it with a test alert that passes through the real pipeline.
 
   - id: review-alerts
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -457,7 +441,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Agent and rule changes roll out in stages with resource limits, because their blast radius is the whole company.
+    text: Agent and rule changes roll out in stages, because their blast radius is the whole company.
     learn: [lesson cells, question config-is-a-deployment]
     hints:
       - Part of it runs on every host.
@@ -481,7 +465,7 @@ points:
     learn: [lesson observability]
     level: 5
     term: cross-Region monitoring
-    text: Each Region alerts on its own, and cross-Region monitoring watches it from the outside.
+    text: With several Regions, each alerts on its own, and cross-Region monitoring watches it from the outside.
     hints:
       - A monitor inside it disappears too.
       - A monitor outside it can be cut off.
@@ -499,7 +483,6 @@ points:
       explanation: A partition looks like a failure from both sides. A third vantage point helps to tell the two apart.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: per-line detail
@@ -521,12 +504,11 @@ points:
       explanation: A dimension that wasn't counted can't be recovered from the sums.
 
   - id: weak-spot
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: blind spots
-    text: The blind spots are the baseline and whatever never appears as a logged error.
+    text: Names blind spots, such as a misleading baseline or failures that log no error.
     hints:
       - Slow changes become usual.
       - What does it never count?
@@ -596,3 +578,108 @@ points:
         - option: "29"
           why: That would need a false-alarm rate of 0.001%.
       explanation: 2,000 × 1,440 × 0.001 is 2,880, so even a rare error becomes constant noise.
+
+  - id: event-time
+    stage: api
+    weight: should
+    term: event time
+    text: Hosts send the service, the error type and the event time, so late data counts toward when it happened.
+    advice: Take the time from the sender, because a delayed batch otherwise looks like a spike.
+
+  - id: sustained-breach
+    stage: dive
+    weight: should
+    term: sustained breach
+    text: An alert fires only after a short, sustained breach, such as several bad windows in a row.
+    advice: Ask for more than one bad sample, because rare blips add up across 2,000 services.
+
+  - id: paging-budget
+    stage: dive
+    weight: should
+    level: 4
+    term: latency budget
+    text: A latency budget adds up reporting, evaluation and delivery to show that the page goes out within a minute.
+    advice: Add up every wait between the error and the phone, and compare the total with the deadline.
+
+  - id: dependency-map
+    stage: dive
+    weight: should
+    term: dependency map
+    text: A dependency map, from a service catalog or traces, points to the likely cause.
+    advice: Say how the system knows that two alerts are related.
+
+  - id: suppressed-alerts
+    stage: dive
+    weight: should
+    level: 4
+    term: suppressed alerts
+    text: Suppressed alerts stay visible, and page their own team if they outlast the shared cause.
+    advice: Give suppression a way to end, because it can hide a second outage.
+
+  - id: confirmed-delivery
+    stage: dive
+    weight: should
+    term: delivery confirmation
+    text: A page is retried until there is a delivery confirmation, because a duplicate is better than none.
+    hints:
+      - A process can crash just before or just after it calls the provider.
+      - Decide which mistake you prefer.
+    advice: Record that something is broken and that someone was told as separate facts.
+
+  - id: escalation
+    stage: dive
+    weight: should
+    term: escalation
+    text: Escalation pages someone else when nobody acknowledges in time.
+    advice: Follow an alert all the way to a person who responds.
+
+  - id: silent-service
+    stage: failure
+    weight: should
+    term: missing data
+    text: Missing data from a service raises an alert, and never counts as zero errors.
+    advice: Have hosts report even when they are healthy, so that silence means something.
+
+  - id: replay-rules
+    stage: failure
+    weight: should
+    term: replaying past incidents
+    text: A rule change is tried before it can page, by replaying past incidents or running it silently.
+    advice: Check that a quieter rule would still have caught the outages that mattered.
+
+agenda:
+  api:
+    points: [event-time, report-api, rules-api]
+    pushback: A host loses its network for five minutes and then sends everything at once, some of it twice. What in the request keeps that from looking like a spike?
+    answer: Hosts call `POST /reports` with the service, the host, the start of a time window, a sequence number and the errors by type. A report belongs to the window that it names, whenever it arrives, and replaces any earlier one for that service, host and window. So neither a delay nor a retry creates a spike. Engineers get calls to tune their rules, acknowledge an incident and silence an alert until a set time.
+  design:
+    points: [count-on-host, stream-to-evaluators, count-series]
+    pushback: In an outage, errors jump from 5,000 to 500,000 per second, and each message contains a different order ID. Which parts of your system get more work?
+    answer: The logs are a gigabyte per second, but I need only 20,000 counters. An agent on each host sends sums every ten seconds to a stream partitioned by service. An evaluator adds up each service's hosts in a sliding window and tells a notifier about spikes. I store counts by service, error type and minute. The type is a code or a template, so order IDs create no keys. In an outage, only the agents work harder, because a larger sum takes no more space.
+  deepDives:
+    anomaly:
+      points: [baseline, error-rate, slow-burn]
+      pushback: One service fails one of its ten requests at 3 a.m. Another has been getting slightly worse every day for two months. Which of them do you page for?
+      answer: I compare each service's error rate with its own median for that hour of the week over eight weeks, so past outages don't distort it. The default rule needs three times that baseline and at least 20 errors in a minute, so one failure in ten wakes nobody. A baseline would learn to accept the slow decline, so a second rule checks a fixed error rate over an hour. That one pages.
+    flapping:
+      points: [sustained-breach, hysteresis, paging-budget]
+      pushback: A service spikes, and then hovers around your threshold for an hour. Show me that the first page goes out within 60 seconds. How many more follow?
+      answer: I fire after three bad ten-second windows in a row, which takes 30 to 40 seconds. I allow five more for late reports, five for the notifier and five for the provider, so the total is at most 55. I never wait for every host. No more pages follow, because the alert fires at three times the baseline but clears only after five minutes below 1.5 times.
+    alert-storm:
+      points: [group-alerts, dependency-map, suppressed-alerts]
+      pushback: One of those 200 is actually failing because of its own bad deployment, which went out in the same minute. When does its team find out?
+      answer: The service catalog says that they all depend on that database, so I page its owner with one incident that lists them. The other teams get a message right away, but it doesn't wake them. A service that is still failing a few minutes after the database recovers pages its own team, which catches the bad deployment. Critical services can opt out of grouping, and when the cause is unclear, I page.
+    delivery:
+      points: [incident-state, confirmed-delivery, escalation]
+      pushback: The provider says that it delivered the page, but the engineer sleeps through it, and your servers restart two minutes later. What happens next?
+      answer: I store one open incident per service and rule, so repeated evaluations don't page again. The notifier retries until the provider confirms, and only then marks it as notified. An idempotency key removes most repeats, and I prefer a duplicate to a missed page. The incident's row also holds its escalation time, so a restart forgets nothing. After five minutes without an acknowledgment, the next person is paged.
+  failure:
+    question: The company's shared databases and login go down, and some services stop logging altogether. Does anyone get paged?
+    points: [independence, silent-service, missing-data, cross-region]
+    pushback: Now the whole Region goes dark, including your system. Who notices, and what would you change if we had a second Region?
+    answer: Yes. Alerting has its own account, storage and emergency login, a copy of the on-call schedules and two paging providers. Hosts report even when they have no errors, so silence raises an alert. A test alert travels the whole path every minute, and an outside service pages when that heartbeat stops. With two Regions, each runs the whole system and watches the other, and the outside monitor gives a third opinion.
+  operations:
+    question: Six months after launch, how do you tell whether the pages are worth waking up for, and which outages you're missing?
+    points: [review-alerts, replay-rules, weak-spot, agent-rollout]
+    pushback: You have a new default rule that should halve the pages for all 2,000 services. How do you ship it without hiding a real outage?
+    answer: We review every page, and rules that lead to no action are tuned or demoted to tickets. My blind spots are holidays, when the baseline is wrong, and failures that log no error, so I'd add synthetic checks and watch orders per minute. I replay past incidents against the new rule to see that it still catches them. Then it goes out in waves, because a mistake would affect the whole company.

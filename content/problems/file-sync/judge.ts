@@ -253,14 +253,20 @@ const fileSync = {
       coverage: 'partly judged',
       note: 'No save may be lost, but merging is not judged.',
     },
-    { question: 'The laptop dies in the middle of a save. What do others see?', coverage: 'judged' },
     {
-      question: 'Where do you cut a file into blocks?',
-      coverage: 'not judged',
-      note: 'That happens on the device. Storing and reusing the blocks is judged in follow-up 2.',
+      question:
+        'A laptop dies in the middle of uploading a new version of a file. What do the other devices see?',
+      coverage: 'judged',
     },
     {
-      question: 'Can a device skip uploading a block that someone else has?',
+      question:
+        'Someone makes a small edit to a 50 GB file on a slow connection. How do you get it to their other devices quickly?',
+      coverage: 'not judged',
+      note: 'Files are cut into blocks on the device. Storing and reusing the blocks is judged in follow-up 2.',
+    },
+    {
+      question:
+        'A thousand unrelated users add the same large file. What gets uploaded, and what do you store?',
       coverage: 'partly judged',
       followUp: 'chunks',
       note: 'A block that a device skips must really be stored. Who may read it is not judged.',

@@ -1,6 +1,5 @@
 points:
   - id: ask-conflicts
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: edit conflicts
@@ -13,7 +12,6 @@ points:
     learn: [question cap-lww-after-heal]
 
   - id: ask-sizes
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the maximum file size and the total volume, because they decide how you upload and store data.
 
   - id: ask-delay-and-versions
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: version history
@@ -38,7 +35,6 @@ points:
     advice: Ask about sync delay and history, because they drive notifications and storage cleanup.
 
   - id: ask-sharing
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: shared folders
@@ -50,7 +46,6 @@ points:
     advice: Ask about sharing, because a shared folder can't be partitioned by a single user.
 
   - id: total-storage
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Compute the total storage, because at this size small savings are worth a great deal.
 
   - id: change-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -105,11 +99,10 @@ points:
     advice: Size the metadata separately, because it is the part that you have to shard yourself.
 
   - id: direct-upload
-    formerId: design.4
     stage: api
     weight: should
     term: presigned URLs
-    text: Clients transfer blocks directly to and from object storage with presigned URLs.
+    text: Clients transfer contents directly to and from object storage with presigned URLs.
     alternatives:
       - A separate fleet of block servers streams the bytes, isolated from the metadata API.
     hints:
@@ -130,14 +123,13 @@ points:
       explanation: A presigned URL is a bearer credential for one operation on one key. Keep it short-lived, and sign the block's checksum.
 
   - id: change-cursor
-    formerId: design.3
     stage: api
     weight: must
     term: sync cursor
-    text: Devices are notified that something changed, and then fetch all changes after their last sync cursor.
+    text: A device fetches only the changes after its last sync cursor.
     hints:
-      - Hundreds of millions of devices can't ask every second.
-      - Each device can remember how far it got.
+      - A device shouldn't have to compare every file.
+      - It can remember how far it got last time.
     advice: Pair notifications with a cursor, because a device must be able to catch up on anything that it missed.
     learn: [run event-sourcing/append-and-project, question polling-or-push]
     check:
@@ -153,11 +145,10 @@ points:
       explanation: The cursor decides what is fetched, so a lost notification only delays a change, and a repeated one is harmless.
 
   - id: metadata-and-blocks
-    formerId: design.2
     stage: data
     weight: must
     term: metadata database
-    text: Names, versions and block lists live in a metadata database, while the blocks live in object storage.
+    text: Names, folders and versions live in a metadata database, while the contents live in object storage.
     hints:
       - The two differ greatly in size.
       - One needs transactions and the other needs cheap capacity.
@@ -180,7 +171,7 @@ points:
     weight: should
     level: 4
     term: sharding by namespace
-    text: Use sharding by namespace for the metadata, where a namespace is a user's root or a shared folder, so that commits and listings stay on one shard.
+    text: Sharding by namespace, which is a user's root or a shared folder, keeps each commit and listing on one shard.
     hints:
       - Think about what is read and committed together.
       - A shared folder has more than one user.
@@ -199,7 +190,6 @@ points:
       explanation: Operations within a namespace are local. A move between namespaces needs a protocol that survives a failure halfway through.
 
   - id: content-addressed-blocks
-    formerId: design.1
     stage: design
     weight: must
     term: block-level sync
@@ -227,7 +217,7 @@ points:
     weight: should
     level: 4
     term: access control
-    text: Apply the folder's access control before serving or reusing a block, because knowing its hash proves nothing.
+    text: Apply access control before serving or reusing stored content, because knowing its hash proves nothing.
     hints:
       - Clients can lie about what they have.
       - Some stored content belongs to several people.
@@ -283,11 +273,10 @@ points:
       explanation: Polling load depends on the number of devices and not on the number of changes, so hold connections open.
 
   - id: conflicted-copy
-    formerId: dive.1
     stage: dive
     weight: must
     term: base version
-    text: Each commit names its base version, and if that is no longer the latest, both versions are kept as a conflict.
+    text: Each save names its base version, which reveals a conflict without relying on timestamps.
     alternatives:
       - Version vectors detect concurrent changes, and both siblings are kept.
     hints:
@@ -308,11 +297,10 @@ points:
       explanation: Ana creates version 8, which makes both other bases stale. No edit is lost, but someone has to merge three files.
 
   - id: blocks-before-commit
-    formerId: dive.2
     stage: dive
     weight: must
     term: atomic commit
-    text: Upload all of the blocks first and make an atomic commit of the new version last, so an interruption leaves the old file intact.
+    text: Upload the contents first and make an atomic commit of the new version last, so an interruption leaves the old file intact.
     hints:
       - Half a file is worse than the old one.
       - The order of the two writes matters.
@@ -331,7 +319,6 @@ points:
       explanation: This order turns a crash into wasted space rather than a broken file, so something must clean up abandoned uploads.
 
   - id: content-defined-chunking
-    formerId: dive.3
     stage: dive
     weight: should
     level: 4
@@ -356,14 +343,13 @@ points:
       explanation: Boundaries realign only where the bytes are the same as before. Chunk first, and then encrypt each chunk.
 
   - id: garbage-collection
-    formerId: dive.4
     stage: dive
     weight: should
     term: garbage collection
-    text: Garbage collection removes a block only when no file or retained version refers to it.
+    text: Garbage collection removes abandoned data only when no version or pending upload refers to it.
     hints:
-      - Other files may have the same content.
-      - Old versions and uploads in progress count too.
+      - An unfinished upload leaves data behind.
+      - Before you delete it, think about who else may need the same content.
     advice: Delete blocks by reference and after a delay, because shared blocks may still belong to other files.
     check:
       question: A collector scans for blocks that no retained version refers to, and then deletes them. After the scan marks block X, a client is told that X already exists, skips uploading it and commits a file that uses it. The deletion then runs. What is the result?
@@ -397,11 +383,10 @@ points:
       explanation: Last writer wins discards one of two concurrent edits even when the clocks are right.
 
   - id: replicated-metadata
-    formerId: failure.1
     stage: failure
     weight: must
     term: metadata replication
-    text: Metadata replication across zones completes before a save is acknowledged, because the blocks are useless without the metadata.
+    text: Metadata replication across zones completes before a save is acknowledged, because the contents are useless without it.
     hints:
       - Blocks have no names and no order of their own.
       - A copy that lags can miss the latest saves.
@@ -420,11 +405,10 @@ points:
       explanation: Synchronous replication gives up availability without a quorum, so the client must keep the edit and retry.
 
   - id: reconnect-storm
-    formerId: failure.2
     stage: failure
     weight: must
     term: backoff and jitter
-    text: After an outage, devices reconnect with backoff and jitter and ask only for what has changed.
+    text: After an outage, devices reconnect with backoff and jitter.
     hints:
       - Every device has been waiting.
       - They don't all need to be first.
@@ -443,11 +427,10 @@ points:
       explanation: Jitter spreads the work without removing it, so the window must be at least 100 million ÷ 200,000, or 500 seconds.
 
   - id: mass-change-recovery
-    formerId: failure.3
     stage: failure
     weight: should
     term: ransomware
-    text: Detect mass changes such as ransomware, and let users restore earlier versions.
+    text: Mass changes, whether from a bug or ransomware, can be undone by restoring earlier versions.
     hints:
       - Your service will faithfully spread the damage.
       - No person edits 10,000 files in a minute.
@@ -470,7 +453,7 @@ points:
     weight: should
     level: 5
     term: kill switch
-    text: Release the sync client in stages with a server-side kill switch, because a bug on users' machines can destroy data and is slow to recall.
+    text: Release the sync client in stages with a server-side kill switch, because a bug on users' machines is slow to recall.
     hints:
       - You can't roll back a laptop as you would a server.
       - The server still decides which commits to accept.
@@ -488,11 +471,10 @@ points:
       explanation: Sync spreads a bad client's damage beyond the rollout. A kill switch stops further harm, but repair needs version history.
 
   - id: conflict-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: conflicted copies
-    text: The main trade-off is that users resolve conflicted copies by hand, in return for offline editing that never loses work.
+    text: Both edits survive as conflicted copies, which people merge by hand.
     hints:
       - Think about two files with almost the same name.
       - Compare that with the alternatives.
@@ -510,7 +492,6 @@ points:
       explanation: If opaque files can be edited without coordination, some edits will conflict.
 
   - id: metadata-bottleneck
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: metadata and notification path
@@ -554,3 +535,110 @@ points:
         - option: One full read per year
           why: That is cheaper too, but so is a read every quarter, at $0.014 per month.
       explanation: The tier saves $0.019 per month, and a read costs $0.03. It pays only for blocks that are read less than about once in seven weeks.
+
+  - id: file-calls
+    stage: api
+    weight: should
+    term: file API
+    text: The file API has calls to upload, download and find out what has changed.
+    advice: Cover the receiving device as well as the one that saves.
+
+  - id: change-notifications
+    stage: design
+    weight: should
+    term: change notifications
+    text: Online devices get change notifications over a long poll or a WebSocket, instead of polling constantly.
+    advice: Work out what polling would cost, because almost no device has anything new.
+
+  - id: block-list
+    stage: dive
+    weight: should
+    term: list of blocks
+    text: A version is an ordered list of blocks, so other devices rebuild it mostly from data that they already have.
+    alternatives:
+      - Other devices apply the diff to their copy of the previous version.
+    advice: Explain how the receiver puts the file together, as well as what the sender skips.
+
+  - id: atomic-version-check
+    stage: dive
+    weight: should
+    term: compare-and-set
+    text: Checking and advancing the version is one atomic step, such as a compare-and-set, so simultaneous saves can't overwrite each other.
+    advice: Put the version check in the write itself.
+
+  - id: resumable-upload
+    stage: dive
+    weight: should
+    term: resumable upload
+    text: A resumable upload asks which pieces the server has, and sends only the rest.
+    advice: Make progress survive an interruption, or a large upload may never finish.
+
+  - id: deduplication
+    stage: dive
+    weight: should
+    term: deduplication
+    text: Deduplication by a hash of the content keeps one copy, which each user's metadata refers to.
+    hints:
+      - The names differ, but the bytes don't.
+      - Think about what could identify a file by its content alone.
+    advice: Store identical content once, because storage dominates the bill.
+
+  - id: existence-leak
+    stage: dive
+    weight: should
+    level: 4
+    term: side channel
+    text: Letting a stranger skip an upload is a side channel, which reveals that somebody stores that file.
+    advice: Ask what an attacker learns from a shortcut, even if they can download nothing.
+
+  - id: shed-reconnects
+    stage: failure
+    weight: should
+    level: 4
+    term: load shedding
+    text: The servers protect themselves with load shedding or rate limits while devices catch up.
+    advice: Don't depend only on well-behaved clients to recover from an outage.
+
+  - id: sync-lag
+    stage: failure
+    weight: should
+    term: sync lag
+    text: Alarms cover what users experience, such as failed saves and the sync lag between devices.
+    advice: Measure from one device to another, because healthy servers don't prove that files arrive.
+
+agenda:
+  api:
+    points: [file-calls, direct-upload, change-cursor]
+    pushback: A laptop with 5,000 files comes back after three weeks, and one 10 GB video has changed. Which calls does it make, and which servers do the bytes pass through?
+    answer: "`POST /uploads` returns presigned URLs for the contents, and `POST /commit` records a file's name, folder and new version. `GET /changes?cursor=` returns what has happened since the device last asked, with a new cursor. So the laptop learns about the video without comparing 5,000 files. `GET /files/{id}/versions/{n}` then gives it presigned download URLs. The bytes come straight from S3 and never pass through my API servers."
+  design:
+    points: [metadata-and-blocks, change-notifications, shard-by-namespace]
+    pushback: Twenty people share a folder, and one of them saves a file. With 500 TB of metadata, where does that write go, and how do the others hear within ten seconds?
+    answer: Contents go in S3, and metadata goes in PostgreSQL because it needs transactions. I key and shard files, versions and a journal of changes by namespace, which is a user's root or a shared folder. That save is therefore one transaction on the folder's shard, however many members it has. The journal feeds notification servers, where each online device holds a long poll. The devices wake up, read the journal after their cursors and download the change.
+  deepDives:
+    large-files:
+      points: [content-addressed-blocks, block-list, content-defined-chunking]
+      pushback: The edit inserts one byte at the very start of the file. How much gets uploaded, and how much does each of the other devices download?
+      answer: I split files into blocks of up to 4 MB, named by their hashes, and a version is an ordered list of those hashes. The device uploads only the new blocks, and the others download those and reuse the rest. With fixed cuts, that byte would shift every boundary and resend 50 GB. So I cut where a rolling hash of the content matches a pattern. The boundaries move with the bytes, and usually only one or two blocks travel.
+    conflicts:
+      points: [conflicted-copy, conflict-trade-off, atomic-version-check]
+      pushback: Their saves reach two different servers in the same millisecond, and one laptop's clock is a day fast. What ends up in the folder?
+      answer: Clocks play no part. Each save names the version that it started from, and the database moves from version 7 to 8 only if it's still 7, in one statement. One save succeeds, and the other gets a 409. That app keeps its work as a conflicted copy, and both files sync to everyone. A person has to merge them, since we don't understand the bytes, but nobody's work is lost.
+    interrupted-save:
+      points: [blocks-before-commit, resumable-upload, garbage-collection]
+      pushback: It had sent 30 of 50 GB. What happens to those bytes if it comes back in an hour, and if it never does?
+      answer: They see the old version. Blocks are uploaded under new names, so they overwrite nothing, and the commit comes last and switches the whole file at once. If the laptop returns, it asks which blocks are missing and sends the other 20 GB. If it doesn't, a garbage collector removes them after a grace period. It first checks atomically that no retained version or pending upload refers to them, since blocks can be shared.
+    duplicates:
+      points: [deduplication, authorize-blocks, existence-leak]
+      pushback: I've modified my client, and I claim to have a confidential document that I know only by its checksums. What can I get or learn from you?
+      answer: Blocks are named by their hashes, so I store one copy, and each user's file refers to it. But all thousand must upload it, because a device may skip only blocks that its user can already read. Otherwise a hash would work as a password, and even "we already have that" would reveal that someone stores the document. You're simply asked for the bytes, which we verify, so you get and learn nothing.
+  failure:
+    question: A data center fails one second after you've shown a file as synced. Is that file safe, and why?
+    points: [replicated-metadata, reconnect-storm, shed-reconnects]
+    pushback: Suppose that the service is down for an hour, and 100 million devices are waiting with edits. What happens in the first minute after you come back?
+    answer: It's safe. S3 keeps the contents in several zones, and the metadata commit reaches a standby in another zone before I acknowledge it. Both matter, because blocks are meaningless without their list. After an outage, devices reconnect with exponential backoff and jitter, and ask only for changes after their cursors. The API sheds the excess with `Retry-After`. That loses nothing, because the edits are still on the devices.
+  operations:
+    question: How do you know that sync is working for users, and how do you release a new desktop app safely?
+    points: [sync-lag, mass-change-recovery, client-rollout]
+    pushback: A release starts replacing people's files with empty ones, and every request returns 200. How do you stop it, and what about the files?
+    answer: I alarm on commit errors, missing blocks and the time from a commit to its arrival on other devices. Releases go out in stages, and I watch deletions and conflicts for each version. Thousands of rewrites in a minute pause that device's sync. I can't roll back a laptop, so a server-side kill switch stops the whole release from syncing. We keep 30 days of versions, so I then rewind the affected folders.

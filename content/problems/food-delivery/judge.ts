@@ -306,7 +306,10 @@ export default {
     'push notifications',
   ],
   deepDives: [
-    { question: 'Where do 40,000 locations per second go?', coverage: 'judged' },
+    {
+      question: 'Couriers send 40,000 location updates per second. How do you store and search them?',
+      coverage: 'judged',
+    },
     {
       question: 'When do you send for a courier, and which one?',
       coverage: 'not judged',
@@ -314,7 +317,8 @@ export default {
     },
     { question: 'How does an order get exactly one courier, and a courier one order?', coverage: 'judged' },
     {
-      question: "The restaurant's tablet is offline. How do you know that it got the order?",
+      question:
+        "Restaurants have old tablets on unreliable Wi-Fi. How do you make sure that an order isn't missed?",
       coverage: 'not judged',
     },
   ],

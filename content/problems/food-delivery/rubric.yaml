@@ -1,6 +1,5 @@
 points:
   - id: ask-parties
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask who can say no, because every refusal is a path in your order's life cycle.
 
   - id: ask-volume
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the dinner peak, because orders cluster around mealtimes.
 
   - id: ask-tracking
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: live tracking
@@ -38,7 +35,6 @@ points:
     advice: Ask about tracking, because it produces far more traffic than the orders do.
 
   - id: ask-payment
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: refund policy
@@ -50,7 +46,6 @@ points:
     advice: Ask when money moves, because that decides what each failure has to undo.
 
   - id: order-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -75,7 +70,6 @@ points:
     advice: Estimate both the rate and the number of open orders, because each open order needs state and timers.
 
   - id: location-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -97,7 +91,7 @@ points:
     stage: api
     weight: must
     term: per-role authorization
-    text: Each party has its own actions on an order, such as place, accept, pick up and deliver, and the server enforces per-role authorization.
+    text: Each party has its own actions, such as place, accept and deliver, and the server enforces per-role authorization.
     alternatives:
       - One status endpoint that validates each transition against the caller's role.
     hints:
@@ -120,7 +114,7 @@ points:
     stage: api
     weight: should
     term: WebSocket
-    text: Apps get live updates over a WebSocket or similar channel, and fetch the current state when they reconnect.
+    text: Apps get live updates over a WebSocket or a similar channel.
     alternatives:
       - Poll a cheap tracking endpoint every few seconds while the map is open.
     hints:
@@ -143,11 +137,10 @@ points:
       explanation: Subscribe first and then fetch, using a version number to discard whichever state is older.
 
   - id: state-machine
-    formerId: design.1
     stage: data
     weight: must
     term: state machine
-    text: An order is a state machine that the three parties advance, and every transition is stored.
+    text: An order is a stored state machine, which allows each action only from certain states.
     hints:
       - Start with "placed".
       - Ask whose button leads to the next stage.
@@ -165,7 +158,6 @@ points:
       explanation: A guarded transition on one record gives the race exactly one winner.
 
   - id: location-store
-    formerId: design.2
     stage: data
     weight: must
     learn: [lesson geospatial]
@@ -190,7 +182,6 @@ points:
       explanation: The data rebuilds itself within one reporting interval, which is why it needs no durable storage.
 
   - id: events
-    formerId: design.3
     stage: design
     weight: must
     term: order events
@@ -217,7 +208,6 @@ points:
       explanation: Deduplication doesn't fix reordering. Comparing versions rejects both repeats and stale events.
 
   - id: cached-menus
-    formerId: design.4
     stage: design
     weight: should
     term: menu caching
@@ -286,11 +276,10 @@ points:
       explanation: For a live view, freshness matters and completeness doesn't.
 
   - id: timed-offers
-    formerId: dive.1
     stage: dive
     weight: must
     term: dispatch timing
-    text: Dispatch timing ensures that the courier arrives when the food is ready, and each offer expires and moves to the next courier.
+    text: Dispatch timing works backward from when the food will be ready, so that neither the courier nor the meal waits long.
     alternatives:
       - Run a batch assignment every few seconds that uses ready times, and return unanswered offers to the next batch.
     hints:
@@ -310,7 +299,6 @@ points:
       explanation: "Work backward from the ready time: 20 − 5 − 2 = 13 minutes."
 
   - id: single-assignment
-    formerId: dive.2
     stage: dive
     weight: must
     term: conditional write
@@ -336,7 +324,6 @@ points:
       explanation: The condition gives each order one courier. Giving each courier one order takes a condition on her record in the same transaction.
 
   - id: stale-actions
-    formerId: dive.3
     stage: dive
     weight: should
     term: idempotent actions
@@ -360,11 +347,10 @@ points:
       explanation: A state check isn't enough when a state can recur. Tie each action to the specific assignment or version that it was meant for.
 
   - id: saga
-    formerId: dive.4
     stage: dive
     weight: should
     term: saga
-    text: Payment, restaurant and courier form a saga in which each step has a compensation.
+    text: The order and its payment form a saga, in which a cancellation is compensated by a void or a refund.
     hints:
       - Some people have already done their part.
       - Giving money back is a step too.
@@ -424,7 +410,6 @@ points:
       explanation: An expired lock doesn't stop its former holder. A condition or fencing token does.
 
   - id: state-timeouts
-    formerId: failure.1
     stage: failure
     weight: must
     term: state timeouts
@@ -448,7 +433,6 @@ points:
       explanation: A timeout is one more transition that races with the others, so it must be conditional on the state that it timed out.
 
   - id: tracking-isolated
-    formerId: failure.2
     stage: failure
     weight: must
     term: fault isolation
@@ -472,7 +456,6 @@ points:
       explanation: By Little's law, 150 × 2 calls are waiting. Isolation needs a cap on tracking's concurrency as well as a timeout.
 
   - id: city-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: per-city monitoring
@@ -526,7 +509,7 @@ points:
     weight: should
     level: 5
     term: independent cells
-    text: Groups of cities run in independent cells, and changes reach one cell at a time and outside meal hours.
+    text: Changes reach a few cities at a time, ideally in independent cells, so a bad one can't stop every delivery.
     hints:
       - Cities hardly share anything.
       - Both the infrastructure and the rollout can follow that boundary.
@@ -547,7 +530,6 @@ points:
       explanation: Configuration that changes everywhere at once bypasses the isolation between cells.
 
   - id: weakest-part
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: weakest point
@@ -570,7 +552,6 @@ points:
       explanation: When demand exceeds physical capacity, only admission control or more supply stops the backlog.
 
   - id: trade-off
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: consistency trade-off
@@ -598,7 +579,7 @@ points:
     weight: should
     level: 5
     term: switchback experiments
-    text: Dispatch evolves behind a stable interface and is evaluated with simulation and switchback experiments, because orders share couriers.
+    text: Dispatch changes are evaluated on whole areas, as in switchback experiments, because orders share couriers.
     hints:
       - Orders in a city aren't independent.
       - A courier who takes one order can't take another.
@@ -614,3 +595,103 @@ points:
         - option: Each period has both algorithms making offers at the same time
           why: Only one runs at a time. It is their effects that overlap.
       explanation: Effects carry over between periods, so make periods much longer than a delivery, or discard the start of each.
+
+  - id: idempotent-order
+    stage: api
+    weight: should
+    term: idempotency key
+    text: Placing an order carries an idempotency key, so a retry doesn't create a second one.
+    advice: Give every call that spends money a key that stays the same across retries.
+
+  - id: rank-by-eta
+    stage: dive
+    weight: should
+    term: travel time
+    text: Nearby free couriers are ranked by travel time, not just by distance.
+    advice: Use distance to find candidates, and routes to choose among them.
+
+  - id: offer-expiration
+    stage: dive
+    weight: should
+    term: unanswered offer
+    text: An unanswered offer expires, and the order goes to other couriers.
+    advice: Leave time in the plan for couriers who decline or never answer.
+
+  - id: disposable-positions
+    stage: dive
+    weight: should
+    term: latest position
+    text: "Only the latest position matters, so it needs no durable write: the next reports replace whatever is lost."
+    advice: Ask how long data stays useful before you pay to make it durable.
+
+  - id: courier-guard
+    stage: dive
+    weight: should
+    level: 4
+    term: guard on the courier
+    text: An atomic guard on the courier, such as a unique index or a row in the same transaction, stops one courier from taking two orders.
+    alternatives:
+      - One dispatcher owns each courier and makes their assignments in order.
+    advice: Make competing requests collide on the courier, because two orders are different rows.
+
+  - id: accept-retry
+    stage: dive
+    weight: should
+    level: 4
+    term: retried accept
+    text: A retried accept succeeds if that courier already has the order.
+    advice: Check who won before you tell a courier that an order is taken.
+
+  - id: tablet-ack
+    stage: dive
+    weight: should
+    term: acknowledgment
+    text: Without an acknowledgment from the restaurant in time, the system escalates, such as by phoning and then canceling.
+    hints:
+      - Sending a message doesn't mean that anyone saw it.
+      - Decide how long the customer should wait.
+    advice: Treat an order as unseen until the restaurant says otherwise.
+
+  - id: fetch-on-reconnect
+    stage: dive
+    weight: should
+    term: open orders
+    text: The tablet fetches its open orders when it reconnects, or polls for them, so a missed message loses nothing.
+    advice: Treat a push as a hint, and keep the truth on the server.
+
+agenda:
+  api:
+    points: [role-endpoints, live-channel, idempotent-order]
+    pushback: A customer's order times out, so they tap the button again. Later, a courier who has nothing to do with it tries to mark it delivered. What does each call return?
+    answer: Customers read a menu, call `POST /orders` with their items and can cancel. That call has an idempotency key, so the second tap returns the same order. Restaurants accept, reject, start and mark it ready, and couriers accept an offer, pick up and deliver. Each is a named action for which the server checks the caller, so the unrelated courier gets a 403. A WebSocket carries locations up, and offers, status changes and positions down.
+  design:
+    points: [state-machine, events, saga]
+    pushback: The customer cancels in the same second that the kitchen starts cooking. Who wins, how does everyone find out, and what happens to the money?
+    answer: An order service keeps each order as a state machine in a relational database, keyed by order ID, since 170 orders per second fit on one. Each transition commits with an event, which drives payments, dispatch and the gateways that update the apps. We authorize the card at ordering and capture on acceptance. Canceling and starting to cook both require the order to still be in its earlier state, so the first commit wins. If that's the cancellation, its event tells the kitchen and triggers a refund.
+  deepDives:
+    dispatch:
+      points: [timed-offers, rank-by-eta, offer-expiration]
+      pushback: Cooking takes 20 minutes. The closest courier is across a river, and the next three ignore their phones. Does the food still leave on time?
+      answer: I work backward from the ready time. With 20 minutes of cooking and a six-minute ride, I start at minute 11, which leaves three minutes for offers. I rank nearby free couriers by travel time, so the one across the river drops down the list. Each offer expires after 30 seconds and moves on. Three ignored offers cost 90 seconds, which fits. When couriers are scarce I start earlier, and I broadcast orders that are already late.
+    locations:
+      points: [location-store, partition-by-city, disposable-positions]
+      pushback: The machine that holds Chicago's positions dies during dinner. What have you lost, and who is affected?
+      answer: I keep only each courier's latest position, about 20 MB in all, in a Redis geospatial index, away from the orders. A search for nearby couriers reads a few small ranges and ignores old timestamps. Deliveries never leave a metro area, so I partition by city, and only the cities on that machine notice. I lose nothing of value, because its replacement is full again after five seconds of reports.
+    assignment:
+      points: [single-assignment, courier-guard, accept-retry]
+      pushback: Ana accepts two different orders at the same instant, on two servers. Both replies are lost, so her phone sends both again. What is she told?
+      answer: Accepting is one conditional write, which succeeds only if the order has no courier and the offer is still current. That doesn't stop Ana, because her two orders are different rows. So I add a unique index on the courier of active orders, and her second assignment fails. On a retry, I look at who has the order before refusing. She hears that the first is hers and that she can't have the second.
+    offline-tablet:
+      points: [tablet-ack, fetch-on-reconnect, stale-actions]
+      pushback: A cook taps Accept just as the Wi-Fi drops. The tablet sends it 15 minutes later, after the customer has canceled. What happens?
+      answer: I push the order and require an acknowledgment. The tablet also fetches its open orders whenever it reconnects, and polls slowly as a backstop. After about a minute of silence, we phone the restaurant, and a few minutes later we cancel. The late accept is checked against the order's current state and refused. Nothing has been cooked, because the tablet shows an order as accepted only after the server agrees.
+  failure:
+    question: At 7:30 p.m., live tracking goes down, and 200,000 couriers' apps lose contact with it. What still works, and how do you recover?
+    points: [tracking-isolated, reconnect-storm, state-timeouts]
+    pushback: When it comes back, one courier who was on the way to a pickup never reappears, and nobody reports it. What happens to that order?
+    answer: Deliveries continue, because actions on an order use ordinary HTTPS and a separate database. Customers see the status without a map, and dispatch uses the last known zones. Apps reconnect with backoff and jitter, so they don't overwhelm the gateways. Every order stores a deadline for its next step, and a worker looks for overdue ones. It replaces the missing courier, and if nobody can come, we cancel and refund.
+  operations:
+    question: What do you watch during dinner, and how do you ship changes without putting it at risk?
+    points: [city-metrics, city-cells, dispatch-experiments]
+    pushback: A team tried a new matching algorithm on a random half of Chicago's orders, and those arrived two minutes sooner. Do you roll it out?
+    answer: I watch delivery time, time to assign and the age of orders in each state, per city, since national numbers hide a local outage. Groups of cities run in separate cells, and changes reach one at a time, outside meal hours. I wouldn't trust that test, because both halves share couriers, and the new algorithm may just have taken the best ones. I'd alternate the whole city between the two algorithms and compare those periods.

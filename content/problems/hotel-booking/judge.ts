@@ -231,8 +231,16 @@ const hotelBooking = {
   notJudged: ['search', 'stays of several nights', 'prices', 'cancellation'],
   deepDives: [
     { question: 'Two guests want the last room. What stops both from getting it?', coverage: 'judged' },
-    { question: 'The guest pays just as the hold expires. What happens?', coverage: 'judged' },
-    { question: 'How do you search by dates without overloading the index?', coverage: 'not judged' },
+    {
+      question:
+        'A guest may take ten minutes to pay, or just walk away. What happens to the room in the meantime?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'How do you answer 15,000 searches per second by place and dates, when availability and prices change all day?',
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

@@ -136,7 +136,7 @@ points:
     stage: api
     weight: should
     term: price quote
-    text: Search takes a place, dates and filters, and booking refers to a price quote that the server verifies.
+    text: Booking refers to a price quote, or an expected total, that the server verifies.
     hints:
       - Rates change while the guest is deciding.
       - Neither the browser nor the search result is authoritative.
@@ -334,6 +334,7 @@ points:
     alternatives:
       - Serializable transactions with retries.
       - A unique or exclusion constraint on room and night.
+      - Lock the rows with SELECT FOR UPDATE, or check a version when writing.
     hints:
       - Checking and then writing leaves a gap.
       - The database can do both at once.
@@ -404,10 +405,10 @@ points:
     weight: should
     level: 4
     term: overbooking
-    text: Deliberate overbooking raises the sellable limit and leaves the concurrency control unchanged.
+    text: Deliberate overbooking just raises the sellable limit for that night.
     hints:
-      - There is still a limit.
-      - Only one number has to change.
+      - A hotel that oversells still has a limit.
+      - The number that it sells needn't be the number that it has.
     advice: Treat overbooking as data, because a chosen margin is very different from an uncontrolled race.
     check:
       question: A hotel with 100 rooms overbooks to a limit of 110, and a booking succeeds only if reserved < limit. With 108 reserved, the manager lowers the limit to 105. How many guests must cancel before another booking succeeds?
@@ -466,7 +467,7 @@ points:
     stage: failure
     weight: must
     term: reconciliation
-    text: Payments are retried with the same key, and reconciliation confirms or refunds any booking that a crash left unfinished.
+    text: Reconciliation with the payment provider confirms or refunds any booking that a crash left unfinished.
     hints:
       - No transaction covers both systems.
       - Something has to come back to unfinished bookings.
@@ -514,7 +515,7 @@ points:
     stage: failure
     weight: should
     term: index lag
-    text: Beyond errors and latency, monitor index lag, bookings that fail as sold out, and any oversold night.
+    text: Monitor signs of stale search results, such as index lag or bookings that fail as sold out.
     hints:
       - Stale answers still return 200.
       - Guests find out at the next step.
@@ -589,7 +590,7 @@ points:
     stage: wrap
     weight: must
     term: consistency trade-off
-    text: "States the consistency trade-off: search is eventually consistent and booking is strongly consistent, so a listed room is sometimes gone."
+    text: The consistency trade-off lets search be briefly stale, because booking checks the true availability.
     hints:
       - Compare what search shows with what booking knows.
       - Name the benefit and the price.
@@ -656,3 +657,81 @@ points:
         - option: Apply live changes during the build, and let snapshot rows overwrite them
           why: Older snapshot rows would replace newer data.
       explanation: A snapshot plus every change since its position gives a complete copy.
+
+  - id: booking-calls
+    stage: api
+    weight: should
+    term: booking API
+    text: The booking API has calls to search by place and dates, see a hotel's rooms, reserve and cancel.
+    advice: Follow one traveler from the search to a cancellation, and name each call.
+
+  - id: overlapping-stays
+    stage: dive
+    weight: should
+    level: 4
+    term: deadlock
+    text: Overlapping stays can conflict or deadlock, so nights are taken in date order, or the aborted transaction is retried.
+    advice: Whenever a transaction locks several rows, say in which order.
+
+  - id: confirm-or-expire
+    stage: dive
+    weight: should
+    level: 4
+    term: conditional confirmation
+    text: A conditional confirmation succeeds only if the room is still the guest's, so a late payment can't oversell it.
+    advice: Check again in the write that confirms, because anything can change during a slow call.
+
+  - id: return-payment
+    stage: dive
+    weight: should
+    term: void or refund
+    text: A guest who loses the room gets a void or refund automatically.
+    advice: Say what happens to the money on every path that ends without a booking.
+
+  - id: staleness-budget
+    stage: dive
+    weight: should
+    level: 4
+    term: staleness budget
+    text: Every delay, such as indexing lag plus a cache's TTL, fits within one staleness budget of a minute.
+    advice: Add up the delays of all the copies between a booking and a search result.
+
+  - id: inventory-audit
+    stage: failure
+    weight: should
+    term: inventory audit
+    text: A regular inventory audit compares availability with the reservations, to catch oversold nights and rooms that were never released.
+    advice: Check your most important invariant in production, because breaking it raises no error.
+
+agenda:
+  api:
+    points: [booking-calls, idempotent-booking, price-quote]
+    pushback: A guest sees $400, and the hotel raises it to $450 while they fill in the form. Then they double-click Book. What do they end up with?
+    answer: "`GET /hotels` takes a place, dates and filters, and `GET /hotels/{id}/rooms` returns room types, each with a total and a quote ID. `POST /reservations` takes that quote, and further calls pay and cancel. The server checks the quote against current rates, so this guest gets a 409 and is asked to confirm $450. The app creates the reservation ID when the form opens, which makes it an idempotency key, so a double click never books twice."
+  design:
+    points: [inventory-rows, relational-store, separate-search, overbooking]
+    pushback: A hotel has 20 king rooms, but it expects no-shows and wants to sell 22, on Saturday only. Which records change?
+    answer: Searches outnumber bookings 200 to one, so a search service has its own index and can't slow them down. The booking service uses one relational database, which easily takes 75 bookings per second and changes a reservation and its inventory in one transaction. Reservations are keyed by ID. Inventory has a row per hotel, room type and night, with the price and the numbers sellable and reserved. That hotel sets Saturday's sellable count to 22, and nothing else changes.
+  deepDives:
+    last-room:
+      points: [last-room, all-nights, overlapping-stays]
+      pushback: One wants Thursday through Saturday night, and the other Friday through Sunday night, with one room left each night. Could each get part of a stay, or wait on the other forever?
+      answer: "A transaction alone isn't enough, because at Read Committed both can read that a room is free. I put the check in the update: add one to each night where reserved is below sellable. The second guest waits, and is tested against the new count. If fewer rows change than the stay has nights, I roll back, so nobody gets part of a stay. Overlapping stays can deadlock, so I retry the aborted one, and take nights in date order if that's common."
+    slow-payment:
+      points: [expiring-hold, confirm-or-expire, return-payment]
+      pushback: They press Pay with one second left, the provider takes three seconds, and another guest is trying to book that room. Who gets it, and who is charged?
+      answer: I commit a hold with a ten-minute deadline, so no lock stays open, and a sweeper returns the nights of overdue holds. To pay, I authorize the card, confirm and only then capture. Confirming and expiring both require the status to still be held, so exactly one wins. If the sweeper wins, I try to hold the nights again. If the other guest has taken them, I void the authorization, and the first guest pays nothing.
+    search:
+      points: [index-updates, cache-searches, trade-off, staleness-budget]
+      pushback: A hotel's last room sells, and the server that sold it crashes right after the commit. Results may be a minute old at most. When does the hotel disappear from them?
+      answer: "I index a summary of each room type: its location, open nights and lowest rates. Most bookings don't change that, and I compute exact totals only for the top hundred results. Popular searches are cached for 30 seconds. Changes reach the index from the database's log, so the crash can't skip one. Indexing gets the other 30 seconds, so the hotel disappears within a minute. Anyone who picks it sooner is refused, because booking checks the database."
+  failure:
+    question: The database server that takes bookings dies while dozens of guests are in the middle of paying. What happens to their bookings and their money?
+    points: [database-failover, payment-recovery, search-outage]
+    pushback: An hour later, whatever serves your searches goes down, with 15,000 per second still arriving. Where do they go, and can people still book?
+    answer: A synchronous standby in another zone takes over, so bookings pause for a minute or two, and no confirmed one is lost. Payments are retried with the same key, and reconciliation asks the provider about each unfinished booking and confirms, releases or refunds it. When search fails, I serve expired cache entries and refuse the other searches. They never fall back to the booking database, so anyone who has found a room can still book it.
+  operations:
+    question: Every request is fast and returns without a server error. What could still be wrong, and how would you find out?
+    points: [monitoring, inventory-audit, rebuild-index]
+    pushback: A bug has left search with the wrong availability for a tenth of the hotels, and you don't know which. How do you repair that without taking search down?
+    answer: Search could be stale, so I watch index lag, the share of bookings refused as sold out and bookings per minute. The counts could be wrong too, so a job compares them with the reservations and alarms on any oversold night. The index is derived data, so I don't need to know which hotels are affected. I fix the bug, build a new index beside the live one from a snapshot and the change log, and swap it in.

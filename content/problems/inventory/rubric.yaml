@@ -188,6 +188,8 @@ points:
     weight: must
     term: cached availability
     text: Product pages use cached availability, while reservations go to the source of truth.
+    alternatives:
+      - Pages read from replicas, and reservations go to the primary.
     hints:
       - Most requests only look.
       - A stale badge is cheaper than a broken promise.
@@ -327,6 +329,8 @@ points:
     level: 4
     term: hot SKU
     text: A hot SKU's units are split into buckets or allocated in batches to get past one row's limit.
+    alternatives:
+      - An in-memory gate or a queue limits what reaches the row, while the database still decides.
     hints:
       - Writes to a row take turns.
       - Units are interchangeable.
@@ -417,10 +421,10 @@ points:
     stage: failure
     weight: must
     term: cycle count reconciliation
-    text: A cycle count reconciliation corrects the records when they drift from the shelves.
+    text: Cycle count reconciliation corrects the records as of the time of the count, without undoing later movements.
     hints:
-      - Software can be right and still not match the world.
-      - Stock keeps moving during a count.
+      - A count describes a moment that has already passed.
+      - Compare it with what the records said at that moment.
     advice: Apply a count as a difference, because stock moves while the result is on its way.
     check:
       question: At 10:00, the records show 20 units and a worker counts 18. At 10:05, 5 units ship and are recorded. The count is uploaded at 10:10. What should be on hand?
@@ -440,6 +444,8 @@ points:
     level: 5
     term: home Region
     text: Each stock record has one home Region, so a partition cannot sell a unit twice.
+    alternatives:
+      - Commit through consensus across Regions, so the side without a majority refuses.
     hints:
       - Replication lags.
       - Each unit is in exactly one building.
@@ -540,3 +546,80 @@ points:
         - option: Neither of them
           why: Books earn $7.50 on average.
       explanation: The break-even error rate is 20%, so the policy should differ by product.
+
+  - id: stock-calls
+    stage: api
+    weight: should
+    term: stock movements
+    text: Other calls let pages check availability and warehouses report stock movements.
+    advice: List every kind of caller before you list the calls.
+
+  - id: row-limit
+    stage: dive
+    weight: should
+    term: row contention
+    text: Updates to one record take turns, so row contention sets a limit that more servers or sharding by SKU can't raise.
+    advice: Divide one second by the time for which a commit holds the row.
+
+  - id: last-units
+    stage: dive
+    weight: should
+    level: 4
+    term: last units
+    text: The last units are neither oversold nor stranded, such as by merging leftover buckets or filling part of a batch.
+    advice: Follow your fix for contention through to the moment when the product sells out.
+
+  - id: atomic-apply
+    stage: dive
+    weight: should
+    level: 4
+    term: same transaction
+    text: An event's ID is recorded in the same transaction as its stock change, so a crash can't separate them.
+    advice: Commit the evidence that you applied an event together with its effect.
+
+  - id: synchronous-standby
+    stage: failure
+    weight: should
+    term: synchronous replication
+    text: Synchronous replication to another zone means that a failover forgets no acknowledged reservation.
+    advice: Say what the replica has when you acknowledge, because a forgotten reservation is sold again.
+
+  - id: accuracy-alarms
+    stage: failure
+    weight: should
+    term: accuracy alarms
+    text: Accuracy alarms watch for signs of wrong counts, such as empty shelves at picking, overdue holds or a lagging warehouse feed.
+    advice: Monitor whether the numbers are true, because a wrong count raises no error.
+
+agenda:
+  api:
+    points: [reservation-api, stock-calls, idempotent-reserve]
+    pushback: Checkout asks for two units, times out and asks again. Then the customer's card is declined. Which calls are made, and how many units are taken after each?
+    answer: Pages call `GET /availability` with SKUs and a ZIP code, and warehouses post events such as receipts and shipments. Checkout calls `POST /reservations` with its lines, gets an ID or a 409 for sold out, and later confirms or releases it. The order ID is the idempotency key, so the retry returns the original reservation, and only two units are held. After the decline, checkout calls release, and both go back on sale.
+  design:
+    points: [stock-record, read-path, sourcing]
+    pushback: A customer in Seattle orders three items. Two nearby warehouses each have some of them, and a distant one has all three. Which records change?
+    answer: Current stock is only 50 GB, so I use a relational database with a row per SKU and warehouse, holding on-hand and reserved quantities. We sell the difference. Pages read a cache fed by the database's changes, while reservations and warehouse events go to the primary. I rank the warehouses that have stock and can deliver on time by total cost. The distant one often wins by saving a package, so I record three holds and raise reserved on its three rows.
+  deepDives:
+    last-unit:
+      points: [conditional-update, hold-expiry, multi-item]
+      pushback: The losing order also has two other items, both in stock. The winner goes quiet, and then confirms just as their ten minutes run out. What happens to all of those units?
+      answer: One conditional update raises reserved only if enough units are available, and the hold commits with it. The second order waits for the row lock and then fails the condition. I reserve each line separately, so I release the loser's other two items. A sweeper expires abandoned holds. Confirming and expiring both require the hold to still be active, so only one succeeds, and the unit returns only if expiring did. Checkout then has to reserve again.
+    hot-sku:
+      points: [row-limit, hot-sku, last-units]
+      pushback: Now five units are left, and the orders are still coming at that rate. Do you sell exactly five?
+      answer: At 2 ms per commit, one row takes at most 500 updates per second, however large the machine is. Before the deal, I divide the units among 12 rows, and each request picks one at random. No bucket can go below zero, so I never sell six. A request that finds an empty bucket tries a couple of others, and a job merges the leftovers, so all five sell. For unplanned spikes, I'd batch many orders into one commit.
+    warehouse-feed:
+      points: [warehouse-events, atomic-apply, reconciliation]
+      pushback: One event says that a worker counted 38 units at 9:00, when your records said 40. You've already recorded five more as shipped since then. What is the stock now?
+      answer: I record each event under the warehouse's own event number, in the same transaction as the stock change. A repeat violates that key and changes nothing, and a gap in the numbers shows that something is missing. The stock is 33. Setting it to 38 would bring back the five that shipped, so I compare the count with our records for 9:00 and subtract the difference of two from the current 35.
+  failure:
+    question: The database server that holds your stock counts dies at the peak. What do shoppers see, and can a unit be sold twice?
+    points: [synchronous-standby, consistency-choice, region-ownership]
+    pushback: Next year we run in two Regions, and the link between them fails. A customer on each side wants the same last unit. What happens?
+    answer: Shoppers keep browsing from the cache, but reservations pause until a standby in another zone takes over. I'd rather refuse a sale briefly than guess. The standby is synchronous, so it has every acknowledged reservation, and nothing sells twice. With two Regions, each warehouse's rows have one home Region, because last-writer-wins replication would lose decrements. The customer on that side gets the unit, and the other is refused.
+  operations:
+    question: How do you know in production that your counts are right, and how do you investigate one that isn't?
+    points: [accuracy-alarms, ledger, safety-stock]
+    pushback: The software checks out, but one product keeps getting stolen, and we cancel 2% of its orders. What would you change, and what does that cost us?
+    answer: I alarm on short picks, where a worker finds an empty shelf, and on overdue holds and feed lag. Every change commits to an append-only ledger with its reason and actor, so I can check and explain any balance. No database can see a theft, so I'd keep a few units of that product off sale as safety stock. That loses some sales, so I set it per product, weighing a lost sale against a cancellation.

@@ -228,7 +228,11 @@ const jobScheduler = {
     'the history of runs',
   ],
   deepDives: [
-    { question: 'How do you find 300,000 due jobs at midnight?', coverage: 'judged' },
+    {
+      question:
+        'At midnight, 300,000 jobs come due. How do you find them and start them all within a minute?',
+      coverage: 'judged',
+    },
     {
       question: 'A worker dies in the middle of a job. What happens?',
       coverage: 'partly judged',

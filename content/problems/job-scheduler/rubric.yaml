@@ -1,6 +1,5 @@
 points:
   - id: ask-timing
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask about precision and duration, because they set the polling interval and the way that you detect failures.
 
   - id: ask-guarantee
-    formerId: clarify.2
     stage: clarify
     weight: must
     term: execution guarantee
@@ -26,7 +24,6 @@ points:
     learn: [question exactly-once-consumer]
 
   - id: ask-recurrence
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: time zone
@@ -38,7 +35,6 @@ points:
     advice: Ask about time zones and missed runs, because they cause most surprises with recurring jobs.
 
   - id: ask-tenants
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: tenant isolation
@@ -50,7 +46,6 @@ points:
     advice: Ask what a job is and who shares the system, because other people's code needs isolation and quotas.
 
   - id: average-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Convert the daily total to a rate, because every other estimate builds on it.
 
   - id: peak-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -88,7 +82,6 @@ points:
     advice: Estimate the peak separately, because people schedule jobs at round times.
 
   - id: concurrency
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: Little's law
@@ -110,7 +103,7 @@ points:
     stage: api
     weight: should
     term: time-zone-aware schedule
-    text: The API takes a time-zone-aware schedule, a cron expression with a named time zone, so that local schedules survive daylight saving changes.
+    text: A time-zone-aware schedule names its time zone, so that local times survive daylight saving changes.
     hints:
       - Teams mean their own local time.
       - The distance from UTC changes twice a year.
@@ -128,7 +121,6 @@ points:
       explanation: A named time zone still needs a policy for local times that repeat or don't exist.
 
   - id: run-id
-    formerId: dive.4
     stage: api
     weight: should
     term: at-least-once execution
@@ -151,13 +143,13 @@ points:
       explanation: The key must be the same for all attempts of one run and different for the next run.
 
   - id: time-buckets
-    formerId: design.3
     stage: data
     weight: must
     term: sharded time buckets
     text: Use sharded time buckets to index due jobs, so that they are cheap to find and midnight is not one hot partition.
     alternatives:
       - Jobs are hashed to shards, and each shard keeps a timing wheel that is rebuilt from the database.
+      - Shard by job ID, with an index on the next run time in each shard.
     hints:
       - You can't read every job each time.
       - The time alone would put all of midnight under one key.
@@ -179,7 +171,7 @@ points:
     stage: data
     weight: should
     term: run record
-    text: Store a job's definition separately from its runs, with one run record for each that is keyed by job and scheduled time.
+    text: A job's definition is stored separately from its runs, each of which has a run record.
     hints:
       - A recurring job is defined once and happens many times.
       - Two occurrences can be in different states at once.
@@ -197,7 +189,6 @@ points:
       explanation: A run record prevents duplicates only while it exists, so keep it longer than any possible delay.
 
   - id: separate-scheduling
-    formerId: design.1
     stage: design
     weight: must
     term: next run time
@@ -219,7 +210,6 @@ points:
       explanation: Compute the next run time from the schedule, or every delay adds to the drift.
 
   - id: ready-queue
-    formerId: design.2
     stage: design
     weight: must
     term: durable queue
@@ -244,12 +234,11 @@ points:
       explanation: The jobs run in three waves, which start at 0, 10 and 20 seconds.
 
   - id: tenant-fairness
-    formerId: design.4
     stage: design
     weight: should
     level: 4
     term: per-team quotas
-    text: Set per-team quotas, and keep long and short jobs in separate queues so that neither can block the rest.
+    text: Per-team quotas cap how many jobs are running at once, and not only how fast they start.
     hints:
       - A single queue is served in order.
       - No one should be able to take every slot.
@@ -287,13 +276,13 @@ points:
       explanation: A scheduler knows its future load, so it can scale ahead of it.
 
   - id: claim-run
-    formerId: dive.1
     stage: dive
     weight: must
     term: conditional write
     text: A scheduler claims each due run with a conditional write, so only one of several schedulers wins.
     alternatives:
       - Each shard has one scheduler that holds a lease, and its writes are fenced.
+      - Lock the due rows with SKIP LOCKED, or insert each run under a unique key.
     hints:
       - They can all see the same row.
       - Only one of them should succeed in changing it.
@@ -312,7 +301,6 @@ points:
       explanation: The status returned to its old value, so a claim has to name the specific occurrence or a version.
 
   - id: worker-lease
-    formerId: dive.2
     stage: dive
     weight: must
     term: lease
@@ -335,7 +323,6 @@ points:
       explanation: Recovery time depends on the lease and its renewals, not on the length of the job.
 
   - id: fencing-token
-    formerId: dive.3
     stage: dive
     weight: must
     level: 4
@@ -364,6 +351,9 @@ points:
     level: 4
     term: outbox
     text: Treat claimed runs as an outbox and resend any that never started, so that a crash before enqueuing loses nothing.
+    alternatives:
+      - Queue the run first and advance the schedule afterward, accepting a duplicate.
+      - The table is the queue, so there is no second write to lose.
     hints:
       - Dispatching writes to two systems.
       - The database still shows what should have happened.
@@ -420,7 +410,6 @@ points:
       explanation: An election decides who should act, but only a conditional or fenced write stops a former leader.
 
   - id: dead-letter
-    formerId: failure.1
     stage: failure
     weight: must
     term: dead-letter queue
@@ -443,11 +432,10 @@ points:
       explanation: The count must be recorded outside the worker before the job starts.
 
   - id: catch-up
-    formerId: failure.2
     stage: failure
     weight: must
     term: backlog
-    text: After an outage, drain the backlog at a limited rate and run each recurring job once, not once per missed occurrence.
+    text: After an outage, the backlog drains at a limited rate, so that recovery doesn't cause another overload.
     hints:
       - Hundreds of thousands of jobs are late.
       - A job that runs every minute has missed ten runs.
@@ -466,7 +454,6 @@ points:
       explanation: Only the spare 400 starts per second reduce the backlog, so it takes 900 seconds.
 
   - id: scheduling-lag
-    formerId: failure.3
     stage: failure
     weight: must
     term: scheduling lag
@@ -512,7 +499,6 @@ points:
       explanation: Cells contain a bad input only if failover doesn't carry it across their boundaries.
 
   - id: weakest-point
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: long-running jobs
@@ -536,7 +522,6 @@ points:
       explanation: Retrying from the start works only for jobs that are short compared with the time between interruptions.
 
   - id: duplicates-trade-off
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: duplicate runs
@@ -578,3 +563,118 @@ points:
         - option: 50,000
           why: That is what a one-minute window needs.
       explanation: 300,000 jobs over 600 seconds is 500 per second, and each runs for 10 seconds.
+
+  - id: job-calls
+    stage: api
+    weight: should
+    term: job API
+    text: The job API creates a one-time or recurring job, pauses or cancels it, and lists its runs.
+    advice: Cover a job's whole life, including how its owner sees what happened.
+
+  - id: clock-changes
+    stage: api
+    weight: should
+    level: 4
+    term: local time
+    text: The contract says what happens to a local time that is skipped or occurs twice.
+    advice: Define both clock changes, or a daily job will miss or repeat a run each year.
+
+  - id: scale-ahead
+    stage: dive
+    weight: should
+    level: 4
+    term: ahead of the peak
+    text: Workers are added ahead of the peak, from the known schedule, because reactive scaling is too slow.
+    advice: Use the fact that a scheduler knows its future load.
+
+  - id: separate-backlogs
+    stage: dive
+    weight: should
+    term: own backlog
+    text: A team's excess waits in its own backlog, or is refused, so other teams don't queue behind it.
+    advice: Work out how long everyone else would wait in a single queue.
+
+  - id: duration-pools
+    stage: dive
+    weight: should
+    level: 4
+    term: separate pools
+    text: Long and short jobs get separate pools or reserved capacity, so long ones can't fill every slot.
+    advice: Keep room for short jobs, because a slot that a long job takes is gone for hours.
+
+  - id: check-at-start
+    stage: dive
+    weight: should
+    term: check at the start
+    text: The cancellation is stored, and a check at the start of each run stops those that were already queued.
+    hints:
+      - A run may already be on its way to a worker.
+      - Find the last moment at which you can still say no.
+    advice: Check at the last moment, because removing a schedule doesn't recall its messages.
+
+  - id: atomic-start
+    stage: dive
+    weight: should
+    level: 4
+    term: one atomic step
+    text: Checking for a cancellation and marking the run as started are one atomic step, so one of the two clearly comes first.
+    advice: Leave no gap between the check and the start.
+
+  - id: stop-running
+    stage: dive
+    weight: should
+    term: already started
+    text: A run that has already started either finishes or is told to stop, which can't undo its work.
+    advice: Say where the guarantee ends.
+
+  - id: coalesce-missed
+    stage: failure
+    weight: should
+    term: missed occurrences
+    text: A recurring job runs once for all of its missed occurrences.
+    advice: Ask what owners want after an outage before you replay every run.
+
+  - id: canary-job
+    stage: failure
+    weight: should
+    level: 4
+    term: canary job
+    text: A canary job, or an independent check for overdue jobs, catches runs that never start and so report nothing.
+    advice: Monitor for work that didn't happen, because no caller is waiting to complain.
+
+agenda:
+  api:
+    points: [job-calls, schedule-api, clock-changes]
+    pushback: A team in New York wants a job at 2:30 a.m. every day, all year. What exactly do they send, and is there any night when they'd be surprised?
+    answer: "`POST /jobs` takes an image, arguments, a timeout and either a time or a cron expression, with an idempotency key. It returns the job ID and next run time. Other calls pause, cancel and list runs. That team sends `30 2 * * *` with `America/New_York`, since an offset changes with daylight saving time. One night each spring has no 2:30, so the job runs at the next valid moment. A time that repeats in the fall runs once."
+  design:
+    points: [separate-scheduling, ready-queue, jobs-and-runs, claim-then-enqueue]
+    pushback: Your system decides that the 9:00 run is due, and that process crashes before any worker hears about it. How does the run still happen?
+    answer: "A jobs table holds each definition and its next run time, and a runs table is keyed by job and scheduled time. Schedulers send due runs to a durable queue, and separate workers pull when they have room, so running jobs never delays finding them. A scheduler advances the job and inserts its run in one transaction, before it sends the message. That row is an outbox: after the crash, a sweeper sees a run that never started and sends it again."
+  deepDives:
+    due-jobs:
+      points: [time-buckets, claim-run, scale-ahead]
+      pushback: Two of your servers spot the same due jobs at the same moment, and a new worker machine takes three minutes to boot. Does each job start once, and on time?
+      answer: I hash jobs over eight shards, each with an index on the next run time, which schedulers poll every second. Partitioning by time alone would put all of midnight in one place. A scheduler claims a run by advancing that time only if it's unchanged, so just one wins. At 10,000 starts per second, the spike clears in 30 seconds. Scaling on queue depth would be too late, so I read the schedule and add workers ten minutes early.
+    dead-worker:
+      points: [worker-lease, fencing-token, run-id]
+      pushback: It turns out that the worker was only frozen. Five minutes later, it wakes up, emails its invoices and reports success. What happens to your records, and to the customers?
+      answer: A worker holds a 60-second lease and renews it every 20, so another takes over about a minute after it dies, however long the job is. Each start raises an attempt number, which is a fencing token, so the frozen worker's result is rejected. That can't stop its emails. I promise at-least-once execution, and give every attempt the same run ID, which the job uses in its idempotency keys so that customers get one invoice.
+    noisy-team:
+      points: [separate-backlogs, tenant-fairness, duration-pools]
+      pushback: Now several teams each start a modest 100 jobs per second, but every one runs for an hour. What happens to everyone else's ten-second jobs?
+      answer: In a single queue, everyone would wait 100 seconds behind that million. So a team's excess stays in the runs table as its own backlog, and schedulers take turns among teams. The quota counts queued and running jobs, because 100 hour-long jobs per second would pass a rate limit and hold 90,000 slots after 15 minutes. Long and short jobs also have separate queues and pools, so even several such teams can't take the short jobs' slots.
+    cancellation:
+      points: [check-at-start, atomic-start, stop-running]
+      pushback: The cancellation arrives in the same millisecond that a worker picks up a three-hour run. What are the possible outcomes?
+      answer: Deleting the job would leave its queued runs alive, so I keep the row and mark it canceled. The transaction that starts a run locks that row and checks its status, which leaves two outcomes. If the cancellation commits first, the run never starts. Otherwise it started before we confirmed anything. Its worker finds out at the next heartbeat and can stop the container if the team wants, but whatever it has done stays done.
+  failure:
+    question: Nothing gets scheduled for ten minutes, and 360,000 runs are overdue, including jobs that run every minute. What happens when you come back?
+    points: [catch-up, coalesce-missed, dead-letter]
+    pushback: One job in that backlog crashes every machine that runs it, before any failure can be reported. When does that stop?
+    answer: Nothing is lost, because schedulers ask for everything that is overdue. I drain the backlog at a limited rate, to protect the workers and whatever the jobs call. A job that missed ten occurrences runs once, and then returns to its schedule. I count an attempt when it starts, so even a job that kills its worker uses up its three retries. It then goes to a dead-letter queue, and we notify its owner.
+  operations:
+    question: You're on call for the scheduler. What pages you, and what would you do to cut its bill?
+    points: [scheduling-lag, canary-job, flexible-windows]
+    pushback: There are no errors, and every job that started was on time, but an eighth of the jobs haven't run for an hour. Which alarm fires?
+    answer: I page on scheduling lag, measured as the age of the oldest due run that hasn't started. That catches a stalled shard, which queue depth and the delays of started jobs would miss. A canary job also runs on each shard every minute. Midnight sets the bill, with 100,000 slots against an average of 6,000. I'd offer a flexible start window, since spreading those jobs over ten minutes takes only 5,000 extra slots.

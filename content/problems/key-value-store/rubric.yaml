@@ -1,6 +1,5 @@
 points:
   - id: ask-consistency
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: network partition
@@ -15,7 +14,6 @@ points:
       - question cap-exact-claim
 
   - id: ask-scale
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -28,7 +26,6 @@ points:
     advice: Ask for the size, rate and latency, because they determine the storage engine and the number of machines.
 
   - id: ask-operations
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: single-key operations
@@ -40,7 +37,6 @@ points:
     advice: Ask which operations are required, because range scans and conditions each rule out a simple design.
 
   - id: cluster-size
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -65,7 +61,6 @@ points:
     advice: Include replication and headroom when you size a cluster, because together they quadruple the raw figure.
 
   - id: node-load
-    formerId: estimate.2
     stage: estimate
     weight: should
     term: per-node load
@@ -89,6 +84,8 @@ points:
     weight: must
     term: version context
     text: A get returns the value with a version context, which the next put passes back to say what it replaces.
+    alternatives:
+      - Callers send operations, such as adding an item, instead of replacing the value.
     hints:
       - The store must tell an update from a conflicting write.
       - Only the client knows what it had seen.
@@ -132,12 +129,11 @@ points:
       explanation: A failed quorum write is not undone, so the caller must treat its outcome as unknown.
 
   - id: lsm-tree
-    formerId: design.4
     stage: data
     weight: should
     learn: [lesson storage-engines]
     term: LSM tree
-    text: Each node stores data in an LSM tree, with a write-ahead log, a memtable and sorted files that are compacted later.
+    text: Each node uses a disk-based engine, such as an LSM tree, which flushes writes to sorted files and compacts them later.
     alternatives:
       - Use an append-only log with an in-memory hash index, as Bitcask does.
       - Use a B-tree with a write-ahead log.
@@ -158,11 +154,10 @@ points:
       explanation: The log makes a write durable, so the memtable can be flushed later in one large sequential write.
 
   - id: vector-clocks
-    formerId: dive.1
     stage: data
     weight: must
     term: vector clocks
-    text: Vector clocks detect concurrent writes, and both versions are kept for the application to merge.
+    text: Vector clocks, or a similar record of what each writer had seen, detect concurrent writes without timestamps.
     alternatives:
       - Store the cart as a CRDT, such as an observed-remove set.
     hints:
@@ -185,7 +180,6 @@ points:
       explanation: Z supersedes X, while Y and Z are each ahead in one counter, so they are concurrent.
 
   - id: consistent-hashing
-    formerId: design.1
     stage: design
     weight: must
     term: consistent hashing
@@ -214,11 +208,10 @@ points:
       explanation: The 60 TB spread over 25 machines is 2.4 TB each, so every old machine gives up a fifth.
 
   - id: replication
-    formerId: design.2
     stage: design
     weight: must
     term: replica placement
-    text: Replica placement gives each key three replicas in different zones, and any of them can coordinate a request.
+    text: Replica placement gives each key three replicas in different zones.
     hints:
       - The copies shouldn't share a building.
       - Continue around the ring, and skip machines that fail together.
@@ -236,11 +229,10 @@ points:
       explanation: With random placement, 7 in 27 keys have two or three replicas in a given zone. Placement has to be zone-aware.
 
   - id: quorum
-    formerId: design.3
     stage: design
     weight: must
     term: quorum
-    text: Reads and writes each use a quorum of two out of three replicas, so the two sets overlap.
+    text: Reads and writes wait for a quorum, such as two of three replicas, to balance durability and freshness against latency.
     hints:
       - Waiting for all is slow, and waiting for one is often stale.
       - The readers should meet the writers.
@@ -261,7 +253,6 @@ points:
       explanation: The sets must overlap, so R + W > N gives R = 4.
 
   - id: modulo-hashing
-    formerId: design.5
     stage: design
     weight: misconception
     term: modulo hashing
@@ -283,7 +274,6 @@ points:
       explanation: A key stays only if both remainders are equal, which is true for about 1 key in 101.
 
   - id: last-writer-wins
-    formerId: dive.2
     stage: dive
     weight: must
     term: last-writer-wins
@@ -306,11 +296,12 @@ points:
       explanation: The first write's timestamp is three seconds higher, so the newer write loses even though it succeeded.
 
   - id: hinted-handoff
-    formerId: dive.3
     stage: dive
     weight: should
     term: hinted handoff
     text: With a sloppy quorum and hinted handoff, another node accepts a missing replica's writes and delivers them later.
+    alternatives:
+      - Any reachable replica accepts the write alone, and passes it on after the partition.
     hints:
       - Another machine can stand in.
       - It needs to remember whom the data belongs to.
@@ -330,11 +321,10 @@ points:
       explanation: A sloppy quorum keeps writes available and durable, but it gives up the overlap with reads.
 
   - id: anti-entropy
-    formerId: dive.4
     stage: dive
     weight: should
     term: Merkle trees
-    text: Replicas converge through read repair and through anti-entropy, which compares Merkle trees and sends only the differences.
+    text: A background process compares replicas by hashes of key ranges, such as Merkle trees, and sends only the differences.
     hints:
       - Almost all of the data is already the same.
       - Compare hashes of whole ranges first.
@@ -395,11 +385,10 @@ points:
       explanation: One key lives on its three replicas, so only caching or throttling takes the load off them.
 
   - id: gossip
-    formerId: failure.1
     stage: failure
     weight: must
     term: gossip
-    text: Nodes track membership through gossip, and a suspected failure reroutes requests without moving any data.
+    text: Nodes learn of a suspected failure through gossip, and route around that machine.
     alternatives:
       - Keep membership in a small coordination service, and cache it on every node.
     hints:
@@ -422,7 +411,6 @@ points:
       explanation: Gossip spreads in a logarithmic number of rounds, and nodes disagree about membership until it has.
 
   - id: node-failure
-    formerId: failure.2
     stage: failure
     weight: must
     term: node failure
@@ -446,7 +434,6 @@ points:
       explanation: The quorum survives a node failure, but it now has to wait for the slowest survivor.
 
   - id: slow-node
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -473,7 +460,6 @@ points:
       explanation: Demand would be 105% of capacity, so without headroom, send the third request only after a short delay.
 
   - id: tombstones
-    formerId: failure.4
     stage: failure
     weight: should
     level: 4
@@ -502,7 +488,7 @@ points:
     weight: should
     level: 5
     term: zonal deployments
-    text: Zonal deployments and rebalancing are throttled and proceed one zone at a time, so that no key loses two replicas.
+    text: Zonal deployments proceed one zone at a time, so that no key loses two replicas.
     hints:
       - With virtual nodes, most pairs of machines share some keys.
       - Use the same failure domains that replica placement uses.
@@ -542,11 +528,10 @@ points:
       explanation: The overwrites were valid writes and reached every replica, so only a copy from before them helps.
 
   - id: not-linearizable
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: linearizability
-    text: The store lacks linearizability, even with overlapping quorums, which is the price of always accepting writes.
+    text: Accepting writes on both sides gives up linearizability, so a read can miss an acknowledged write.
     hints:
       - Think about what two successive reads can return.
       - Consider someone who wants to keep account balances in it.
@@ -567,7 +552,6 @@ points:
       explanation: The second read may reach the two replicas without the write, so reads can go backward in time.
 
   - id: consensus-alternative
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 5
@@ -590,3 +574,129 @@ points:
         - option: No clients at all until the partition has healed
           why: Two of the three replicas can elect a leader and commit.
       explanation: Consensus provides conditional writes by giving up writes on the minority side.
+
+  - id: basic-calls
+    stage: api
+    weight: should
+    term: get, put and delete
+    text: The API is get, put and delete on a single key, with opaque values.
+    advice: Keep the interface small, because every operation across keys needs coordination.
+
+  - id: isolated-durability
+    stage: dive
+    weight: should
+    level: 5
+    term: isolated zone
+    text: A write accepted in an isolated zone can't also survive that zone's loss, so the business must choose.
+    advice: Point out when two requirements can't both hold, and get a decision.
+
+  - id: merge-siblings
+    stage: dive
+    weight: should
+    term: merged
+    text: Both changes are kept and merged, by the application or by a data type such as a CRDT.
+    advice: Say who combines conflicting versions, and when.
+
+  - id: recorded-removals
+    stage: dive
+    weight: should
+    level: 4
+    term: records removals
+    text: The cart records removals, because a plain union would bring a removed item back.
+    advice: Test a merge rule with a removal as well as with two additions.
+
+  - id: read-repair
+    stage: dive
+    weight: should
+    term: read repair
+    text: Read repair updates a replica when a read finds that it is behind.
+    alternatives:
+      - Replay the missed writes from hints or a log.
+    advice: Use the comparison that a quorum read already makes.
+
+  - id: clock-comparison
+    stage: dive
+    weight: should
+    term: history includes
+    text: A version replaces another only if its history includes all of the other's. Otherwise they are concurrent.
+    advice: Be ready to compare two small vector clocks aloud.
+
+  - id: same-coordinator
+    stage: dive
+    weight: should
+    level: 5
+    term: dotted version vector
+    text: Each write has its own identity, as in a dotted version vector, so two through one server aren't mistaken for a sequence.
+    alternatives:
+      - Keep a counter per client instead of per server.
+    advice: Check your versioning with two clients that use the same coordinator.
+
+  - id: write-ahead-log
+    stage: dive
+    weight: should
+    term: write-ahead log
+    text: A write reaches a write-ahead log on disk before it is acknowledged, and a restart replays that log.
+    advice: Name the moment at which a write becomes durable.
+
+  - id: bloom-filters
+    stage: dive
+    weight: should
+    level: 4
+    term: Bloom filters
+    text: Small structures in memory, such as Bloom filters or the top of an index, keep a read to a few disk accesses.
+    advice: Check that your index fits in memory, and count the disk reads for a cold key.
+
+  - id: replica-health
+    stage: failure
+    weight: should
+    term: replication health
+    text: Monitoring covers replication health, such as the hint backlog or the age of the last repair, as well as latency.
+    advice: Watch how much redundancy is left, because quorums hide the first failure.
+
+  - id: snapshots
+    stage: failure
+    weight: should
+    term: snapshots
+    text: Snapshots outside the cluster allow a restore, because replication copies corrupt data too.
+    advice: Keep a copy that your own software can't overwrite.
+
+agenda:
+  api:
+    points: [basic-calls, version-context, unknown-outcome]
+    pushback: A caller reads a cart, adds a book and writes it back, but the write times out. Is the book in the cart, and what exactly should the caller send next?
+    answer: I offer get, put and delete on one key, with opaque values of up to 1 MB. A get also returns a context, which the next put or delete passes back to say which version it replaces. After a timeout, the book may or may not be there, because nothing rolls a write back. So each cart change has a unique ID. The caller reads again and retries with that same ID, which can't add the book twice.
+  design:
+    points: [consistent-hashing, replication, quorum]
+    pushback: You add ten machines to a cluster of 100 under full load. Which data moves, and who answers for it while it's moving?
+    answer: I place each customer's key on a consistent hash ring with virtual nodes, and store it on the next three machines in different zones. That's 300 TB on about 100 machines. The client calls any replica, which coordinates and waits for two of the three, so reads and writes overlap. Ten new machines take about 9% of the data, a little from everyone. They receive new writes while they copy, and the old owners serve reads until they have caught up.
+  deepDives:
+    partition:
+      points: [hinted-handoff, not-linearizable, isolated-durability]
+      pushback: You acknowledge a write inside that zone. What does a reader on the other side see? And what if the zone is destroyed before it reconnects?
+      answer: "The isolated zone has one of three replicas, so a leader or a strict quorum would refuse. I use a sloppy quorum: the next reachable node stands in, stores the write with a hint and hands it over later. Reads and writes no longer have to overlap, so the other side sees a stale cart. If the zone is destroyed first, that write is lost. No design that accepts it can avoid that, so the business must agree to the risk."
+    conflicts:
+      points: [last-writer-wins, merge-siblings, recorded-removals]
+      pushback: The cart holds a pen. The phone removes it, while the laptop, whose write has the later timestamp, adds milk. What does the customer see next?
+      answer: Both changes should survive. Last-writer-wins would silently drop one, and a fast clock could even favor the older write. So the store keeps concurrent versions as siblings, the next get returns both, and the cart service writes back their merge. A plain union would bring the pen back. Each addition therefore has an ID, and the cart records which additions were removed, so the customer sees only the milk.
+    repair:
+      points: [read-repair, anti-entropy, tombstones]
+      pushback: A machine with 3 TB returns after two weeks. It still has carts that were deleted everywhere else on the day it left. What happens to them?
+      answer: Hints cover short outages, and read repair fixes any cart that someone opens. For the rest, replicas compare Merkle trees weekly and send only the ranges that differ. Repair would copy an erased cart back, so a delete writes a tombstone, which I keep for ten days. This machine has been away for longer, so those tombstones are gone, and its carts would reappear. I wipe it before it rejoins.
+    versions:
+      points: [vector-clocks, clock-comparison, same-coordinator]
+      pushback: Two clients read the same version, and both write through the same server, one just after the other. Does the second write replace the first?
+      answer: Timestamps can't say what a writer had seen, so each version has a vector clock, with a counter per coordinating node. If one is at least as high in every counter, it replaces the other. If each is ahead somewhere, I keep both. Your second write must not replace the first, but simply advancing that server's counter would make it look newer. So I store each write's own counter apart from the context that it saw, as a dotted version vector.
+    storage-engine:
+      points: [lsm-tree, write-ahead-log, bloom-filters]
+      pushback: The node has 3 TB of data and 64 GB of memory, and it loses power just after acknowledging a write. After the restart, how does it find that value, and one from a year ago?
+      answer: Half of the requests are writes, so I use an LSM tree, which makes them sequential. A write is flushed to a write-ahead log before I acknowledge it, and goes into a memtable. Full memtables become sorted files, which are compacted in the background. After the restart, replaying the log restores the recent value. For the old one, each file's Bloom filter rules out nearly all of the wrong files, so I usually read just one.
+  failure:
+    question: One of your machines stops responding at the peak. How does the cluster find out, and what do callers notice?
+    points: [gossip, node-failure, slow-node]
+    pushback: Another machine passes every health check, but its disk takes 500 ms per request. What happens to your target of 10 ms at p99.9?
+    answer: Nodes gossip heartbeats every second, so they soon suspect it and route around it. I move no data yet, since most machines return within minutes. Callers see at most a retry, because the other two replicas still form a quorum. The slow machine is more dangerous, since it holds about 3% of the keys and never looks dead. The coordinator asks all three replicas and takes the fastest two answers, so requests don't wait for that disk.
+  operations:
+    question: You need to upgrade the software on every storage node with no downtime. How do you do it, and what do you watch?
+    points: [replica-health, safe-operations, snapshots]
+    pushback: A day after the upgrade, you learn that the new version has been corrupting one cart in a thousand as it writes them. How do you get those back?
+    answer: I upgrade within one zone at a time, because machines in different zones share keys, and no key may lose two replicas. I watch p99.9 latency, disk usage and the age of the last repair, and let the hint backlog drain before moving on. Replicas won't help with the corruption, because they copied it. I roll back and restore those carts from snapshots in object storage, accepting that their later changes may be lost.

@@ -288,10 +288,31 @@ const leaderboard: Specification = {
     'archiving a season',
   ],
   deepDives: [
-    { question: 'Why not keep the scores only in Redis?', coverage: 'judged' },
-    { question: 'How do you keep the board in step with the database?', coverage: 'judged' },
-    { question: 'How do you break ties?', coverage: 'not judged', note: 'Tied players share a rank.' },
-    { question: 'What do you do when one node is no longer enough?', coverage: 'not judged' },
+    {
+      question:
+        "How do you find one player's exact rank among 10 million, thousands of times per second, while the scores keep changing?",
+      coverage: 'judged',
+    },
+    {
+      question: 'The top 100 win prizes. How do you make sure that no acknowledged score is ever lost?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A server crashes partway through recording a win. How do you make sure that the board counts it exactly once?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'Of two players with the same total, the one who reached it first ranks higher. How do you implement that?',
+      coverage: 'not judged',
+      note: 'Tied players share a rank.',
+    },
+    {
+      question:
+        'The game grows from 10 million players to 100 million, with ten times the traffic. How does your ranking keep up?',
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

@@ -265,7 +265,7 @@ points:
     stage: design
     weight: must
     term: stateless service
-    text: A stateless service commits each result durably and then updates the ranking, from which all reads are served.
+    text: A stateless service records each result, and reads come from a ranking that is kept up to date as results arrive.
     alternatives:
       - Append each result to a durable stream, and have consumers update the totals and the ranking.
     hints:
@@ -290,7 +290,7 @@ points:
     stage: design
     weight: should
     term: top-100 cache
-    text: The top 100 is the same for everyone, so a top-100 cache holds it for a second or two with the players' names.
+    text: The top 100 is the same for everyone, so a top-100 cache holds it for a second or two.
     hints:
       - Every player sees the same one.
       - It may be a couple of seconds old.
@@ -312,7 +312,7 @@ points:
     weight: should
     level: 4
     term: idempotent update
-    text: The ranking receives each player's new total as an idempotent update through an outbox or change stream, so retries and reordering cannot corrupt it.
+    text: The ranking gets an idempotent update, such as the new total instead of an increment, so a repeat changes nothing.
     hints:
       - The second write may be lost, repeated or delayed.
       - Send something that is safe to apply twice.
@@ -372,7 +372,7 @@ points:
     stage: dive
     weight: must
     term: read replicas
-    text: The board is one key on one node, which is enough at this load, and read replicas can add capacity.
+    text: Checks what one node can carry, with read replicas if needed, before splitting the board.
     hints:
       - Compare your estimates with what one machine can do.
       - Ranks may be slightly stale.
@@ -508,7 +508,7 @@ points:
     stage: failure
     weight: must
     term: graceful degradation
-    text: While the ranking is down, graceful degradation means that the service keeps accepting scores and shows a stale board instead of querying the database for ranks.
+    text: With graceful degradation, scores are still accepted while the ranking is down, and players see a stale or reduced board.
     hints:
       - Scores matter more than ranks.
       - The obvious fallback is very expensive.
@@ -556,7 +556,7 @@ points:
     weight: should
     level: 5
     term: blocking operations
-    text: Because one thread serves the whole board, large blocking operations such as exports and deletes run incrementally or away from the primary.
+    text: Large blocking operations, such as exports and deletes, run incrementally or away from the node that serves the board.
     hints:
       - Ten million entries are in one key.
       - Other commands wait while one runs.
@@ -640,3 +640,107 @@ points:
         - option: 200 score reads replace 200 board updates
           why: That counts only one of the ten matches.
       explanation: Scores change more often than this board is viewed, so computing it on read does a tenth of the operations.
+
+  - id: counting-cost
+    stage: dive
+    weight: should
+    term: counting higher scores
+    text: Counting higher scores in an ordinary database is too slow even with an index, because it visits every entry above the player.
+    advice: Work out the cost for a player in the middle of the board, not for the leader.
+
+  - id: implicit-ranks
+    stage: dive
+    weight: should
+    term: computed on read
+    text: Ranks are computed on read, so a win changes one player's entry and none of those that they pass.
+    advice: Don't store a value that changes whenever somebody else scores.
+
+  - id: resumed-update
+    stage: dive
+    weight: should
+    term: unfinished update
+    text: An unfinished update is retried until it reaches the board, from a change stream, a queue or the sender.
+    hints:
+      - List the writes that one result causes.
+      - Someone has to remember that the board is still owed an update.
+    advice: Say who finishes the work when a server dies between two writes.
+
+  - id: late-update
+    stage: dive
+    weight: should
+    level: 4
+    term: late update
+    text: A late update can't overwrite a newer one, because the board keeps the larger total or checks a version.
+    alternatives:
+      - Each player's updates are applied strictly in order, or as deduplicated increments.
+    advice: Test your updates out of order as well as twice.
+
+  - id: match-history
+    stage: dive
+    weight: should
+    term: individual results
+    text: Individual results are kept as well as totals, so a match can be canceled and the total recomputed.
+    advice: Keep the inputs to any number that you may have to correct.
+
+  - id: reached-at
+    stage: dive
+    weight: should
+    term: when it was reached
+    text: Each total records when it was reached, and a match that earns no points leaves that time alone.
+    advice: Define exactly which event sets the time that breaks a tie.
+
+  - id: complete-before-serving
+    stage: failure
+    weight: should
+    level: 4
+    term: partial board
+    text: A partial board gives wrong ranks, so a rebuilt one serves reads only once it has caught up.
+    advice: Build a replacement out of sight, and switch to it when it is complete.
+
+  - id: board-alarms
+    stage: failure
+    weight: should
+    term: service alarms
+    text: Service alarms cover errors and p99 latency for reading the board and submitting scores.
+    advice: Start with what players and game servers experience.
+
+agenda:
+  api:
+    points: [endpoints, trusted-submission, idempotent-results]
+    pushback: "The same 30-point win reaches you three times: twice because of a timeout, and once from a player who has modified the app. How many points do they get?"
+    answer: "`POST /internal/results` takes the match ID, player ID, points and end time, and returns the new total. `GET /seasons/{season}/top` returns the top 100, and `GET /seasons/{season}/players/{id}` returns a rank, a score and the neighbors. That player gets 30 points. Only our game servers may submit results, so the app's call is rejected. The match and the player together identify a result, so the retry is acknowledged without adding anything."
+  design:
+    points: [write-path, season-keys, cache-top]
+    pushback: The season ends at midnight. Everyone refreshes the top 100 at once, and a match that ended at 11:59 is reported at 12:01. What happens?
+    answer: Game servers call a stateless service, which stores results by player and match, and totals by player and season. New totals flow to a ranking of about 1 GB, which serves all reads. The top 100 is the same for everyone, so each server caches it for a second, which absorbs the midnight rush. Every season has its own key, so nothing has to be reset. The match's end time picks the key, and the late result lands in the old season.
+  deepDives:
+    rank:
+      points: [counting-cost, sorted-set, implicit-ranks]
+      pushback: A player near five millionth place wins and passes 50,000 others. How much work does it take until all of them see the right rank, and how would a plain SQL table with an index do?
+      answer: A B-tree finds a score quickly, but counting the five million entries above it takes seconds. I use a Redis sorted set. It's a skip list whose links record how many players they jump over, so adding those up on the way to a player gives the rank in O(log n). No rank is stored. The win moves one entry in a few dozen steps, and the other 50,000 see their new ranks the next time they ask.
+    scaling:
+      points: [single-node-first, sharding, approximate-rank]
+      pushback: It grows tenfold again, and someone around 48 millionth place asks for their rank. How many machines does that request touch, and can you afford it?
+      answer: The board is still only 10 GB, so I first add read replicas. When writes outgrow one node, I shard by player. The top 100 is a merge of every shard's top 100, and a rank is the sum of each shard's count of higher scores. That touches every shard, so more shards don't divide the rank queries. At a billion players, I'd keep exact ranks for the top 10,000, and show everyone else a percentile from a cached histogram.
+    updates:
+      points: [resumed-update, ordered-updates, late-update]
+      pushback: Ana wins 30 points and then 20. After a restart, the update for her first win is delivered again, behind the second. What does the board show?
+      answer: It shows 50. The result and the new total commit in one transaction, and an updater follows the database's change stream, so a crash only delays the board. The updater may repeat a change, so it sends the total and never the increment. An old total could still arrive last, but matches never subtract points, so I use `ZADD GT` to keep the larger one. If totals could routinely fall, I'd compare versions instead.
+    durability:
+      points: [source-of-truth, match-history, final-standings]
+      pushback: An hour after the season ends, three matches of the player in 99th place are ruled invalid. How do you work out who gets the prizes?
+      answer: I acknowledge a result only after it commits in a durable database, and the live board is a copy that I can throw away. Redis alone replicates asynchronously, so 200 ms of lag at the peak would lose 1,000 results. I keep every result as well as the totals, so I can cancel those three and recompute. Once late results and cheating reviews are in, a job computes the final standings from the database. Prizes never depend on the live board.
+    ties:
+      points: [reached-at, tie-breaking]
+      pushback: Twenty thousand players are tied at 500 points, and the first of them to get there plays another match and scores nothing. Do they keep their place, and what does it cost to find their rank?
+      answer: "Sorting tied players after reading them would mean fetching all 20,000. So I put the time into the sort value: the points times 2²², minus the seconds since the season began. One point outweighs any difference in time, the earlier player gets the larger value, and it fits exactly in a double. A rank is still one lookup. The time is that of the last match that earned points, so this player stays ahead of the others."
+  failure:
+    question: At the peak, the machine that answers rank queries dies. What do players see, and how do you recover?
+    points: [rebuild, degrade, complete-before-serving]
+    pushback: Suppose that every copy of the ranking is gone, and 5,000 results per second keep arriving. What does a player see when you're halfway through recovering?
+    answer: A replica in another zone takes over, and I replay the last few minutes of changes. If every copy is gone, I rebuild from the totals into a new key, which takes a minute or two. Results still commit to the database. Meanwhile, players see the last top 100 and no personal rank, and I never fall back to counting in SQL. A half-built board gives wrong ranks, so I switch only when it's complete and has caught up.
+  operations:
+    question: What do you monitor to know that the board is fast, fresh and correct?
+    points: [board-alarms, freshness-monitoring, blocking-commands]
+    pushback: A teammate wants to export last season's 10 million entries and then delete them, in the middle of the day. What would your graphs show, and how should they do it?
+    answer: I alarm on errors, p99 latency and memory. A frozen board still answers quickly, so I also track the age of the oldest unapplied change, and a job compares sampled totals with the board and repairs any drift. One Redis thread serves every command, so reading or deleting 10 million entries at once would stall all players and spike the latency. They should export from the database and use `UNLINK`, which frees the memory in the background.

@@ -109,7 +109,7 @@ points:
     stage: api
     weight: must
     term: token streaming
-    text: Use token streaming, with separate targets for the first token and for the pace of the rest.
+    text: Token streaming sends the answer as it is written, such as with server-sent events.
     hints:
       - The user need not wait for all of it.
       - One HTTP response can arrive in pieces.
@@ -131,7 +131,7 @@ points:
     stage: api
     weight: must
     term: token quota
-    text: Give each customer a token quota, reserve the prompt and the maximum output at admission, and refund the unused part.
+    text: Each customer has a token quota, because a count of requests says little about GPU time.
     alternatives:
       - Cap each customer's tokens in flight, and schedule fairly between customers by the tokens served.
     hints:
@@ -155,7 +155,7 @@ points:
     stage: data
     weight: should
     term: usage records
-    text: Bill from durable usage records that are keyed by request ID, separately from the approximate counters for limits.
+    text: Billing uses durable usage records that are keyed by request ID, so a repeat isn't charged twice.
     hints:
       - The counters for limits may be lost or slightly wrong.
       - An event can be delivered twice.
@@ -177,7 +177,7 @@ points:
     stage: data
     weight: must
     term: KV cache
-    text: The KV cache of each running request lives in GPU memory and is allocated in blocks as it grows, which limits the batch.
+    text: Each running request's KV cache grows in GPU memory with its tokens, which limits how many can run together.
     hints:
       - Each new token looks at all of the earlier ones.
       - Recomputing them at every step would be wasteful.
@@ -221,7 +221,7 @@ points:
     stage: design
     weight: must
     term: load-aware routing
-    text: A separate gateway uses load-aware routing, based on each replica's queued tokens and free memory.
+    text: Load-aware routing looks at each replica's queued tokens or free memory, because requests differ greatly in size.
     alternatives:
       - Replicas pull requests from a short shared queue whenever they have free memory.
     hints:
@@ -438,7 +438,7 @@ points:
     stage: failure
     weight: must
     term: warm headroom
-    text: Keep warm headroom for a spike or a lost zone, and scale on queue length or cache usage.
+    text: Warm headroom absorbs a spike, because new replicas take minutes to start.
     hints:
       - New replicas take minutes.
       - Everyone else wants GPUs at that moment too.
@@ -480,7 +480,7 @@ points:
     weight: should
     level: 4
     term: model rollout
-    text: A model rollout starts with a small share of traffic, watches quality and answer length, and drains old replicas.
+    text: A model rollout starts with a small share of traffic, and watches the answers' quality and length as well as errors.
     hints:
       - Every request may still return 200.
       - The same prompts may now produce more tokens.
@@ -501,7 +501,7 @@ points:
     stage: wrap
     weight: should
     term: batch size
-    text: The main trade-off is the batch size, which lowers the cost per token but slows every stream.
+    text: A larger batch size lowers the cost per token but slows every stream.
     hints:
       - More requests per step share the same read of the weights.
       - Each of them also makes the step longer.
@@ -523,7 +523,7 @@ points:
     weight: should
     level: 5
     term: cost per token
-    text: Manage the cost per token across the whole day, by pricing cached and deferred work lower and filling idle GPUs.
+    text: Lower the cost per token over the whole day, such as by pricing deferred work to fill idle GPUs.
     hints:
       - You pay for the peak all day.
       - Customers respond to prices.
@@ -545,10 +545,10 @@ points:
     weight: should
     level: 5
     term: capacity planning
-    text: Treat capacity planning as a business decision, with GPUs reserved months ahead and an agreed order for degrading service.
+    text: Capacity planning includes a business decision about whose work is delayed or refused first.
     hints:
-      - The cloud may have nothing to sell you that day.
-      - Some promises to customers are firmer than others.
+      - Not all of the work is equally urgent.
+      - Think about what each customer has been promised.
     advice: Agree in advance who is served in a shortage, because you cannot buy your way out of one in a day.
     check:
       question: You have 300 GPUs spread evenly over three zones. Customers have bought guaranteed capacity worth 180, which must survive the loss of a zone, but they use only 90 on average. How much more can you guarantee without overselling?
@@ -561,3 +561,104 @@ points:
         - option: 210 GPUs
           why: That ignores both the lost zone and the unused guarantees.
       explanation: Only 200 survive a lost zone, and 180 are promised. Sell the idle remainder as work that can be preempted.
+
+  - id: end-of-stream
+    stage: api
+    weight: should
+    term: final event
+    text: A final event tells the client that the answer is complete, because the status code was sent before it existed.
+    advice: Give a stream an explicit ending, so that a broken one can't pass for a short one.
+
+  - id: gateway-tier
+    stage: design
+    weight: should
+    term: gateway tier
+    text: A gateway tier on ordinary servers authenticates and routes requests to a separate fleet of GPU replicas.
+    advice: Keep everything but the model off the GPUs, because they are most of the bill.
+
+  - id: prefill-stall
+    stage: dive
+    weight: should
+    term: prefill stall
+    text: Reading a long prompt in one step causes a prefill stall for every stream on that GPU.
+    advice: Treat reading the prompt and writing the answer as two phases that compete for a GPU.
+
+  - id: long-prompt-cost
+    stage: dive
+    weight: should
+    level: 4
+    term: cost of protecting streams
+    text: Names the cost of protecting streams, such as a later first token for the long prompt or spare capacity for another pool.
+    advice: Check a fix against both latency targets, because helping one often hurts the other.
+
+  - id: reserve-and-settle
+    stage: dive
+    weight: should
+    term: work in flight
+    text: Work in flight counts against the limit, such as by reserving the maximum output at admission and refunding the rest.
+    alternatives:
+      - Cap each customer's concurrent requests, or charge tokens as they are generated.
+    advice: Charge before the work starts when you learn its cost only at the end.
+
+  - id: zone-capacity
+    stage: failure
+    weight: should
+    term: surviving zones
+    text: The fleet is sized so that the surviving zones can carry the interactive peak without new GPUs.
+    advice: Size for the loss of a zone in advance, because GPUs may not be available that day.
+
+  - id: cold-prefixes
+    stage: failure
+    weight: should
+    level: 4
+    term: nothing cached
+    text: Displaced conversations arrive with nothing cached, so they need more GPU time than they did before.
+    advice: Don't count on your usual cache hit rate during a failover.
+
+  - id: token-alarms
+    stage: failure
+    weight: should
+    term: time to first token
+    text: Alarms track the time to first token and the pace of later tokens separately.
+    advice: Split latency in two, because the total mostly reflects the length of the answer.
+
+agenda:
+  api:
+    points: [stream-tokens, end-of-stream, cancellation]
+    pushback: The connection drops after 200 tokens of a long answer. How does the client know that it didn't get everything, and what happens on your side?
+    answer: "`POST /v1/responses` takes the model, the messages and a maximum number of tokens, and streams server-sent events. `POST /v1/jobs` takes a file of prompts and returns an ID to poll. A stream's status code goes out before the answer exists, so only a final `done` event, with the reason and the usage, means that it's complete. A closed connection cancels the request all the way to the GPU, so we never write for nobody."
+  design:
+    points: [gateway-tier, offline-priority, usage-records]
+    pushback: At your busiest hour, a customer submits a million prompts that are due in 24 hours, and a crash makes some of them run twice. When do they run, and what is on the bill?
+    answer: A gateway on ordinary CPUs authenticates each request, and a router passes it to a replica, which is one GPU with the whole model. Tokens stream back the same way. I store customers, jobs and usage, but no conversations. Offline jobs wait in a durable queue, in parts, and run only when interactive traffic leaves room. Usage goes to a durable log under the request ID. A repeated prompt keeps its ID, so it's billed once.
+  deepDives:
+    throughput:
+      points: [continuous-batching, kv-cache, batch-trade-off]
+      pushback: Some answers take 50 tokens and others 2,000, and you can't tell in advance. What stops you from running 1,000 of them on one GPU at once?
+      answer: "Each step reads all 16 GB of weights, so I share it: a batch of 64 yields 4,000 tokens per second instead of 200. With continuous batching, requests join and leave at every step, so short answers don't wait for long ones. Each token holds 130 KB of KV cache, so even with blocks allocated on demand, only about 190 typical requests fit. Larger batches also slow every stream, so I use the largest that stays within 50 ms per token."
+    spike:
+      points: [warm-headroom, admission-control, capacity-strategy]
+      pushback: Demand stays 20% above everything you have, and a new GPU takes five minutes, if you can get one. First tokens are due in two seconds. Who gets served?
+      answer: "Autoscaling is too slow, so I keep reserved GPUs warm and fill them with offline work, which I preempt first. Queuing the rest would fail everyone: 20% too much for 30 seconds makes a six-second wait. A request that can't get its first token within two seconds gets a 503 at once, and retries with backoff. I agree on the order with the business in advance, beginning with the customers who are furthest above their usual share."
+    routing:
+      points: [load-aware-routing, prefix-caching, prefix-isolation]
+      pushback: Your largest customer starts every prompt with the same confidential instructions. Where do those requests land, and could another customer who guesses that text tell that they're right?
+      answer: Round robin treats a huge prompt like a greeting, so I route by tokens. A replica that has a prompt's beginning cached can skip that prefill. The router therefore picks the lowest sum of queued tokens and this prompt's uncached tokens. When that customer's replica gets busy, requests spill over to others, which then cache the instructions too. A hit is measurably faster, so the cache key includes the customer, and a guess reveals nothing.
+    long-prompt:
+      points: [prefill-stall, chunked-prefill, long-prompt-cost]
+      pushback: Such prompts grow to 5% of requests. You still owe a first token in two seconds at p99, and the rest 50 ms apart. What has to give?
+      answer: Its prefill takes at least a second, and as one step it would freeze the other 63 streams on that GPU. I split it into 500-token chunks and run one with each decode step, which then takes 33 ms instead of 16. The long prompt pays, with about two seconds to its first token. At 5%, those prompts decide the p99, so I'd give them their own pool with larger chunks, and pay for its spare capacity.
+    quotas:
+      points: [token-limits, reserve-and-settle]
+      pushback: A customer who has used nothing today opens a thousand requests in the same second. Each has a 1,000-token prompt and might write 4,000 more. What decides how many of them start?
+      answer: I limit tokens per minute, since ten requests may be 500 tokens or 300,000. Counting at the end would let all thousand start. So at admission, I take the prompt plus the maximum output from the customer's bucket in one atomic step, and refund the unused part afterward. With 100,000 tokens in the bucket, 20 start, and the rest get a 429. A needlessly high maximum lowers only that customer's own concurrency.
+  failure:
+    question: A GPU dies while it is in the middle of 64 answers. What do those users see?
+    points: [replica-failure, zone-capacity, cold-prefixes]
+    pushback: Now you lose one of your three zones at the peak. Interactive traffic was using 96 GPUs, and exactly 96 survive. Is that enough, and how many would you have run?
+    answer: They see a pause. The gateway sends the prompt and the delivered tokens to another replica to continue, since starting over would give a different answer. It retries only once, in case the request caused the crash. Ninety-six isn't enough, even with offline work paused, because a third of the conversations arrive with nothing cached, which raises the need to about 107. I run 180 across three zones, so that 120 survive.
+  operations:
+    question: What pages you for this service, and how do you roll out a new version of the model?
+    points: [token-alarms, model-rollout, cost-per-token]
+    pushback: The new model is just as fast per token, but it needs 50 more GPUs at the peak, and those would sit idle at night. What might explain that, and how do you contain the cost?
+    answer: I page on the time to first token, the time per output token and refusals of customers within their limits. A new model is scored on fixed tasks and then gets a small share of traffic, while I watch quality and answer length. Answers that are 50% longer would explain those 50 GPUs. If they're worth it, I price offline and cached tokens lower, which moves demand off the peak and fills the fleet at night.

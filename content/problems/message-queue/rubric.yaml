@@ -147,7 +147,7 @@ points:
     stage: data
     weight: must
     term: per-message state
-    text: Bodies go in an append-only log, with per-message state for visibility and deletion.
+    text: Per-message state records what is ready, in flight or deleted, because consumers finish in any order.
     hints:
       - Consumers finish at different times.
       - Bodies never change.
@@ -169,7 +169,7 @@ points:
     weight: should
     level: 4
     term: segment compaction
-    text: Disk space is reclaimed by dropping finished segments and by segment compaction.
+    text: Segment compaction, or a similar cleanup, moves the few live messages so that they don't keep large files on disk.
     hints:
       - A log is not edited in place.
       - A few messages linger.
@@ -235,7 +235,7 @@ points:
     weight: should
     level: 4
     term: control plane
-    text: A separate control plane owns queue settings and placement, which front ends cache.
+    text: A separate control plane, or metadata store, records each queue's settings and where it lives.
     hints:
       - They change rarely.
       - Every call needs them.
@@ -390,7 +390,9 @@ points:
     stage: failure
     weight: must
     term: leader failover
-    text: A leader failover promotes an up-to-date replica and fences the old leader.
+    text: A leader failover promotes a replica that has every acknowledged message.
+    alternatives:
+      - With no leader, any surviving copy can deliver the message.
     hints:
       - Replicas may not be equal.
       - The old leader may return.
@@ -435,7 +437,7 @@ points:
     weight: should
     level: 5
     term: shuffle sharding
-    text: Quotas and shuffle sharding keep one tenant from harming the others.
+    text: Quotas and limited placement, such as shuffle sharding, keep one tenant from harming the others.
     hints:
       - Spreading everyone everywhere shares every problem.
       - Overlap can be partial.
@@ -480,10 +482,10 @@ points:
     stage: wrap
     weight: must
     term: ordering trade-off
-    text: The ordering trade-off gives up strict order and uniqueness for availability and scale.
+    text: The ordering trade-off is that strict order across a whole queue costs throughput and availability, so it isn't the default.
     hints:
-      - Think about a partition that is down.
-      - Some messages have only one place to go.
+      - Two consumers can finish in either order.
+      - Think about what strict order requires when a server is busy or down.
     advice: Say what weaker guarantees buy, because that justifies the burden on consumers.
     check:
       question: One of four partitions is unreachable for a minute. An unordered queue and a queue with strictly ordered groups both use all four. Which sends can safely be accepted?
@@ -518,3 +520,117 @@ points:
         - option: 30 times as much
           why: All three kinds of calls are still needed.
       explanation: The cost per message falls from 110 µs to 20 µs for each kind of call.
+
+  - id: find-messages
+    stage: design
+    weight: should
+    term: every partition
+    text: Receives cover every partition of a queue, by sampling or assignment, so no message is overlooked.
+    advice: Explain how consumers find messages once you have spread them out.
+
+  - id: extend-visibility
+    stage: dive
+    weight: should
+    term: extends its time
+    text: A consumer extends its time with heartbeats while it works, so long jobs aren't repeated and crashes are still noticed quickly.
+    advice: Don't make one fixed timeout cover both the fastest and the slowest job.
+
+  - id: fence-old-leader
+    stage: dive
+    weight: should
+    level: 4
+    term: epoch
+    text: A replaced server can't acknowledge sends on its own, because the other replicas reject its old epoch.
+    alternatives:
+      - With no leader, every send still needs a copy in another zone.
+    advice: Assume that a server that you declared dead will come back.
+
+  - id: message-log
+    stage: dive
+    weight: should
+    term: append-only log
+    text: Bodies are written once to an append-only log, which keeps disk writes sequential.
+    alternatives:
+      - Keep rows in an embedded database, indexed by when they become visible.
+    advice: Choose storage for data that is written once and soon deleted.
+
+  - id: state-recovery
+    stage: dive
+    weight: should
+    level: 4
+    term: delivery state
+    text: Deletes are durable too, so a restart recovers the delivery state, such as from a checkpoint and the log.
+    advice: Say how everything that you keep in memory comes back.
+
+  - id: drop-segments
+    stage: dive
+    weight: should
+    term: in bulk
+    text: Space is freed in bulk, such as by dropping a whole file once all of its messages are finished.
+    advice: Separate marking a message as deleted from freeing its bytes.
+
+  - id: reroute-sends
+    stage: failure
+    weight: should
+    term: surviving zones
+    text: Calls are retried against the surviving zones, which have every accepted message, so clients see only a short delay or a duplicate.
+    hints:
+      - Think about where the other copies are.
+      - Most messages don't need any particular server.
+    advice: Describe an outage from the caller's side, including what they have to retry.
+
+  - id: static-stability
+    stage: failure
+    weight: should
+    level: 4
+    term: cached settings
+    text: Existing queues keep working from cached settings while the store that holds them is down.
+    advice: Keep whatever creates and places queues off the path of a message.
+
+  - id: service-health
+    stage: failure
+    weight: should
+    term: service health
+    text: The operator watches service health apart from customers' backlogs, such as with canaries, replication status and disk space.
+    advice: Separate the alarms that you can act on from those that only a customer can.
+
+agenda:
+  api:
+    points: [receive-delete, long-polling]
+    pushback: Most of your 100,000 queues are empty, but their consumers want a message as soon as it arrives. How many calls per second do they make while nothing is happening?
+    answer: "`CreateQueue` takes a name and settings, and `Send` takes message bodies and returns their IDs. `Receive` returns up to ten messages, each with a receipt. The consumer passes that to `Delete` after the work is done, which is the acknowledgment. A receive is a long poll, which stays open for up to 20 seconds and returns as soon as a message arrives. With one consumer per queue, that's 5,000 empty calls per second, instead of a million from polling every 100 ms."
+  design:
+    points: [partitions, control-plane, find-messages]
+    pushback: One queue takes 15,000 calls per second by day, three times what a server can handle. At night, it holds a single message. Where does that queue live, and how does a consumer find the message?
+    answer: Stateless front ends route calls to storage servers, which keep messages by partition and message ID. A control plane stores each queue's settings and the locations of its partitions. Most queues need no order, so a send goes to any healthy partition, and the busy queue gets partitions on many servers. A receive samples a few. If they're empty, the front end asks every partition of that queue to notify it, so the single message is found.
+  deepDives:
+    redelivery:
+      points: [visibility-timeout, extend-visibility, dead-letters]
+      pushback: In one queue, most messages take a second, one takes an hour, and one crashes every consumer that touches it. What happens to those last two?
+      answer: A receive only hides the message for a 30-second visibility timeout. Unless it's deleted, it reappears for another consumer, so I never need to know who is alive. During the hour-long job, the SDK extends the timeout every ten seconds, so the message stays hidden and a crash is still repaired quickly. The queue also counts receives. After the limit, the bad message moves to a dead-letter queue, where its owner can inspect it and send it back.
+    durability:
+      points: [replication, failover, fence-old-leader]
+      pushback: The server that acknowledged a send freezes before every copy is written. A minute later, it wakes up and carries on accepting sends. Can any message be lost?
+      answer: I acknowledge once two of three zones have the message on disk, using Raft. One copy could be lost, and waiting for three would let any failure block sends. When the leader freezes, at least one survivor has every acknowledged message, and the election picks the more up-to-date log. It also raises the epoch, so followers refuse the old leader's writes. That server can't get a second copy, so it acknowledges nothing, and its producers retry.
+    guarantees:
+      points: [order-tradeoff, message-groups, at-least-once]
+      pushback: A bank sends 5,000 transfers per second and needs each account's applied in order, once. A consumer applies one and crashes before telling you. What happens to that account, and to the others?
+      answer: Ordering a whole queue allows one message in flight, which is ten per second at 100 ms each. So I offer order within a message group, such as an account, which has one partition and one delivery in flight. That account waits for the redelivery while the others continue. I can deduplicate sends, but I can't tell whether a crashed consumer did its work. Delivery is at least once, so the bank records the transfer's ID in the same transaction as the balance.
+    storage:
+      points: [message-log, message-state, state-recovery]
+      pushback: Message 2 is an hour into its work, and the million after it are finished. Then the server restarts. Which messages are delivered again?
+      answer: I append bodies to a log, so writes are sequential, and receives and deletes are tiny records in the same log. A single offset couldn't say that only message 2 is unfinished, so each message has its own state. Memory holds a list of ready messages and a heap of hidden ones. A restart loads a checkpoint and replays the log after it. The million stay deleted, and message 2 reappears only if its timeout runs out.
+    disk-space:
+      points: [drop-segments, reclaim-space]
+      pushback: One message in every ten thousand stays unprocessed for the full four days. How much disk do those end up holding?
+      answer: A delete only appends a small record. The log is divided into segment files, and I drop a whole file once its messages are finished and a checkpoint covers it. Those stragglers could keep nearly every segment alive, which is 3.2 TB before replication. So compaction copies the few live messages from a mostly finished segment to the end of the log and drops the file. They then hold little more than their own size.
+  failure:
+    question: You lose one of your three zones at the peak. What do producers and consumers notice?
+    points: [reroute-sends, static-stability]
+    pushback: Then whatever stores your queues' settings and locations becomes unreachable for an hour. What stops working?
+    answer: Every accepted message has a copy in a surviving zone, and about a third of the replica groups elect a new leader. Meanwhile, unordered sends are retried on other partitions, ordered ones wait briefly, and consumers may see duplicates. Without the control plane, nobody can create or resize a queue, but existing queues keep working from the front ends' cached settings. A stale map is safe, because a server that isn't the leader redirects the call.
+  operations:
+    question: Five thousand teams share this service. What should they alarm on, and what do you alarm on?
+    points: [backlog-age, service-health, tenant-isolation, batching-cost]
+    pushback: One team starts sending ten times its usual traffic, all of it tiny messages, and says that it's here to stay. What does that do to its neighbors and to your costs?
+    answer: Owners alarm on the age of their oldest message, since a deep queue can be healthy. I run canaries through every replica group, and alarm on under-replicated partitions and disk space. That team is throttled at its quota, and shuffle sharding means that few neighbors share all of its servers. My cost follows calls more than bytes, so before raising the quota, I'd have them use batches of ten, which turn three calls per message into 0.3.

@@ -1,6 +1,5 @@
 points:
   - id: ask-consistency
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: linearizable reads
@@ -15,7 +14,6 @@ points:
       - question consistency-ladder
 
   - id: ask-fault-tolerance
-    formerId: clarify.2
     stage: clarify
     weight: must
     term: fault tolerance
@@ -29,7 +27,6 @@ points:
       - lesson cap
 
   - id: ask-scale
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: read and write rates
@@ -41,7 +38,6 @@ points:
     advice: Ask for the size and the rates, because they tell you whether one replicated group is enough.
 
   - id: ask-watches-locks
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: watches and locks
@@ -53,7 +49,6 @@ points:
     advice: Ask about watches and locks, because both require sessions and change the API.
 
   - id: write-throughput
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: group commit
@@ -74,7 +69,6 @@ points:
       - question consensus-batching-rate
 
   - id: read-throughput
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -133,11 +127,10 @@ points:
       explanation: One wins per round, so it takes 10 + 9 + ... + 1 attempts. Compare-and-swap is safe but costly under contention.
 
   - id: watches
-    formerId: design.4
     stage: api
     weight: should
     term: watches
-    text: Clients cache entries and use watches to learn of changes instead of polling.
+    text: Clients use watches to learn of changes instead of polling.
     hints:
       - The entry changes about once a week.
       - Let the service tell them.
@@ -157,7 +150,6 @@ points:
       explanation: Revisions order all changes, so the stream can continue exactly where it stopped.
 
   - id: request-deduplication
-    formerId: dive.2
     stage: api
     weight: must
     term: sequence number
@@ -206,7 +198,6 @@ points:
       explanation: Expiration changes the state, so it goes through the log like any other write.
 
   - id: snapshots
-    formerId: dive.4
     stage: data
     weight: should
     level: 4
@@ -231,7 +222,6 @@ points:
       explanation: The snapshot replaces the discarded prefix, and normal replication continues after it.
 
   - id: replicated-log
-    formerId: design.1
     stage: design
     weight: must
     term: replicated log
@@ -256,7 +246,6 @@ points:
       explanation: The leader and its two fastest followers are a majority, so two slow followers add no latency.
 
   - id: five-voters
-    formerId: design.2
     stage: design
     weight: must
     term: voter placement
@@ -281,7 +270,6 @@ points:
       explanation: The sixth voter raises the majority to four, so the group still tolerates just two failures.
 
   - id: linearizable-reads
-    formerId: design.3
     stage: design
     weight: must
     term: ReadIndex
@@ -334,7 +322,6 @@ points:
       explanation: Non-voting replicas add read capacity but no fault tolerance for writes.
 
   - id: two-node-failover
-    formerId: design.5
     stage: design
     weight: misconception
     term: standby failover
@@ -375,11 +362,10 @@ points:
       explanation: More voters buy fault tolerance and cost throughput.
 
   - id: leader-partition
-    formerId: dive.1
     stage: dive
     weight: must
     term: leader election
-    text: If the leader is cut off, a leader election in the majority picks a new one with a higher term, and the old leader can no longer commit.
+    text: If the leader is cut off, a leader election on the majority side picks a new one with a higher term.
     hints:
       - For a moment, two servers may believe that they are in charge.
       - Ask which of them can finish a write.
@@ -400,7 +386,6 @@ points:
       explanation: The old leader cannot reach a majority, so the client gets no success and must retry with the new leader.
 
   - id: fencing
-    formerId: dive.3
     stage: dive
     weight: must
     term: fencing token
@@ -489,13 +474,12 @@ points:
       explanation: Consensus keeps the record correct, but it cannot keep a client's belief current.
 
   - id: quorum-loss
-    formerId: failure.1
     stage: failure
     weight: must
     term: static stability
-    text: Without a majority, the service refuses requests, and static stability lets clients keep running on their last known values.
+    text: While the service is unavailable, static stability lets clients keep running on their last known values.
     hints:
-      - An error is better than a wrong answer.
+      - Clients already know what the values were a moment ago.
       - The clients don't all have to stop just because they cannot ask.
     advice: Plan for the loss of a majority on both sides, because the clients' behavior decides how large the outage is.
     learn:
@@ -514,7 +498,6 @@ points:
       explanation: Static stability has to cover startup too, so keep the last good table on disk and pause deployments.
 
   - id: membership-change
-    formerId: failure.2
     stage: failure
     weight: must
     term: membership change
@@ -541,12 +524,11 @@ points:
       explanation: A new voter raises the quorum before it can help, which is why it should join as a learner.
 
   - id: monitoring
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: commit latency
-    text: Monitor commit latency, disk sync time and the number of leader elections.
+    text: Monitors signs of an unstable leader, such as commit latency, disk sync time and the number of elections.
     hints:
       - A slow disk can look like a dead server.
       - Count how often leadership moves.
@@ -570,7 +552,7 @@ points:
     weight: should
     level: 5
     term: per-client quotas
-    text: Per-client quotas, prioritized session renewals and jittered reconnects keep one client or a thundering herd from taking the service down.
+    text: Load controls, such as per-client quotas, prioritized session renewals or jittered reconnects, keep a thundering herd from taking the service down.
     hints:
       - Late heartbeats expire sessions, which creates more work.
       - Some requests matter more than others.
@@ -590,11 +572,10 @@ points:
       explanation: Jitter spreads the 50 GB without shrinking it, so the window must be sized to the capacity.
 
   - id: not-a-database
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: intended workload
-    text: The service's intended workload is small metadata that changes rarely, and not large values or high write rates.
+    text: The intended workload is small metadata at a modest write rate, so one group of servers can hold it all without sharding.
     hints:
       - Every write passes through one machine and several disks.
       - Every server holds all of the data.
@@ -614,7 +595,6 @@ points:
       explanation: Only the choice of version needs consensus. The immutable bytes can live anywhere.
 
   - id: blast-radius
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 5
@@ -638,3 +618,84 @@ points:
         - option: 0%
           why: Cells hold different data, so the others can't stand in for cell 1.
       explanation: A shared dependency restores the full blast radius, so clients should keep their cell assignment locally.
+
+  - id: entry-calls
+    stage: api
+    weight: must
+    term: key-value API
+    text: A small key-value API reads, writes and deletes entries, and lists them by prefix.
+    advice: Start with the basic calls, and then add what coordination needs.
+
+  - id: minority-stops
+    stage: dive
+    weight: must
+    term: minority side
+    text: The minority side can't commit a write, even if a server there still believes that it leads.
+    advice: Show that safety comes from needing a majority, and not from the old leader noticing in time.
+
+  - id: follower-lag
+    stage: dive
+    weight: must
+    term: lagging replica
+    text: A lagging replica would return old data, so it must catch up before it answers, or leave reads to the leader.
+    advice: Remember that a committed write has reached a majority, and not every server.
+
+  - id: resume-watch
+    stage: dive
+    weight: should
+    term: last revision
+    text: A client that reconnects resumes from its last revision, so it misses no change.
+    alternatives:
+      - Read the entries again and register new watches in the same step.
+    advice: Say how a stream recovers from a gap, because connections will drop.
+
+  - id: refuse-without-quorum
+    stage: failure
+    weight: must
+    term: losing its majority
+    text: After losing its majority, the service refuses writes and current reads rather than risk a wrong answer.
+    advice: Say plainly that this service chooses consistency over availability.
+
+  - id: voter-health
+    stage: failure
+    weight: should
+    term: replica health
+    text: Monitors replica health, such as lag or the number of live voters, to know whether the cluster can spare another server.
+    advice: Monitor your remaining margin, because a cluster looks fine until it loses its majority.
+
+agenda:
+  api:
+    points: [entry-calls, compare-and-swap, request-deduplication]
+    pushback: Two clients read the same entry, and both try to update it. One succeeds, but its reply is lost, so it retries. What is each client told?
+    answer: I offer `get`, `put`, `delete` and `list` by prefix, plus `watch` and `lock`. Reads return a revision, and a write can require that the entry still has it. With that compare-and-swap, one client wins, and the other is refused and reads again. Every write also carries a client ID and a sequence number. The service remembers each client's last result, so the winner's retry gets its original success instead of conflicting with its own write.
+  design:
+    points: [replicated-log, five-voters, not-a-database, snapshots]
+    pushback: You must survive losing any two machines or one of three zones, so how many servers go where? And after a year at 1,000 writes per second, how does one restart quickly?
+    answer: The data is a few gigabytes of small entries, so every server holds all of it in an ordered map in memory. Using Raft, a leader appends each write to a log and commits it once a majority has it on disk. I place five voters two, two and one across the zones, so either failure leaves three. The log grows by 86 GB per day, so servers save snapshots and discard what precedes them. A restart replays only the rest.
+  deepDives:
+    partition:
+      points: [leader-partition, minority-stops, election-safety]
+      pushback: Just before the split, you acknowledged a write that some servers hadn't received yet. What happens if one of those servers tries to take over?
+      answer: The majority stops hearing heartbeats and elects a leader with a higher term. The old leader may still think that it leads, but it can't reach a majority, so it commits nothing, and it steps down when the network heals. An acknowledged write is on at least three of five servers, and a candidate needs three votes, so those groups overlap. Servers refuse to vote for a log that is behind their own, so a server without that write can't win.
+    frozen-holder:
+      points: [sessions, fencing]
+      pushback: The client confirms that it holds the lock, and freezes for 20 seconds on the very next instruction. It wakes up and writes to a file in another system. What happens to that write?
+      answer: A lock belongs to a session, which the client renews every three seconds. After ten seconds of silence, the leader commits its expiration, and someone else can take the lock. The frozen client doesn't know that, and no check before the write can help. So each grant returns an increasing fencing token, and the file store rejects any token lower than the highest that it has seen. The new holder presents its token first, so the late write then fails.
+    current-reads:
+      points: [follower-lag, linearizable-reads, read-scaling]
+      pushback: The server that answers has just woken from a ten-second pause. How does it know that it's current? And what do you add when reads double?
+      answer: No server can simply answer from memory, because a follower may lag and a leader may have been replaced. With ReadIndex, a follower asks the leader for its commit position, once per batch of reads. The leader confirms that a majority still follows it, and the follower answers after applying that position. This takes about 2 ms and, unlike a lease, trusts no clock. For more reads, I add non-voting replicas, which commits never wait for.
+    changes:
+      points: [watches, resume-watch]
+      pushback: One machine loses its connection for 30 seconds, misses three changes and reconnects to a different server. How does it end up with the right values?
+      answer: Polling 100 entries from every machine would take a million reads per second, so clients keep a local cache and watch for changes. A client lists a prefix, gets a revision with the result, and streams every change after it, which leaves no gap. Revisions are the same on all servers, so after a disconnect, it resumes anywhere from the last one that it saw. We keep a few minutes of history, and beyond that, it lists again.
+  failure:
+    question: Your servers in two of the three zones go down for ten minutes. What happens to the service, and to the 10,000 machines that depend on it?
+    points: [refuse-without-quorum, quorum-loss, overload-protection, blast-radius]
+    pushback: The servers return, and every client reconnects in the same second. How do you stay up, and how do you keep the next outage from hitting every team?
+    answer: Without a majority, we refuse writes and current reads, because an error is better than a wrong answer. Clients keep running on their last known configuration, although a lock holder must stop when its lease runs out. On recovery, the library reconnects with jittered backoff, each client has a quota, and session renewals go first. To limit the blast radius, I would split teams into independent clusters, at the price of having no ordering across them.
+  operations:
+    question: You have to move the whole cluster to new hardware without downtime. How do you do it, and what do you watch?
+    points: [membership-change, voter-health, monitoring]
+    pushback: Halfway through, requests start stalling for a second every few minutes, although no server has crashed. Which graphs do you open?
+    answer: I change the membership through the log, one server at a time, so the old and new majorities always overlap. Each new server catches up as a learner before it votes. Between steps, I check follower lag and the number of healthy voters, since clients notice nothing until the majority is gone. One-second stalls look like elections, so I pause and compare elections with commit latency and disk sync time. A slow disk can make a leader look dead.

@@ -213,6 +213,7 @@ points:
     text: A durable log between the collectors and the store absorbs bursts and outages.
     alternatives:
       - Ingesters replicate each write to three nodes with write-ahead logs, and agents buffer and retry.
+      - Acknowledge only after a group commit to the store, while agents buffer and retry.
     learn: [question what-a-queue-buys, lesson kinesis]
     hints:
       - The hosts don't stop sending.
@@ -234,7 +235,7 @@ points:
     stage: design
     weight: must
     term: write-optimized store
-    text: Writers store points in large batches in a write-optimized store.
+    text: Writers store points in large batches rather than one at a time, typically in a write-optimized store.
     hints:
       - Most of a small write's cost is overhead.
       - You have a minute of freshness to spend.
@@ -255,7 +256,7 @@ points:
     stage: design
     weight: should
     term: rule evaluators
-    text: Sharded rule evaluators check recent data on a schedule and notify only when an alert changes state.
+    text: Rule evaluators divide the alert rules among themselves and check recent data on a schedule.
     alternatives:
       - A stream processor evaluates rules directly on the incoming points.
     hints:
@@ -278,7 +279,7 @@ points:
     stage: dive
     weight: must
     term: downsampling
-    text: Downsampling turns old data into rollups, which move to cheaper storage.
+    text: Downsampling turns old data into coarser rollups, so a long range reads far fewer points.
     hints:
       - Nobody needs 10-second detail from last spring.
       - Choose what to keep about each interval.
@@ -299,7 +300,9 @@ points:
     stage: dive
     weight: must
     term: cardinality limit
-    text: Each combination of tags is a new series, so each team has a cardinality limit.
+    text: A cardinality limit for each team or metric keeps one bad tag from affecting everyone else.
+    alternatives:
+      - Accept only approved tags, or drop a tag that has too many values.
     hints:
       - Count the distinct combinations.
       - Each one needs memory and an index entry.
@@ -320,7 +323,7 @@ points:
     stage: dive
     weight: should
     term: delta-of-delta timestamps
-    text: Points are compressed per series with delta-of-delta timestamps and XOR-encoded values.
+    text: Points are compressed by storing how each differs from the last, as with delta-of-delta timestamps and XOR-encoded values.
     hints:
       - Look at consecutive points of one series.
       - Store only what is surprising.
@@ -387,7 +390,7 @@ points:
     stage: failure
     weight: must
     term: cross-zone replication
-    text: Data has cross-zone replication, and writers commit offsets only after storing, so a crash causes a replay and no loss.
+    text: Points have cross-zone replication before they are acknowledged, so after a crash, they are recovered from another copy.
     learn: [question kinesis-checkpoint-first]
     hints:
       - The points may still exist somewhere else.
@@ -409,7 +412,7 @@ points:
     stage: failure
     weight: must
     term: meta-monitoring
-    text: For meta-monitoring, a separate, small monitor watches the pipeline's lag and heartbeat, and the system shares no dependencies with what it monitors.
+    text: For meta-monitoring, a small, independent monitor checks that data is flowing, and can page without this system.
     learn: [lesson observability, question silent-alarm]
     hints:
       - A stalled system looks calm.
@@ -432,7 +435,7 @@ points:
     weight: should
     level: 4
     term: outage backlog
-    text: During recovery, fresh points take priority over the outage backlog, and agents resend with backoff and jitter.
+    text: During recovery, fresh points take priority over the outage backlog.
     learn: [question backlog-after-outage]
     hints:
       - An hour of data is waiting.
@@ -590,3 +593,90 @@ points:
         - option: The rule stays quiet at first, and fires once the last value expires
           why: A missing value doesn't satisfy a comparison.
       explanation: A threshold needs data, so detecting a dead host takes a rule about absence.
+
+  - id: rule-api
+    stage: api
+    weight: should
+    term: alert rule
+    text: A call defines an alert rule with a query, a threshold and whom to notify.
+    advice: Cover alerts in the API, because they make most of the queries.
+
+  - id: series-explosion
+    stage: dive
+    weight: must
+    term: combination of tags
+    text: Each combination of tags is a separate series, so the new tag multiplies memory use and index size.
+    advice: Multiply the tags' distinct values to find what a metric costs.
+
+  - id: keep-extremes
+    stage: dive
+    weight: should
+    term: minimum and maximum
+    text: Rollups keep the minimum and maximum as well, because an average alone hides spikes.
+    advice: Choose summaries that combine correctly and preserve what engineers look for.
+
+  - id: tags-once
+    stage: dive
+    weight: should
+    term: once per series
+    text: The name and tags are stored once per series rather than with every point.
+    advice: Remove what repeats before you compress what remains.
+
+  - id: late-points
+    stage: dive
+    weight: should
+    level: 4
+    term: late points
+    text: Late points are written separately and merged afterward, because compressed data can't be cheaply edited in place.
+    advice: Check your storage format against data that arrives out of order.
+
+  - id: missing-data
+    stage: failure
+    weight: should
+    term: missing data
+    text: Missing data is reported as a problem, and is never taken to mean that everything is healthy.
+    advice: Decide what a rule does when it has no points, because silence crosses no threshold.
+
+  - id: catch-up-capacity
+    stage: failure
+    weight: should
+    term: spare write capacity
+    text: Draining the backlog takes spare write capacity, because new points keep arriving at the full rate.
+    advice: Divide the backlog by your spare capacity to get the recovery time.
+
+agenda:
+  api:
+    points: [batch-write, query-api, rule-api]
+    pushback: A host times out and sends the same data again. Then someone graphs a day of CPU across 1,000 hosts, which is 8.6 million points. What comes back, and is anything counted twice?
+    answer: "`POST /points` takes a batch, in which each point has a name, tags, a timestamp and a value. A series keeps one value per timestamp, so resending changes nothing. `GET /query` takes a metric, tag filters, a time range, a step and an aggregation. The server aggregates, and returns only the thousand or so points that a graph can show. `PUT /rules/{id}` takes a query, a threshold, a duration and whom to notify."
+  design:
+    points: [collection, series-key, tag-index, alert-evaluation]
+    pushback: One of 100,000 alert rules watches the average CPU of the checkout service in one zone. What runs it, and how does it find its data among 10 million series?
+    answer: An agent on each host pushes to stateless collectors, since short jobs may be gone before a scrape. Points end up in a time-series store, where a series is a name plus its tags. I partition by series and day, which spreads the writes and keeps each line of a graph together. An inverted index lists the series for each tag value, so a query intersects a few lists. Evaluators, sharded by rule, run those queries every minute and notify when an alert changes state.
+  deepDives:
+    ingestion:
+      points: [buffer, batched-storage, storage-failure]
+      pushback: A machine dies while it holds five seconds of points that it has only partly stored. Do the graphs end up with a gap, with duplicates or with neither?
+      answer: Single inserts would take about 600 cores, and batches of 500 take about 30, so points have to wait somewhere safe. Collectors append them to Kafka, partitioned by series, and acknowledge only once they are replicated across zones. That also absorbs bursts and a slow store. Writers store large batches and commit their offsets afterward. If one dies, another replays from the last offset and overwrites the same points, so nothing is lost or doubled.
+    cardinality:
+      points: [series-explosion, cardinality, query-limits]
+      pushback: It happens during an incident, and hundreds of engineers keep refreshing a graph that is grouped by that tag. Whose alerts still work?
+      answer: Every combination of tags is a new series, with its own memory and index entries. With 10,000 customers, a metric of 100,000 series can reach a billion. So each team has a quota of active series. Above it, I reject new series, keep accepting existing ones and tell the owner which tag is growing. Queries have limits on series and time, and rule evaluators have capacity that dashboards can't use, so everyone's existing alerts keep working.
+    history:
+      points: [downsampling, keep-extremes, histograms]
+      pushback: I want to find a ten-second CPU spike from last March, and the p99 latency across all hosts on that day. Can you still give me both?
+      answer: I keep raw points for a week, minutes for a month and hours for a year, with older data in S3. A year of one series is then 8,760 rows instead of 3 million. Each rollup holds the minimum, maximum, sum and count, so you see the spike's height and hour, though not its shape. Percentiles can't be averaged, so agents report histograms. I add those across hosts and time, and take the p99 last.
+    compression:
+      points: [tags-once, compression, late-points]
+      pushback: A host reconnects and sends points from 50 minutes ago, after its newer ones have been stored. How does your format take them?
+      answer: Most of those bytes are the name and tags, which I store once per series. A series' points go together in two-hour chunks. Timestamps are regular, so the delta of their deltas is usually zero and takes one bit, and each value is XORed with the previous one. That gives about 2 bytes per point. A chunk can only be appended to, so late points go into a side buffer, which queries also read, and are merged later.
+  failure:
+    question: The store that holds your metrics is down for an hour, while the hosts keep sending. What happens to alerts, and how do you recover?
+    points: [missing-data, catch-up-capacity, recovery]
+    pushback: It comes back in the middle of a production incident, with a million new points still arriving every second. How long until engineers can see what is happening right now?
+    answer: "Rules can't be evaluated, and silence must not look healthy, so missing data raises an alert of its own. About 360 GB waits in the log. There is no quiet period, so only spare capacity drains it: at 1.25 million points per second, that hour takes four more. I size the writers well above the incoming rate, and store fresh points first while backfilling the rest. Alerts and current graphs then recover almost immediately."
+  operations:
+    question: Everyone relies on this system to tell them when something breaks. How do you know when it breaks, and how do you release changes to it safely?
+    points: [meta-monitoring, cells, cost-control]
+    pushback: A year later, the fleet has grown by 30%, but your bill has tripled. What do you do?
+    answer: A probe in another account writes a point, reads it back and pages if it's late, without relying on our own alerting. I split teams into independent cells and deploy to one at a time, so a bad release blinds only a few teams. Cost follows active series rather than hosts, and adding one feels free. So I show each team what its series cost, and help it aggregate or drop those that nobody reads.

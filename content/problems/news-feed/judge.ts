@@ -286,14 +286,27 @@ const newsFeed = {
     'rebuilding a lost timeline',
   ],
   deepDives: [
-    { question: 'What happens when someone with 50 million followers posts?', coverage: 'judged' },
-    { question: "I post and refresh, and my post isn't there. Why?", coverage: 'judged' },
     {
-      question: 'What if a server crashes in the middle of publishing?',
+      question:
+        "How does a new post reach followers' feeds within five seconds, whether its author has 200 followers or 50 million?",
+      coverage: 'judged',
+    },
+    {
+      question:
+        "A user posts, refreshes the feed and doesn't see their own post. What could cause that, and how do you prevent it?",
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A server crashes in the middle of publishing a post. How do you make sure that followers still see it?',
       coverage: 'judged',
       followUp: 'no-lost-posts',
     },
-    { question: 'Half of all feeds contain the same post. What gets hot?', coverage: 'judged' },
+    {
+      question:
+        'At 36,000 feed loads per second, half of all feeds contain the same post. What does that do to your system?',
+      coverage: 'judged',
+    },
   ],
   hints: [
     {

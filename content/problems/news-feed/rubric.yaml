@@ -1,6 +1,5 @@
 points:
   - id: ask-traffic
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask how often people read and post, because the ratio decides when you should build the feed.
 
   - id: ask-followers
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the maximum follower count as well as the average, because the largest accounts break the simple design.
 
   - id: ask-freshness
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: feed freshness
@@ -38,7 +35,6 @@ points:
     advice: Ask how stale the feed may be, because a few seconds of slack lets you build it asynchronously.
 
   - id: request-rates
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -63,7 +59,6 @@ points:
     advice: Estimate reads and writes separately, because they differ by a factor of 50.
 
   - id: fan-out-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -82,7 +77,6 @@ points:
     advice: Multiply posts by followers, because that is the real write load.
 
   - id: photo-storage
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage
@@ -100,7 +94,6 @@ points:
     advice: Estimate media separately from metadata, because they need different stores.
 
   - id: cursor-pagination
-    formerId: dive.1
     stage: api
     weight: must
     term: cursor pagination
@@ -155,6 +148,7 @@ points:
     text: The follow graph is indexed in both directions, so that listing followers and listing followed accounts are both single queries.
     alternatives:
       - A graph service that serves both edge lists from a cache.
+      - Index follows by reader only, in a design that never lists followers.
     hints:
       - Posting and reading ask opposite questions.
       - One partition key answers only one of them.
@@ -173,11 +167,10 @@ points:
       explanation: The two directions can disagree, so derive one from the other or write both in a transaction.
 
   - id: bounded-timelines
-    formerId: dive.4
     stage: data
     weight: should
     term: inactive users
-    text: Timelines keep only the latest few hundred entries, and none are maintained for inactive users.
+    text: Memory holds only what is likely to be read, such as the latest few hundred entries, and nothing for inactive users.
     hints:
       - You may be writing lists that nobody reads.
       - A feed can be built when someone comes back.
@@ -195,7 +188,6 @@ points:
       explanation: Skipping inactive users moves the work to their first load, which must pull recent posts from their follows.
 
   - id: fan-out-on-write
-    formerId: design.1
     stage: design
     weight: must
     term: fan-out on write
@@ -220,11 +212,12 @@ points:
       explanation: Pushing costs 230 × 200 inserts, and pulling costs 12,000 × 200 lookups.
 
   - id: celebrity-hybrid
-    formerId: design.2
     stage: design
     weight: must
     term: hybrid fan-out
     text: A hybrid fan-out skips celebrities and merges their posts into the feed at read time.
+    alternatives:
+      - Pull every author's posts from memory, so that a celebrity's post is one write like any other.
     hints:
       - Count the writes for that one post.
       - Each reader follows only a few such accounts.
@@ -243,7 +236,6 @@ points:
       explanation: Each load makes six reads, so the hybrid trades bursts of writes for steady extra reads on a few hot keys.
 
   - id: media-cdn
-    formerId: design.3
     stage: design
     weight: must
     learn: [lesson cdn]
@@ -266,13 +258,14 @@ points:
       explanation: A CDN helps only when viewers share a cache key, so keep per-viewer values out of it.
 
   - id: async-fan-out
-    formerId: design.4
     stage: design
     weight: should
     term: fan-out queue
-    text: Delivery runs in the background through a fan-out queue, so the author doesn't wait for it.
+    text: Delivery runs in the background through a durable fan-out queue, so another worker can finish an interrupted job.
+    alternatives:
+      - Build feeds from the saved posts at read time, so that there is no delivery to interrupt.
     hints:
-      - It shouldn't depend on the number of followers.
+      - The work has to outlive the server that started it.
       - Once the post is safe, the rest can follow.
     advice: Return once the post is stored and its event is recorded, because fan-out time varies with the audience.
     learn: [lesson sqs, question outbox-dual-write]
@@ -289,7 +282,6 @@ points:
       explanation: A change stream or a transactional outbox makes the event part of the commit.
 
   - id: join-on-read
-    formerId: design.5
     stage: design
     weight: misconception
     term: read-time join
@@ -308,11 +300,10 @@ points:
       explanation: A scatter-gather query reaches nearly every shard. Each query gets smaller, but no shard sees fewer of them.
 
   - id: read-your-writes
-    formerId: dive.2
     stage: dive
     weight: must
     term: read-your-writes consistency
-    text: Authors get read-your-writes consistency, so they see their own post at once even when the fan-out lags.
+    text: The server gives authors read-your-writes consistency, such as by merging in their own recent posts, so it works on every device.
     hints:
       - One person knows exactly when the post was made.
       - That person's posts can take a shortcut.
@@ -331,13 +322,13 @@ points:
       explanation: The author's post has to bypass the queue, through a merge on read or a direct insert.
 
   - id: idempotent-fan-out
-    formerId: dive.3
     stage: dive
     weight: should
     term: idempotent inserts
     text: Timelines use idempotent inserts, so a fan-out job that runs twice adds no duplicates.
     alternatives:
       - Duplicates are allowed in the stored list and removed when the feed is read.
+      - Feeds are pulled from one list per author, which holds each post ID once.
     hints:
       - Some followers already have the post.
       - Consider what adding the same ID again does.
@@ -416,11 +407,10 @@ points:
       explanation: Fifty billion entries take 400 GB as IDs and 50 TB as posts, and every copy can go stale.
 
   - id: rebuild-timelines
-    formerId: failure.1
     stage: failure
     weight: must
     term: timeline rebuild
-    text: A timeline rebuild restores a lost or lagging timeline from posts and follows, and users get a slower or staler feed in the meantime.
+    text: A timeline rebuild restores the lost feed data from posts and follows, which are the source of truth.
     hints:
       - The posts themselves are somewhere else.
       - Slow or stale is better than empty.
@@ -439,13 +429,12 @@ points:
       explanation: A partial timeline looks like a complete one, so mark rebuilt timelines or insert only into existing ones.
 
   - id: fan-out-lag
-    formerId: failure.2
     stage: failure
     weight: must
     term: fan-out backlog
-    text: An alarm watches the age of the fan-out backlog, and active users are served first when it grows.
+    text: An alarm watches freshness, such as the age of the fan-out backlog or the time from post to feed.
     hints:
-      - Multiply the posts by the followers.
+      - A stale feed loads as quickly as a fresh one.
       - Some people are looking right now, and most aren't.
     advice: Alarm on the age of the oldest job, because feeds can be minutes stale while every request succeeds.
     learn: [run kinesis/iterator-age]
@@ -462,13 +451,12 @@ points:
       explanation: Workers have finished the first 40 seconds of arrivals. The age trails the wait that a new post faces.
 
   - id: filter-on-read
-    formerId: failure.3
     stage: failure
     weight: should
     term: read-time filtering
-    text: Read-time filtering removes deleted or blocked posts, so the timelines need no cleanup.
+    text: Read-time filtering hides a deleted post, so nothing has to be changed for each follower.
     hints:
-      - Look at what the lists actually contain.
+      - Think about how many copies of a post need to exist.
       - Every post is looked up before it is shown.
     advice: Enforce deletions when the feed is read, because a cleanup job is slow and can miss copies.
     check:
@@ -489,6 +477,8 @@ points:
     level: 5
     term: per-Region fan-out
     text: To go global, replicate posts and follows, and run a separate per-Region fan-out.
+    alternatives:
+      - Replicate posts and follows, and let each Region fill its own caches from them.
     hints:
       - Some of your data can be derived from the rest.
       - Compare the post rate with the insert rate.
@@ -506,11 +496,10 @@ points:
       explanation: Each post crosses twice, however many followers it has.
 
   - id: core-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: write amplification
-    text: The main trade-off is write amplification and extra memory in exchange for one fast read.
+    text: Weighs the write amplification of pushing each post against the many lookups of pulling on every feed load.
     hints:
       - Some work is done for nobody.
       - Name what you gained as well as what you spent.
@@ -528,12 +517,13 @@ points:
       explanation: Precomputing pays off when each write is read many times. If that ratio flips, most of the work is wasted.
 
   - id: celebrity-threshold
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: push-pull threshold
     text: The weak point is the push-pull threshold, where midsize accounts are costly either way and can switch sides.
+    alternatives:
+      - Pull for every account, and explain that there is then no threshold to cross.
     hints:
       - Somewhere you drew a line.
       - Think about an account that crosses it.
@@ -571,3 +561,92 @@ points:
         - option: It appears at its old position
           why: The request uses the new score.
       explanation: Scores move between requests, so page through a saved ranking or exclude the posts already shown.
+
+  - id: feed-calls
+    stage: api
+    weight: must
+    term: core endpoints
+    text: The core endpoints create a post, follow or unfollow an account, and return a page of the feed.
+    advice: Give each functional requirement a call before you refine any of them.
+
+  - id: one-node
+    stage: dive
+    weight: should
+    term: single shard
+    text: Reads of one post land on a single shard, so adding shards doesn't spread them.
+    advice: Work out the rate on the busiest key, and not just the average per node.
+
+  - id: short-lived-copies
+    stage: dive
+    weight: should
+    term: short TTL
+    text: Cached copies have a short TTL or are invalidated, so an edit shows within seconds.
+    advice: Whenever you add a copy, say how stale it can get.
+
+  - id: commit-to-event
+    stage: dive
+    weight: should
+    level: 4
+    term: change data capture
+    text: The event comes from the commit itself, through change data capture or an outbox, so a saved post is never left undelivered.
+    alternatives:
+      - Make a single durable write, from which feeds are read or derived.
+    advice: Look for a crash between saving something and announcing it.
+
+  - id: async-gap
+    stage: dive
+    weight: should
+    term: lagging copy
+    text: The feed is read from a lagging copy, such as a timeline, a cache or a replica, that the post hasn't reached yet.
+    advice: Name the step that is still unfinished when you respond.
+
+  - id: cap-rebuilds
+    stage: failure
+    weight: should
+    term: rebuild rate
+    text: The rebuild rate is limited to protect the database, and users get a slower or staler feed in the meantime.
+    advice: Check that recovering a cache can't overload the store behind it.
+
+  - id: feed-alarms
+    stage: failure
+    weight: should
+    term: feed alarms
+    text: Feed alarms cover what readers experience, such as the error rate and p99 latency.
+    advice: Page on symptoms that users see, and keep the other metrics for diagnosis.
+
+agenda:
+  api:
+    points: [feed-calls, cursor-pagination, direct-upload]
+    pushback: Three new posts arrive while I'm reading the first page. What exactly does my app send to get the second, and what does it get?
+    answer: "`POST /uploads` returns a presigned URL, so the photo goes straight to object storage. Then `POST /posts` takes the media ID and a caption. `PUT` and `DELETE` on `/following/{userId}` follow and unfollow. `GET /feed` returns 20 posts and a cursor that holds the last post's ID. The app sends that back and gets the next older posts, whatever has arrived since. With an offset, you would see three posts twice."
+  design:
+    points: [follow-graph, media-cdn, filter-on-read]
+    pushback: An author deletes a post that 200 followers could already see, and it must be gone within seconds. How many places do you have to change?
+    answer: Photos add 10 TB per day, so they live in S3 behind a CDN. Posts are in sharded PostgreSQL, under IDs that sort by time. I store each follow twice, by reader and by author, so either list is one query. The feed service gathers a reader's newest post IDs and fetches those posts from a shared cache, dropping deleted ones. A delete therefore flags one row, evicts one cache entry and removes the photo, however many followers there are.
+  deepDives:
+    fan-out:
+      points: [fan-out-on-write, celebrity-hybrid, core-trade-off, celebrity-threshold]
+      pushback: An account grows from 200 followers to millions, and later loses most of them. What does a post cost you along the way, and could a follower ever miss one?
+      answer: Reads outnumber posts 50 to one, so background workers push each post's ID into followers' timelines. I pay 200 inserts and some memory to make each load cheap. For 50 million followers, that would take minutes, so above roughly 100,000, readers pull the author's recent posts and merge them in. Accounts near that threshold are costly either way, so I tune it from measurements. When one drops below it, readers keep pulling for a while, because its recent posts were never pushed.
+    hot-post:
+      points: [one-node, hot-post, short-lived-copies]
+      pushback: Traffic to that post grows tenfold with no warning, and then its author edits the caption. How soon does everyone see the edit?
+      answer: That post gets 18,000 reads per second, and they all land on one cache node, however many shards I have. Ten times that would overload it. So each feed server caches what it reads for one second. With 100 servers, Redis sees about 100 reads per second for that key, and I don't have to predict which posts get hot. An edit evicts the shared entry, and the local copies expire a second later.
+    publish-crash:
+      points: [async-fan-out, commit-to-event, idempotent-fan-out]
+      pushback: "Try two moments: right after the post is saved, and when only some of the work that follows is done. The app never retries. Does anyone miss the post or see it twice?"
+      answer: Neither happens. Saving the post and then sending a message would leave a gap, so I derive the event from the commit, with change data capture or an outbox. It goes on a durable queue, and a worker saves its position only when it has finished. If it dies after 120 of 200 followers, another repeats the job. Timelines are sorted sets, scored by the post's creation time, so inserting the same ID again changes nothing.
+    own-post:
+      points: [async-gap, read-your-writes]
+      pushback: They post from their phone and refresh on their laptop, while all of your background work is a minute behind. Is the post there?
+      answer: We respond before the fan-out runs, so the post is saved but hasn't reached any timeline. The author needs read-your-writes consistency. Inserting the post in the app would fix only one device. Instead, I add it to the author's list of recent posts before responding, and every feed load merges in the reader's own list, bypassing any local cache. That costs one small read, and it works on the laptop however far behind the queue is.
+  failure:
+    question: At the peak, you lose all of the cached or precomputed feed data for a tenth of your users. What do they see, and how do you recover?
+    points: [rebuild-timelines, cap-rebuilds, multi-region]
+    pushback: Now you're asked to survive the loss of the whole Region. Which data do you copy to a second one, and which don't you?
+    answer: Nothing permanent is lost, because timelines are derived from posts and follows. I rebuild each one when its user shows up. That is an expensive read, so I cap the rate to protect the database, and users over the cap see their last cached page. For a second Region, I replicate posts, photos and follows, but not timelines, since each Region runs its own fan-out. A failover then means a mass rebuild, so I test that capacity.
+  operations:
+    question: You're on call for the feed. What pages you, and how would you know if new posts were showing up ten minutes late?
+    points: [feed-alarms, fan-out-lag, bounded-timelines]
+    pushback: Finance says that the memory behind the feeds costs too much, and the user base is about to double. What can you stop keeping?
+    answer: I page on the feed's error rate and p99 latency. A stale feed still loads quickly, so I also alarm on the age of the fan-out backlog and track the time from post to feed against our five seconds. To save memory, timelines hold only a few hundred IDs, since hardly anyone scrolls further. Half of all accounts haven't logged in for months, so their timelines expire, and I rebuild one if its owner returns.

@@ -290,10 +290,26 @@ const notifications = {
     'templates',
   ],
   deepDives: [
-    { question: 'How does a login code get through during a campaign?', coverage: 'judged' },
-    { question: 'Can you guarantee that each message is sent exactly once?', coverage: 'judged' },
-    { question: 'A customer opts out while their message is waiting. Do they get it?', coverage: 'judged' },
-    { question: 'What happens to a message during quiet hours?', coverage: 'not judged' },
+    {
+      question:
+        'How does a login code arrive within seconds while a campaign is going out to 50 million customers?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'What can you promise about notifications being lost or sent twice, and how do you keep that promise?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A customer opts out while a marketing message is waiting to be sent. How do you honor that within a minute?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        "A marketing message is ready at 2 a.m., during the customer's quiet hours. What happens to it?",
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

@@ -1,6 +1,5 @@
 points:
   - id: ask-urgency
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask which messages are urgent, because that decides what must be isolated from what.
 
   - id: ask-channels
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the channels and the volume, because each channel has its own provider, speed and price.
 
   - id: ask-duplicates
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: duplicate notifications
@@ -38,7 +35,6 @@ points:
     advice: Ask whether loss or duplication is worse, because a timeout forces you to risk one of them.
 
   - id: ask-preferences
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: opt-outs
@@ -50,7 +46,6 @@ points:
     advice: Ask about opt-outs and quiet hours, because they are legal and product requirements on every send.
 
   - id: average-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Convert the daily volume to a rate, because provider limits are stated per second.
 
   - id: campaign-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -88,7 +82,6 @@ points:
     advice: Calculate the campaign's rate separately, because it is four times the normal load.
 
   - id: sms-cost
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: SMS cost
@@ -106,11 +99,10 @@ points:
     advice: Estimate provider fees, because they can be far larger than the cost of your servers.
 
   - id: idempotency-key
-    formerId: dive.1
     stage: api
     weight: must
     term: idempotency key
-    text: Each notification has an idempotency key that is recorded with a conditional write, so retries and redeliveries rarely send it twice.
+    text: Each request has an idempotency key, so a caller's retry gets the same notification instead of creating a second one.
     hints:
       - Callers time out, and queues redeliver.
       - You need to recognize it, even when two copies arrive at once.
@@ -150,13 +142,12 @@ points:
       explanation: Providers deliver asynchronously and report deliveries and bounces later, through callbacks.
 
   - id: preferences
-    formerId: design.3
     stage: data
     weight: must
     term: customer preferences
-    text: Addresses and customer preferences are kept in one place and checked before every send.
+    text: Customer preferences are checked just before every send, and not only when the message is submitted.
     hints:
-      - It shouldn't be the twenty teams.
+      - A lot can change while a message waits.
       - It can change while a message is waiting.
     advice: Check preferences centrally and just before sending, because they can change while a message waits.
     check:
@@ -176,7 +167,7 @@ points:
     weight: should
     level: 4
     term: partition key
-    text: Delivery records use the notification ID as their partition key and expire, so a campaign doesn't create a hot partition.
+    text: Delivery records use the notification ID as their partition key, so a campaign doesn't create a hot partition.
     alternatives:
       - Partition the records by customer ID, which spreads a campaign just as well.
     hints:
@@ -197,7 +188,6 @@ points:
       explanation: An index can bring back the hot partition that the table avoids, so its key needs sharding too.
 
   - id: priority-isolation
-    formerId: design.1
     stage: design
     weight: must
     term: priority queues
@@ -222,7 +212,6 @@ points:
       explanation: Urgent messages need their own share of every contended resource, including the provider's quota.
 
   - id: queue-per-channel
-    formerId: design.2
     stage: design
     weight: must
     term: asynchronous delivery
@@ -247,11 +236,10 @@ points:
       explanation: The texts would need 175 × 30 = 5,250 threads. Separate pools confine the damage to one channel.
 
   - id: paced-campaigns
-    formerId: design.4
     stage: design
     weight: should
     term: checkpointed batches
-    text: A campaign is expanded in checkpointed batches, at a pace that the providers can take.
+    text: A campaign is expanded in checkpointed batches, so it resumes where it stopped after a crash.
     hints:
       - It can't be one loop in one machine's memory.
       - Think about a restart halfway through.
@@ -270,7 +258,6 @@ points:
       explanation: Checkpointing afterward repeats at most one page, and deterministic keys make the repeat harmless.
 
   - id: synchronous-send
-    formerId: design.5
     stage: design
     weight: misconception
     term: synchronous provider calls
@@ -290,7 +277,6 @@ points:
       explanation: A thousand threads at 5 seconds each complete 200 calls per second, so the provider's problem becomes checkout's.
 
   - id: provider-limits
-    formerId: dive.2
     stage: dive
     weight: must
     term: exponential backoff
@@ -313,7 +299,6 @@ points:
       explanation: The limit applies to the whole account, so it must hold however many workers there are.
 
   - id: quiet-hours
-    formerId: dive.3
     stage: dive
     weight: should
     term: quiet hours
@@ -397,7 +382,6 @@ points:
       explanation: A quota admits the burst plus the refill, so both numbers bound the damage.
 
   - id: provider-failover
-    formerId: failure.1
     stage: failure
     weight: must
     term: circuit breaker
@@ -420,7 +404,6 @@ points:
       explanation: A hung call counts only when it times out, so urgent messages need a short timeout to fail over quickly.
 
   - id: expire-and-dead-letter
-    formerId: failure.2
     stage: failure
     weight: must
     term: dead-letter queue
@@ -443,13 +426,12 @@ points:
       explanation: Put an absolute expiration time in the payload so that it survives retries and replays.
 
   - id: monitor-and-stop
-    formerId: failure.3
     stage: failure
     weight: should
     term: kill switch
-    text: Delivery time is monitored for each type of message, and a kill switch can stop a campaign that is under way.
+    text: A kill switch stops a campaign that is under way, including the messages that are already waiting.
     hints:
-      - You want to know before customers tell you.
+      - Most of a bad campaign hasn't been sent yet.
       - Many messages are already in the queues.
     advice: Build a stop control that workers check, because a sent notification can't be recalled.
     check:
@@ -488,7 +470,6 @@ points:
       explanation: A trickle proves the integration but not the capacity, so test the backup at volume too.
 
   - id: core-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: traffic isolation
@@ -510,7 +491,6 @@ points:
       explanation: Isolation is only as good as the last shared resource.
 
   - id: frequency-caps
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: frequency caps
@@ -536,7 +516,7 @@ points:
     weight: should
     level: 5
     term: incremental migration
-    text: In an incremental migration, teams move one message type at a time, with opt-outs imported first and a shadow run before the cutover.
+    text: In an incremental migration, teams move one message type at a time, after their existing opt-outs are imported.
     hints:
       - The old systems know things that yours doesn't.
       - Running both in full has a visible side effect.
@@ -552,3 +532,109 @@ points:
         - option: Its address lookup returns old addresses
           why: The recipients would have differed.
       explanation: A shadow run tests decisions but not delivery, so the cutover should still start with a small share.
+
+  - id: send-call
+    stage: api
+    weight: should
+    term: send call
+    text: The send call names a customer and the content, such as a template with variables, and the service finds the address.
+    advice: Take a customer ID instead of an address, so that callers can't bypass preferences.
+
+  - id: reserved-rate
+    stage: dive
+    weight: should
+    level: 4
+    term: reserved share
+    text: Urgent messages have a reserved share of the provider's rate limit, which other traffic can't use up.
+    advice: Carry isolation through to the last shared bottleneck.
+
+  - id: send-then-record
+    stage: dive
+    weight: must
+    term: at-least-once delivery
+    text: Chooses at-least-once delivery, in which a message is marked as done only after the provider accepts it.
+    hints:
+      - Sending and recording are two steps.
+      - Try a crash between them, in each order.
+    advice: Decide whether a loss or a duplicate is worse, and order the steps to match.
+
+  - id: suppress-repeats
+    stage: dive
+    weight: should
+    term: deduplication
+    text: Deduplication by notification ID, in the sender, the provider or the app, keeps repeats rare.
+    advice: Give each message one ID that every hop can recognize.
+
+  - id: crash-gap
+    stage: dive
+    weight: should
+    level: 4
+    term: crash after sending
+    text: A crash after sending, before the send is recorded, still causes a duplicate unless the receiver recognizes it.
+    advice: Point to the gap that remains instead of promising exactly-once delivery.
+
+  - id: fail-closed
+    stage: dive
+    weight: should
+    term: fails closed
+    text: "Marketing fails closed: when opt-outs can't be read, it waits rather than going out unchecked."
+    advice: Decide in advance which messages may go out when a check is unavailable.
+
+  - id: due-time-store
+    stage: dive
+    weight: should
+    term: due time
+    text: Postponed messages are stored durably with their due time, so a restart loses none.
+    advice: Keep long timers in storage, and catch up on those that are overdue.
+
+  - id: spread-release
+    stage: dive
+    weight: should
+    level: 4
+    term: morning release
+    text: The morning release is spread out or paced, so that postponed messages don't all go at once.
+    advice: Add jitter to any time that millions of customers share.
+
+  - id: delivery-alarm
+    stage: failure
+    weight: should
+    term: delivery time
+    text: Delivery time or queue age is monitored separately for each priority or type of message.
+    advice: Measure urgent messages separately, because bulk traffic hides them in any total.
+
+agenda:
+  api:
+    points: [send-call, accepted-status, idempotency-key]
+    pushback: The orders team's call times out, so they send "your order has shipped" again. What do they get back, and how do they learn whether the customer received it?
+    answer: "`POST /notifications` takes a customer ID, a template ID, its variables and an optional send time. Callers never pass an address. It returns 202 with a notification ID, which means stored rather than delivered, and `GET /notifications/{id}` gives the outcome later. Each request has an idempotency key that names the event, such as `order-123-shipped`, so a retry gets the same notification. There are also calls to start or cancel a campaign and to set preferences."
+  design:
+    points: [queue-per-channel, paced-campaigns, status-keys]
+    pushback: A campaign to 50 million customers creates 14,000 notifications per second. How do those writes spread over your storage, and what happens if the machine that reads the list dies halfway?
+    answer: The API records a notification, queues it and replies. Each channel has its own queues and senders, which look up the customer, render the template and call the provider, so slow email can't hold up push. Records are in DynamoDB, keyed by a hashed notification ID, which spreads a campaign over all partitions. A job reads the list in batches of 1,000 and saves a checkpoint after each. IDs come from the campaign and the customer, so repeating a batch creates nothing new.
+  deepDives:
+    urgent:
+      points: [priority-isolation, reserved-rate, team-quotas]
+      pushback: The push provider takes 20,000 calls per second in all. The campaign could use every one, and now another team's bug floods you with order updates too. Does the code still get through?
+      answer: "In a shared queue, a code behind 20 million messages waits 17 minutes. So urgent, normal and bulk traffic get separate queues and senders, at the price of some idle capacity. They still share the provider, so I divide its limit with token buckets: 1,000 calls per second for urgent, 3,000 for normal and 16,000 for bulk. The campaign still finishes within its hour. Each team also has a quota, so a runaway loop throttles only that team."
+    duplicates:
+      points: [send-then-record, suppress-repeats, crash-gap]
+      pushback: The SMS provider accepts a login code, and your server dies a millisecond later. This provider doesn't detect repeats. What does the customer get?
+      answer: They get the code twice. Calling the provider and recording the call can't be atomic, so I have to risk either a loss or a duplicate. A lost code is worse, so I send first and record afterward, which is at-least-once delivery. To keep duplicates rare, a sender skips anything already sent and claims the rest with a short lease. I also pass the notification ID to providers that deduplicate, and our app ignores IDs that it has shown.
+    opt-out:
+      points: [preferences, fail-closed]
+      pushback: Halfway through a campaign, you can't read anyone's opt-outs for ten minutes. What do you send in the meantime?
+      answer: A message can wait for hours, so checking at submission isn't enough, and I can't search a queue by customer. The sender checks preferences just before every attempt and records the message as suppressed. It may cache them for 30 seconds, which fits within the minute. If they can't be read, marketing waits, because honoring opt-outs is a legal duty and a promotion can go out tomorrow. Login codes and security alerts are exempt from that check.
+    quiet-hours:
+      points: [quiet-hours, due-time-store, spread-release]
+      pushback: Ten million customers' quiet hours end at exactly 8 a.m. Eastern, and your servers happen to be restarting then. What do the next few minutes look like?
+      answer: I postpone it until morning in the customer's time zone. SQS can delay a message by only 15 minutes, so I store it in a table, keyed by its due minute and a shard. A scheduler queues each minute's rows and saves its position, so it catches up after a restart. I also spread the due times over about half an hour. Otherwise, 8 a.m. would be a spike of our own making.
+  failure:
+    question: Your SMS provider fails every call for 30 minutes. What happens to the messages, and how do you know that your plan will work when you need it?
+    points: [provider-failover, provider-limits, expire-and-dead-letter, warm-backup]
+    pushback: The provider comes back. Your backlog includes 20-minute-old login codes and some messages that fail on every attempt. What do you send, and how fast?
+    answer: A circuit breaker opens, and urgent messages go to a backup provider or another channel while the rest wait. The backup always carries about 10% of real traffic, so I know that it works. Senders retry with exponential backoff and jitter, and drain the backlog within the limit of 2,000 texts per second. A code is useless after five minutes, so I record it as expired. A message that still fails five times goes to a dead-letter queue.
+  operations:
+    question: Twenty teams have to move from their own senders to your service. How do you roll that out, and what do you monitor?
+    points: [delivery-alarm, monitor-and-stop, migrate-teams]
+    pushback: A week in, a campaign with the wrong price has reached 2 million of its 50 million customers. What can you do in the next minute?
+    answer: I import every existing opt-out, run in shadow mode without sending, and then move one message type at a time, with login codes last. I alarm on the time from acceptance to delivery for each priority and channel, since an overall figure would hide late codes. For the bad campaign, I use its kill switch. Senders check that before every send, so even queued messages stop. Starting each campaign with a small sample catches such mistakes earlier.

@@ -1,6 +1,5 @@
 points:
   - id: ask-guarantees
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: durability
@@ -14,7 +13,6 @@ points:
       - lesson s3
 
   - id: ask-size
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -27,7 +25,6 @@ points:
     advice: Ask for both count and size, because the count drives the index and the size drives the disks.
 
   - id: ask-mutability
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: immutability
@@ -39,7 +36,6 @@ points:
     advice: Confirm that objects are immutable, because that removes most of the coordination from the data path.
 
   - id: total-storage
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: raw storage
@@ -60,7 +56,6 @@ points:
       - question photo-storage-year
 
   - id: redundancy-cost
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: storage overhead
@@ -138,7 +133,6 @@ points:
       explanation: Continuing after a key is one index seek, needs no server state and is unaffected by changes before it.
 
   - id: multipart
-    formerId: dive.2
     stage: api
     weight: must
     term: multipart upload
@@ -165,7 +159,6 @@ points:
       explanation: Parts are invisible until completion switches the key to the new object in one step.
 
   - id: separate-metadata
-    formerId: design.1
     stage: data
     weight: must
     term: metadata index
@@ -187,14 +180,13 @@ points:
       explanation: The index scales with the object count and storage scales with bytes, so they are sized separately.
 
   - id: range-partitioning
-    formerId: design.4
     stage: data
     weight: should
     level: 4
     term: range partitioning
     text: The index uses range partitioning by key, and a range splits when it grows large or hot.
     alternatives:
-      - Hash-partition the object records, and keep a separate sorted index for listing.
+      - Hash-partition the object records, and keep a separate sorted index for listing, updated before the write is acknowledged.
     hints:
       - Customers list names that start alike.
       - Use pieces that can be divided again.
@@ -219,7 +211,7 @@ points:
     weight: should
     level: 5
     term: small objects
-    text: Small objects are packed into large append-only extents, because disk seeks and per-file overhead would otherwise dominate.
+    text: Small objects are packed into large append-only files, or extents, rather than stored one per file.
     alternatives:
       - Store very small objects inline in the index.
     hints:
@@ -241,7 +233,6 @@ points:
       explanation: Compaction copies whatever is still live, so it pays to wait until an extent is mostly garbage.
 
   - id: zone-placement
-    formerId: design.2
     stage: design
     weight: must
     term: fragment placement
@@ -267,11 +258,10 @@ points:
       explanation: Fourteen fragments split 5, 5 and 4, and the code tolerates only four losses.
 
   - id: commit-order
-    formerId: design.3
     stage: design
     weight: must
     term: write acknowledgment
-    text: A write acknowledgment comes only after enough fragments are on disk and the index entry has then been committed atomically.
+    text: A write acknowledgment comes only after the bytes are durable and the index entry has then been committed.
     hints:
       - The power may fail right after any step.
       - A name must never point to bytes that aren't there.
@@ -335,11 +325,10 @@ points:
       explanation: The zone took 1,000 uploads per second, and two seconds' worth had no other copy.
 
   - id: concurrent-writes
-    formerId: dive.1
     stage: dive
     weight: must
     term: concurrent writes
-    text: In concurrent writes to one key, each upload stores its own fragments, and the index decides which one wins.
+    text: In concurrent writes to one key, each upload stores its bytes separately, and the index decides which one wins.
     hints:
       - It must not be half of each.
       - There is one place where the name changes.
@@ -360,11 +349,10 @@ points:
       explanation: Commit order decides, so a slow upload can replace a newer one unless it uses a conditional write.
 
   - id: checksums
-    formerId: dive.3
     stage: dive
     weight: should
     term: checksums
-    text: End-to-end checksums are verified on upload and on every read, because hardware corrupts data silently.
+    text: Stored checksums are verified whenever data is read, because hardware corrupts data silently.
     hints:
       - The disk will report that all is well.
       - Record something about the data at the very start.
@@ -382,11 +370,10 @@ points:
       explanation: Only a checksum from before the corruption can reveal it, which is why it must be end to end.
 
   - id: garbage-collection
-    formerId: dive.4
     stage: dive
     weight: should
     term: garbage collection
-    text: A delete removes the index entry, and garbage collection reclaims the fragments later, when no reader can need them.
+    text: A delete removes the index entry, and garbage collection reclaims the bytes later, in the background.
     hints:
       - The name goes first.
       - The bytes can wait until nobody can reach them.
@@ -444,7 +431,6 @@ points:
       explanation: Each key is independent, so a rename is one write and one delete per object, and readers see it partly done.
 
   - id: repair
-    formerId: failure.1
     stage: failure
     weight: must
     term: parallel repair
@@ -466,11 +452,10 @@ points:
       explanation: Together, the disks write 20 GB per second, so even a throttled parallel repair takes just 1,000 seconds.
 
   - id: scrubbing
-    formerId: failure.2
     stage: failure
     weight: must
     term: scrubbing
-    text: Background scrubbing finds damaged fragments, and alarms track how many objects lack full redundancy and for how long.
+    text: Background scrubbing regularly rereads all stored data, and finds damage while it can still be repaired.
     hints:
       - Loss is silent, and most objects are rarely read.
       - Read everything again, all the time.
@@ -488,7 +473,6 @@ points:
       explanation: 20 TB over 1.2 million seconds is about 17 MB per second. Finding damage sooner costs proportionally more.
 
   - id: correlated-failures
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -517,7 +501,7 @@ points:
     weight: should
     level: 5
     term: repair traffic
-    text: During a zone outage, reads reconstruct from the surviving zones, and repair traffic is prioritized and throttled so that it doesn't overload them.
+    text: During a zone outage, repair traffic is throttled and limited to the data most at risk, so that it doesn't overload the other zones.
     hints:
       - The data in that zone is probably intact.
       - Recovery competes with customers for the same disks.
@@ -557,7 +541,6 @@ points:
       explanation: Durability covers hardware failure. Valid but mistaken requests need versioning or a separate backup.
 
   - id: not-a-file-system
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: in-place updates
@@ -581,7 +564,6 @@ points:
       explanation: One manifest reduces the switch to the single-key write that the store makes atomic.
 
   - id: index-is-critical
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -604,3 +586,113 @@ points:
         - option: Rebuild the entries from parity
           why: Parity covers the objects' bytes and not the index.
       explanation: The fragments now look unreferenced, so the collector would make the loss permanent before you restore the index.
+
+  - id: range-reads
+    stage: api
+    weight: should
+    term: range reads
+    text: Range reads fetch part of an object, so an interrupted download can resume.
+    advice: Make large transfers resumable in both directions.
+
+  - id: parity
+    stage: dive
+    weight: must
+    term: parity fragments
+    text: Erasure coding with parity fragments survives several losses in much less space than three full copies.
+    advice: Compare redundancy schemes by their space, because it decides the cost.
+
+  - id: code-margin
+    stage: dive
+    weight: should
+    level: 4
+    term: safety margin
+    text: Counts the fragments or copies that remain without one zone, and leaves a safety margin for a further failure.
+    advice: Check a scheme against a lost zone plus a bad disk.
+
+  - id: index-shards
+    stage: dive
+    weight: must
+    term: partitioned index
+    text: A partitioned index spreads the names over many servers, even those of a single large bucket.
+    advice: Size the metadata too, and check your partition key against the largest customer.
+
+  - id: open-uploads
+    stage: dive
+    weight: should
+    level: 4
+    term: unfinished uploads
+    text: Cleanup leaves unfinished uploads alone, although no object refers to their bytes yet.
+    advice: Tell data that is no longer referenced from data that is not yet referenced.
+
+  - id: grace-period
+    stage: dive
+    weight: should
+    term: grace period
+    text: A grace period before erasing lets readers finish and leaves time to catch a mistake.
+    advice: Put a delay in front of anything irreversible.
+
+  - id: seek-cost
+    stage: dive
+    weight: should
+    term: disk seeks
+    text: For tiny objects, the limit is disk seeks and per-file overhead rather than capacity.
+    advice: Budget a disk's operations as well as its bytes.
+
+  - id: durable-while-open
+    stage: dive
+    weight: should
+    term: several zones
+    text: Even a tiny upload is on disk in several zones before it is acknowledged, without waiting for a batch to fill.
+    advice: Don't let batching open a window in which acknowledged data can be lost.
+
+  - id: degraded-reads
+    stage: failure
+    weight: must
+    term: surviving zones
+    text: Downloads continue from the copies or fragments in the surviving zones.
+    advice: Follow one read through the outage, including its index lookup.
+
+  - id: degraded-writes
+    stage: failure
+    weight: should
+    level: 4
+    term: full redundancy
+    text: Uploads continue in the two healthy zones, and regain full redundancy afterward.
+    advice: Say what a write waits for when a zone is missing, and what risk that leaves.
+
+agenda:
+  api:
+    points: [object-api, multipart, range-reads]
+    pushback: A customer's connection drops ten hours into uploading a 5 TB object, and again later while downloading it. Which calls do they make to resume?
+    answer: "I offer `PUT`, `GET` and `DELETE` on a bucket and key, and a listing by prefix that returns up to 1,000 keys and continues after the last one. Large objects use a multipart upload: the customer gets an upload ID, sends numbered parts and then completes it. After a disconnect, they resend only the missing parts, and nobody sees the object until completion. A download resumes with a `Range` header that asks for the remaining bytes."
+  design:
+    points: [separate-metadata, commit-order, concurrent-writes]
+    pushback: Three clients overwrite the same key at once, and the server that handles one of them crashes halfway through. What can a reader get, during and after?
+    answer: Names are small and need atomic updates, while bytes are huge and only need keeping. So an index on SSDs maps each bucket and key to locations on storage nodes with hard disks. A stateless front end writes every upload durably to a fresh location, commits the index entry atomically, and only then acknowledges it. Readers get the old object until a commit, and the last commit wins whole. The crashed upload never reaches the index, so nobody sees it.
+  deepDives:
+    durability:
+      points: [zone-placement, parity, code-margin, repair]
+      pushback: "A zone is destroyed, and then one more disk dies. Do the arithmetic: is anything lost? And on an ordinary day, how long does a dead 20 TB disk leave you exposed?"
+      answer: Three copies would take 300 PB. I use erasure coding, with 10 data and 8 parity fragments, which takes 180 PB. Each zone holds six, on different racks, and any ten rebuild the data. Losing a zone leaves twelve, so I can lose two more, whereas 10 + 5 would have no margin. Repair has to outrun failures. Refilling one disk takes 28 hours, so a thousand disks each rebuild a piece, in about 20 minutes if the network allows.
+    index:
+      points: [index-shards, range-partitioning, consistent-index]
+      pushback: One bucket grows to 10 billion keys. Its owner uploads an object and lists that prefix a millisecond later. Which servers answer, and is the object there?
+      answer: The index is about 50 TB, so I partition it. Hashing by bucket would put that customer on one server, and hashing by key would send every listing to all partitions. I use ranges of bucket and key, which split when they get large or busy, so a page usually comes from one partition. Each partition is replicated by consensus and read through a leader that verifies that it still leads. Listings read the same entries that uploads commit, so the object is there.
+    deletion:
+      points: [garbage-collection, open-uploads, grace-period]
+      pushback: A slow download is still reading that object, and an 11-hour upload is half finished on the same disks. What keeps you from erasing bytes that someone needs, even if your code has a bug?
+      answer: A delete changes only the index. Later, a garbage collector finds bytes that no entry refers to. It skips open uploads, which look just like garbage until they commit. It also waits several days before reclaiming anything, which lets downloads finish and gives us time to catch a bug and pause it. I pay for a few days of dead data. I treat reference counts only as hints, since one repeated decrement would destroy a live object.
+    small-objects:
+      points: [seek-cost, durable-while-open, small-objects]
+      pushback: A single 10 KB upload arrives at a quiet moment. You must acknowledge it within 200 ms, and a zone burns down right afterward. Where are its bytes?
+      answer: A hard disk makes about 100 seeks per second, so small objects cost seeks and files rather than space. Erasure coding each one would make 18 tiny files and take ten seeks per read. I append them to a 1 GB extent, and the index records the offset. An open extent has a copy in each zone, so that upload is safe before I acknowledge it. Once full, the extent is encoded as a whole, and a read normally takes one seek.
+  failure:
+    question: One of your three zones loses power, and nobody knows for how long. What happens to downloads and uploads?
+    points: [degraded-reads, degraded-writes, zone-outage]
+    pushback: About 4,000 disks now look dead at once, and customers are still sending peak traffic. What should your automation do about those disks?
+    answer: The index still has a majority, and downloads reconstruct from the twelve fragments that remain. Uploads place all of their fragments in the two healthy zones and are spread out later. Until then, they wouldn't survive losing another zone. I don't rebuild 4,000 disks, because their data is probably intact and the traffic would overwhelm the survivors. Repair is throttled and limited to the objects at risk, starting with those that have the fewest fragments left.
+  operations:
+    question: Most objects go unread for years. How do you know, today, that they are all still intact?
+    points: [checksums, scrubbing, correlated-failures]
+    pushback: Tomorrow's release of the storage software has a bug that silently damages data on every server that runs it. What keeps that from costing a customer an object?
+    answer: Disks corrupt data silently, so I verify a checksum on upload, store it and check it on every read. A scrubber rereads every fragment every few weeks, and I alarm on how many objects lack full redundancy and for how long. Redundancy assumes independent failures, while a bug can hit every fragment at once. So I deploy to one zone at a time and audit its data before continuing. The other two zones can rebuild whatever it damages.

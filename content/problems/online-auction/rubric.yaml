@@ -113,7 +113,7 @@ points:
     stage: api
     weight: should
     term: live updates
-    text: Watchers get live updates over a long-lived connection, each with a version number.
+    text: Watchers get live updates over a long-lived connection, such as server-sent events or a WebSocket.
     learn: [lesson real-time-delivery]
     alternatives:
       - Poll a cached price once a second.
@@ -161,7 +161,7 @@ points:
     stage: data
     weight: should
     term: partition key
-    text: The auction ID is the partition key, so that a bid touches one shard.
+    text: Bids are stored under their auction's ID, which is also the partition key if the data is sharded.
     learn: [lesson sharding]
     hints:
       - Look at what one bid touches.
@@ -270,6 +270,8 @@ points:
     weight: must
     term: atomic close
     text: An atomic close stops the bidding and fixes the winner in the same write.
+    alternatives:
+      - Put the close in the same ordered log as the bids, so that each bid is either before it or refused.
     learn: [lesson isolation]
     hints:
       - The close is a writer too.
@@ -309,7 +311,7 @@ points:
     stage: dive
     weight: should
     term: fan-out
-    text: Price changes reach watchers by fan-out through gateways, which send only the latest price.
+    text: The fan-out to watchers carries only the latest price, at a limited rate, rather than every bid.
     learn: [lesson real-time-delivery]
     hints:
       - Multiply the watchers by the bids.
@@ -332,7 +334,7 @@ points:
     weight: should
     level: 4
     term: hot row
-    text: One auction is a hot row, whose throughput is limited by how long each bid holds its lock.
+    text: One auction is a hot row or partition whose bids take turns, so the time per bid limits it, however many machines there are.
     learn: [lesson sharding]
     hints:
       - Its bids take turns.
@@ -377,6 +379,8 @@ points:
     weight: must
     term: outbox
     text: The award goes through an outbox and is retried with the auction's ID as its key.
+    alternatives:
+      - A job retries every closed auction that has no order yet, with the same key each time.
     learn: [lesson timeout-retry]
     hints:
       - Two systems are involved.
@@ -419,6 +423,8 @@ points:
     level: 4
     term: reconnect storm
     text: After a gateway fails, clients avoid a reconnect storm with jitter, and catch up from the cache.
+    alternatives:
+      - Polling clients retry on another server with jitter, and read the cache.
     learn: [lesson real-time-delivery]
     hints:
       - They all notice together.
@@ -462,7 +468,7 @@ points:
     stage: wrap
     weight: must
     term: closing lag
-    text: Alarms cover closing lag and bid errors, and an audit compares each award with the history.
+    text: An alarm on closing lag finds auctions that are past their end and still have no result or order.
     learn: [lesson observability]
     hints:
       - Some failures produce no errors.
@@ -485,7 +491,7 @@ points:
     weight: should
     level: 5
     term: home Region
-    text: Each auction has a home Region that decides its bids, at the cost of latency for distant bidders.
+    text: Each auction has one home Region that decides its bids, because two independent Regions could each name a leader.
     hints:
       - Two places could each accept a bid.
       - Reads and writes can travel differently.
@@ -501,3 +507,104 @@ points:
         - option: The highest bid survives the merge of the Regions
           why: The merge keeps exactly that bid.
       explanation: A maximum converges without coordination, but telling someone that they lead needs one order of bids.
+
+  - id: auction-calls
+    stage: api
+    weight: must
+    term: auction API
+    text: The auction API has calls to list an item, place a bid and read the current price.
+    advice: Cover the seller, the bidder and the watcher.
+
+  - id: bid-result
+    stage: api
+    weight: should
+    term: bid response
+    text: The bid response says whether the bid took the lead or why it was refused.
+    advice: Give a refused bidder enough information to bid again.
+
+  - id: lost-update
+    stage: dive
+    weight: must
+    term: lost update
+    text: Reading the price and then writing allows a lost update, in which a lower bid overwrites a higher one.
+    advice: Show the race with two concrete bids before you fix it.
+
+  - id: one-clock
+    stage: dive
+    weight: should
+    level: 4
+    term: authoritative clock
+    text: Each bid is checked against the deadline by one authoritative clock on our side, and never by the device's.
+    advice: Say whose clock decides, and at which moment it is read.
+
+  - id: bid-order
+    stage: dive
+    weight: should
+    term: order of bids
+    text: The order of bids comes from something that can't tie, such as a version, a log position or strictly rising amounts.
+    advice: Record the order in which you decided, because timestamps can tie or disagree.
+
+  - id: durable-bids
+    stage: failure
+    weight: must
+    term: synchronous replication
+    text: With synchronous replication, every accepted bid survives the failover.
+    advice: Have a second durable copy before you tell a bidder that they lead.
+
+  - id: refuse-bids
+    stage: failure
+    weight: should
+    term: retryable error
+    text: A bid that can't be decided gets a retryable error or stays pending, and is never reported as accepted.
+    advice: Prefer turning a bid away to accepting one that you may lose.
+
+  - id: bid-alarms
+    stage: wrap
+    weight: should
+    term: bidding alarms
+    text: Bidding alarms cover what bidders experience, such as errors and p99 latency.
+    advice: Alarm on failed bids, and count ordinary refusals separately.
+
+  - id: award-audit
+    stage: wrap
+    weight: should
+    term: audit
+    text: An independent audit compares each award with the highest bid in the history.
+    advice: Check the result itself, because a wrong winner causes no error.
+
+agenda:
+  api:
+    points: [auction-calls, bid-id, bid-result]
+    pushback: I bid $30 and take the lead, but the reply is lost, so my phone sends the bid again. What am I told?
+    answer: "`POST /auctions` takes a title, a starting price and an end time, and `GET /auctions/{id}` returns the current price. `POST /auctions/{id}/bids` takes an exact amount in cents and a bid ID that the client creates. It returns 201, or 409 with the current price and a reason, either too low or closed. The bid ID is an idempotency key, so your retry gets the original success instead of being told that it doesn't beat your own bid."
+  design:
+    points: [partition-key, price-cache, closer, award-once]
+    pushback: An auction ends at 3 a.m. with nobody watching, and the server that is wrapping it up crashes halfway. How does the winner get exactly one order?
+    answer: Auctions and bids are in one relational database, keyed by auction ID, which handles 2,300 bids per second. Prices are read a hundred times as often, so those reads go to a short-lived cache, while the database decides bids. Every second, a job closes whatever is open and overdue, so it catches up after a crash. That commit appears in the change stream, which acts as an outbox. A worker retries checkout, with the auction ID as its idempotency key.
+  deepDives:
+    concurrent-bids:
+      points: [lost-update, atomic-bid, hot-row]
+      pushback: Your hottest auction gets 50 bids per second. At what rate does your approach stop keeping up, and would more machines help?
+      answer: If both read $10 and then write, a $20 bid can overwrite a $30 one, even inside a default transaction. So I lock the auction's row, compare and commit, and the second bid sees the first one's price. A conditional update works too. At about 4 ms per bid, one auction takes 250 per second, and more machines don't help, because its bids take turns. Beyond that, I would refuse bids below the cached price, and then commit in batches.
+    deadline:
+      points: [atomic-close, one-clock]
+      pushback: A bid passes your checks with a millisecond to spare, and its server pauses for two seconds before saving it. Could that bidder be told that they lead while someone else wins?
+      answer: A bid counts if, once it holds the auction's lock, the auction is open and the database's clock is before the deadline. Devices can lie, and servers can disagree. Closing updates that same row, so it waits for the paused bid to commit or roll back, and I take the winner from that write. Every later bid finds the auction closed. Reading the leader first and closing afterward could award the item to the wrong person.
+    watchers:
+      points: [live-updates, fan-out, reconnects]
+      pushback: With ten seconds left, a server that handles thousands of those watchers dies. How do they get back to the right price without overloading anything else?
+      answer: Pages hold a server-sent events connection to a gateway. Pushing every bid would take 2.5 million messages per second, so each gateway subscribes once per auction and sends only the latest price, at most twice a second. That is 100,000 messages. If a gateway dies, its clients reconnect after short random delays and read the price from the cache. Every message has the whole price and a version, so a page keeps the highest and needs no replay.
+    history:
+      points: [bid-history, bid-order]
+      pushback: Two of the bids have the same timestamp, and a server crashed while it was saving a third. Could your records disagree with the winner that you announced?
+      answer: They can't disagree. Every accepted bid is an immutable row, committed in the same transaction as the auction's price and leader, so a crash leaves both or neither. Each row carries the auction's version, which gives the order without relying on timestamps. On a key-value store, I could keep only a numbered log, in which each bid conditionally inserts the next entry and the last one is the price. Bids would then have to start over after a conflict.
+  failure:
+    question: The machine that stores an auction's bids dies in the final minute, and the failover lasts past the deadline. What happens to the bids, and who wins?
+    points: [durable-bids, refuse-bids, outage-policy, home-region]
+    pushback: Afterward, a manager asks you to accept bids on every auction in two Regions at once, so that this can't happen again. What do you say?
+    answer: A synchronous standby has every bid that we accepted. Until it takes over, new bids get an error and are retried with the same ID. The data is intact, but the seller has lost the best bids, so under a policy agreed on in advance, we pause closing and extend the affected auctions. Two Regions that decide independently could tell two people that they lead. I would give each auction one home Region, and distant bidders would pay a longer round trip.
+  operations:
+    question: You're on call for the auction site during the evening peak. What pages you?
+    points: [bid-alarms, monitoring, award-audit]
+    pushback: A release awards one auction in 10,000 to the second-highest bidder, on time and without any errors. What would catch that, other than a complaint?
+    answer: I page on bid errors and on p99 latency above 300 ms, without counting bids that are simply too low. A stalled closing job causes no errors, so I also page on the age of the oldest auction that is overdue or has no order, since winners should hear within a minute. Neither alarm catches a wrong winner. For that, an audit compares each award with the highest bid in the history. It runs daily, and I would also run it after a release.

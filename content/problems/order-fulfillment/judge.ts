@@ -340,13 +340,22 @@ const orderFulfillment = {
     'polling carriers',
   ],
   deepDives: [
-    { question: 'How do you make sure that an order ships exactly once?', coverage: 'judged' },
     {
-      question: 'A scan from this morning arrives after the one from noon. What do you show?',
+      question:
+        'Servers crash, and calls to warehouses time out. How do you make sure that an order ships exactly once?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        "A carrier's scan of a package from this morning arrives after the one from noon. What does the customer see?",
       coverage: 'judged',
     },
     { question: 'The customer cancels while the item is being packed. What happens?', coverage: 'judged' },
-    { question: "A package hasn't been scanned for two days. Is it lost?", coverage: 'not judged' },
+    {
+      question:
+        "A package hasn't been scanned for two days. How does your system notice, and what does it do?",
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

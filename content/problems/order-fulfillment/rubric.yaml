@@ -96,7 +96,7 @@ points:
     stage: api
     weight: must
     term: carrier webhook
-    text: The carrier webhook authenticates a scan and acknowledges it once it is durably stored.
+    text: The carrier webhook acknowledges a scan only once it is durably stored.
     hints:
       - Senders retry until they see success.
       - Success is a promise.
@@ -185,6 +185,7 @@ points:
     text: A durable workflow drives each order through its steps and survives restarts.
     alternatives:
       - Services react to each other's events, and a monitor tracks each order's progress.
+      - Keep each shipment's state in a table, from which workers resume it.
     hints:
       - The process takes days.
       - Servers restart more often than that.
@@ -231,9 +232,9 @@ points:
     weight: should
     level: 4
     term: carrier adapters
-    text: Isolated carrier adapters translate each partner's feed into one event format.
+    text: Isolated carrier adapters, with their own queues, workers or rate limits, keep one partner's trouble from delaying the others.
     hints:
-      - No two use the same codes.
+      - Think about what the 30 carriers share.
       - One may be slow or noisy.
     advice: Isolate each carrier, because their formats and failures differ.
     learn:
@@ -274,7 +275,7 @@ points:
     stage: dive
     weight: must
     term: event-time ordering
-    text: Status follows event-time ordering and legal transitions, so a late scan cannot move it backward.
+    text: Status follows event-time ordering rather than the order of arrival, so a late scan cannot move it backward.
     hints:
       - Scanners upload late.
       - Each scan has two times.
@@ -297,7 +298,7 @@ points:
     stage: dive
     weight: must
     term: idempotent commands
-    text: Warehouses and carriers get idempotent commands, so a retry cannot ship twice.
+    text: Warehouses get idempotent commands, retried under the same ID until they are acknowledged, so a retry cannot ship twice.
     hints:
       - The first attempt may have worked.
       - The receiver must recognize a repeat.
@@ -321,9 +322,10 @@ points:
     weight: should
     level: 4
     term: transactional outbox
-    text: A transactional outbox publishes an event for every committed state change.
+    text: A transactional outbox saves each command with the state change that calls for it, so a crash can't lose the command.
     alternatives:
       - Publish from the database's change stream.
+      - A durable workflow retries the step until its result is recorded.
     hints:
       - There are two systems to update.
       - Only one write can be atomic.
@@ -386,6 +388,8 @@ points:
     weight: must
     term: step deadline
     text: Every step deadline has a timer, so that stuck orders are found before customers complain.
+    alternatives:
+      - A periodic job finds shipments that have been in one state for too long.
     hints:
       - Nothing throws an error.
       - You know when it should have happened.
@@ -406,10 +410,10 @@ points:
     stage: failure
     weight: must
     term: compensating actions
-    text: A failed step leads to rerouting or to compensating actions, such as releasing stock and refunding.
+    text: A stopped or failed shipment leads to compensating actions, such as releasing the stock and refunding.
     hints:
       - Some steps have already happened.
-      - The customer still wants the item.
+      - The customer has paid, and stock is still reserved.
     advice: Define a recovery for each step, because physical failures are routine.
     learn:
       - run saga/orchestrated-compensate
@@ -495,7 +499,7 @@ points:
     stage: wrap
     weight: must
     term: eventual consistency
-    text: Tracking accepts eventual consistency, while decisions about goods and money use the source of truth.
+    text: "Tracking accepts eventual consistency: it shows the last known status and catches up later, while orders keep shipping."
     hints:
       - Some reads only inform.
       - Others trigger something irreversible.
@@ -535,3 +539,97 @@ points:
         - option: 100%
           why: That counts revised dates and omits the lost orders.
       explanation: Use the original date, and keep undelivered orders in the denominator.
+
+  - id: customer-calls
+    stage: api
+    weight: must
+    term: customer API
+    text: The customer API returns an order's tracking timeline and accepts a cancellation.
+    advice: List the callers first, because customers and partners need different calls.
+
+  - id: carrier-auth
+    stage: api
+    weight: should
+    term: carrier authentication
+    text: Carrier authentication, such as a signature on each request, keeps anyone else from reporting on a package.
+    advice: Treat a webhook as a public endpoint that anyone can call.
+
+  - id: no-blind-reroute
+    stage: dive
+    weight: should
+    term: confirmed stop
+    text: Rerouting without a confirmed stop risks a duplicate, because the silent warehouse may already be shipping the order.
+    advice: Treat a timeout as unknown, and remember that a key protects you at only one receiver.
+
+  - id: duplicate-scans
+    stage: dive
+    weight: should
+    term: duplicate scans
+    text: Duplicate scans are recognized by a stable key, such as the event ID, and change nothing.
+    advice: Key each event so that storing it twice is harmless.
+
+  - id: durable-cancel
+    stage: dive
+    weight: should
+    term: saved cancellation
+    text: A saved cancellation is resumed after a crash, with steps that are safe to repeat, so the refund happens once.
+    advice: Record that you owe something before you start the steps that deliver it.
+
+  - id: investigate-first
+    stage: dive
+    weight: should
+    term: checks with the carrier
+    text: The system checks with the carrier, or checks the health of its feed, before it treats a package as lost.
+    advice: Tell missing data from missing goods before you spend money.
+
+  - id: replacement-limit
+    stage: dive
+    weight: should
+    level: 5
+    term: automatic replacements
+    text: Automatic replacements are capped or paused when they spike, so a data outage can't become a large bill.
+    advice: Put a limit on any automation that spends money.
+
+  - id: progress-alarms
+    stage: failure
+    weight: should
+    term: progress alarms
+    text: Progress alarms watch for work that isn't moving, such as overdue shipments or the age of unprocessed scans.
+    advice: Measure how long work has waited, because a stuck order causes no error.
+
+agenda:
+  api:
+    points: [customer-calls, webhook, carrier-auth]
+    pushback: A carrier reports "delivered" and never resends once you answer with success. When exactly do you answer, and how do you know that it was really the carrier?
+    answer: Orders arrive as events from checkout. Customers call `GET /orders/{id}/tracking`, which returns each package's status, estimated arrival and timeline, and `POST /orders/{id}/cancellations` with the items to cancel. Carriers post to a webhook with an event ID, a tracking number, a code, a time and a place. I verify the signature, so nobody else can declare a package delivered. I return 202 only once the scan is durably stored, and otherwise 503, so that the carrier retries.
+  design:
+    points: [shipment-model, workflow, buffered-scans, event-history]
+    pushback: An order has a book that arrives tomorrow and a lamp that ships from another state in three weeks. What is its status in between, and what remembers the lamp while your servers come and go?
+    answer: I split an order into shipments, each with its own items and state machine, and derive the order's status from them, so this one is partly delivered. A durable workflow drives each order from a relational database, where the lamp is a row with a timer that survives restarts. Scans are a separate workload, at up to 6,000 per second. Intake queues them, and workers append them to a tracking store that is partitioned by shipment, so a timeline is one read.
+  deepDives:
+    ship-once:
+      points: [ship-once, outbox, no-blind-reroute]
+      pushback: A warehouse hasn't answered your request for an hour. The order is due tomorrow, and a second warehouse has the item. What do you do?
+      answer: I save the shipment and its pick command in one transaction, through an outbox, so a crash can't lose the command. I send it until it is acknowledged, always with the shipment ID as its idempotency key, and the warehouse recognizes repeats. That key means nothing to a second warehouse, and the first may already be packing. So I reroute only after a confirmed stop. If the site stays unreachable, the business must choose between a late order and a possible duplicate.
+    late-scan:
+      points: [out-of-order, duplicate-scans, notify-transitions]
+      pushback: That evening, the driver misses the delivery, and the package really does go back to the depot. Then the carrier resends the whole day's scans. What does the page show, and which messages go out?
+      answer: I order scans by when they happened. The morning scan fills in the timeline, but a conditional update changes the status only for a newer scan and a legal transition. The return to the depot is newer, so the page correctly goes back to "in transit," which simply ranking the statuses would prevent. Resent scans have the same keys and are ignored. Notifications follow changes of status, and I record each one, so the resend triggers none.
+    cancellation:
+      points: [cancel-api, compensation, durable-cancel]
+      pushback: Suppose that the item is stopped in time, and your server crashes a moment later. The customer has closed the app. How do they get their money back, exactly once?
+      answer: Our status is a delayed copy, so only the warehouse can decide. I save "cancellation requested," reply, and let the workflow send a stop until the warehouse answers. If the item is already packed, we say so and offer a return. If it stopped, we release the stock and refund the customer. The request was saved first, so the workflow resumes after the crash, and each of those steps has its own idempotency key, so repeating it can't refund twice.
+    silent-package:
+      points: [stuck-orders, investigate-first, replacement-limit]
+      pushback: This morning, the same thing is true of 1.5 million packages. What does your system do before anyone gets to work?
+      answer: Every state has a deadline with a timer, which turns silence into an event. A missing scan isn't a missing package, so I first query the carrier and check whether its other packages are being scanned. If only this one is silent, I tell the customer that it's delayed, and replace it after a second deadline. With 1.5 million, a feed is probably broken, so I page someone. Automatic replacements are capped per carrier, which bounds the bill if I'm wrong.
+  failure:
+    question: Your largest carrier's feed is down for six hours, and then sends its whole backlog at once. What do its customers see, and what does everyone else see?
+    points: [eventual-tracking, carrier-adapters, poison-events]
+    pushback: One in a hundred of those scans has a new status code that makes your code throw an error every time. What happens to them, and to the scans behind them?
+    answer: That carrier's customers see the last known status, which catches up as workers drain the queue. Tracking may lag, and orders keep shipping from their own database. Each carrier has its own adapter, worker pool and rate limit, so the other 29 don't wait behind the backlog. A scan that keeps failing moves to a dead-letter queue, which has an alarm, and the rest continue. Once I fix the translation, I replay those scans, so none is lost.
+  operations:
+    question: Every service reports healthy. What do you measure to know that fulfillment is really working?
+    points: [progress-alarms, promise-metric, workflow-versions]
+    pushback: To improve those numbers, you add a step between picking and packing. How do you deploy it with millions of orders in progress, some for weeks?
+    answer: "I alarm on progress: how many shipments are past their deadline at each warehouse and carrier, and whether scans become visible within a minute. My top metric is the on-time delivery rate against the original promise, because a revised estimate would hide lateness. There is never a quiet moment to deploy, so each order is pinned to a workflow version. New orders get the new step, and the old handlers stay until their last order finishes."

@@ -1,6 +1,5 @@
 points:
   - id: ask-processor
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask who charges the cards, because an external processor decides both your failure modes and your compliance scope.
 
   - id: ask-correctness
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask which error is worse, because that tells you what to do when an outcome is uncertain.
 
   - id: ask-refunds
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: refunds
@@ -38,7 +35,6 @@ points:
     advice: Ask about refunds and delivery early, because they add states to every purchase.
 
   - id: ask-volume
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: purchase volume
@@ -50,7 +46,6 @@ points:
     advice: Ask for the volume and the peak, because they show whether scale is the hard part at all.
 
   - id: payment-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: purchases per second
@@ -77,7 +72,6 @@ points:
       - question daily-users-to-rate
 
   - id: modest-load
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: single database
@@ -101,7 +95,6 @@ points:
       explanation: One hot row serializes the whole load, so append entries and sum them later.
 
   - id: storage
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage
@@ -119,11 +112,10 @@ points:
     advice: Estimate storage over the retention period, because it outgrows one database long before the write rate does.
 
   - id: idempotency-key
-    formerId: design.2
     stage: api
     weight: must
     term: idempotency key
-    text: Every purchase carries an idempotency key that the device creates and that follows it all the way to the processor.
+    text: Every purchase carries an idempotency key that the device creates once and sends with every retry.
     alternatives:
       - Create a payment intent first, and confirm it by its ID.
       - Derive the key from the reader, the book and a purchase sequence number.
@@ -171,7 +163,6 @@ points:
       explanation: Only the server can end a pending payment, however long the device has waited.
 
   - id: ledger
-    formerId: design.3
     stage: data
     weight: must
     term: double-entry ledger
@@ -196,7 +187,6 @@ points:
       explanation: A refund is a new movement of money, so it gets its own balanced entries.
 
   - id: state-machine
-    formerId: design.1
     stage: data
     weight: must
     term: state machine
@@ -241,13 +231,13 @@ points:
       explanation: Rounding errors accumulate in a floating-point sum. Integer cents add up exactly.
 
   - id: outbox
-    formerId: design.4
     stage: design
     weight: should
     term: outbox
     text: A transactional outbox saves the purchase and the message that starts its charge in one transaction.
     alternatives:
       - Workers poll the payments table for pending rows, so there is no separate message.
+      - Write only to a durable queue, and let the worker create the record.
     hints:
       - Two systems don't share a transaction.
       - The message can start out in the same database.
@@ -293,7 +283,6 @@ points:
       explanation: By Little's law, 1,000 threads ÷ 2 s = 500 purchases per second.
 
   - id: store-cards
-    formerId: design.5
     stage: design
     weight: misconception
     term: card number storage
@@ -332,7 +321,6 @@ points:
       explanation: The queue can't know that the charge happened, so the processor has to recognize the repeat.
 
   - id: unknown-outcome
-    formerId: dive.1
     stage: dive
     weight: must
     term: unknown outcome
@@ -359,7 +347,6 @@ points:
       explanation: '"Not found" only describes that moment. Reusing K is safe whether or not the original arrives.'
 
   - id: unique-key
-    formerId: dive.2
     stage: dive
     weight: must
     term: unique constraint
@@ -386,7 +373,6 @@ points:
       explanation: The constraint makes the duplicate wait for the first outcome, so a failed attempt doesn't use up the key.
 
   - id: refund-compensation
-    formerId: dive.3
     stage: dive
     weight: should
     term: saga
@@ -413,7 +399,6 @@ points:
       explanation: A step that timed out may still take effect, so a saga has to compensate for it too.
 
   - id: webhooks
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
@@ -440,7 +425,6 @@ points:
       explanation: A late or repeated event is acknowledged, and it must not move the state backward.
 
   - id: timeout-is-failure
-    formerId: dive.5
     stage: dive
     weight: misconception
     term: payment timeout
@@ -461,7 +445,6 @@ points:
       explanation: A timeout only tells you that you stopped waiting.
 
   - id: reconciliation
-    formerId: failure.1
     stage: failure
     weight: must
     term: reconciliation
@@ -483,7 +466,6 @@ points:
       explanation: Only the processor knows about them, so reconciliation has to run in both directions.
 
   - id: processor-outage
-    formerId: failure.2
     stage: failure
     weight: must
     term: exponential backoff
@@ -508,7 +490,6 @@ points:
       explanation: At 2,500 calls per second, the backlog clears in about six minutes without exceeding the limit.
 
   - id: second-processor
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -531,11 +512,10 @@ points:
       explanation: Every attempt must be known to have failed, because the two processors don't share idempotency keys.
 
   - id: alarms
-    formerId: failure.4
     stage: failure
     weight: should
     term: pending payment age
-    text: Alarm on the highest pending payment age, and page on any imbalance in the books.
+    text: An alarm on the highest pending payment age catches purchases that are stuck.
     hints:
       - It isn't the load.
       - One number should stay at zero, and another should stay small.
@@ -559,7 +539,7 @@ points:
     weight: should
     level: 5
     term: Regional failover
-    text: After a Regional failover, payments in the replication gap are recovered from the processor, and keys that don't depend on lost state prevent second charges.
+    text: A Regional failover can lose the latest payments, so they are recovered from the processor rather than charged again.
     alternatives:
       - Commit payments synchronously to a quorum of Regions.
     hints:
@@ -582,7 +562,6 @@ points:
       explanation: A key that is derived only from the request comes out the same in any Region.
 
   - id: remaining-risk
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: remaining risk
@@ -606,7 +585,6 @@ points:
       explanation: Idempotency has a time limit, so look up an old charge before you resend it.
 
   - id: trade-off
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: consistency trade-off
@@ -652,3 +630,89 @@ points:
         - option: Each ledger's debits against its own credits
           why: A ledger can balance while it posts to the wrong account.
       explanation: Compared at the same position in the stream, the two ledgers must match to the cent.
+
+  - id: purchase-calls
+    stage: api
+    weight: must
+    term: payment API
+    text: The payment API has calls to buy a book with a saved card, read the outcome and request a refund.
+    advice: Give each thing that a reader can do with a purchase its own call.
+
+  - id: server-price
+    stage: api
+    weight: should
+    term: server-side price
+    text: The amount is a server-side price, which is looked up or verified and never taken on the device's word.
+    advice: Treat any amount that a client sends as untrusted.
+
+  - id: processor-key
+    stage: dive
+    weight: must
+    term: key to the processor
+    text: Every attempt at one charge sends the same key to the processor, which then recognizes a repeat.
+    advice: Carry the key through the last hop, because that is where the money moves.
+
+  - id: stay-pending
+    stage: dive
+    weight: must
+    term: stays pending
+    text: The payment stays pending until the processor gives a definite result, and the reader isn't told that it failed.
+    advice: Never report an uncertain charge as failed, because the reader will buy again.
+
+  - id: correcting-entries
+    stage: dive
+    weight: should
+    term: correcting entries
+    text: A mistake is fixed with correcting entries, and the original record stays as it was.
+    advice: Correct accounts by adding to them, so that the history can still be audited.
+
+  - id: durable-acceptance
+    stage: dive
+    weight: must
+    term: durably stored
+    text: A purchase is durably stored before it is acknowledged, so it never exists only in a server's memory.
+    advice: Say which write must finish before you reply.
+
+  - id: imbalance-alarm
+    stage: failure
+    weight: should
+    term: accounting mismatch
+    text: Any accounting mismatch, within our records or against the processor's, alerts a person.
+    advice: Monitor the money as well as the servers, because a wrong amount causes no error.
+
+agenda:
+  api:
+    points: [purchase-calls, async-status, server-price]
+    pushback: You have 500 ms to respond, and this card takes ten seconds to clear. What does the device get back? And could a modified app buy a $10 book for a cent?
+    answer: "`POST /payments` takes the book and a saved payment method. It has no price, because the server looks that up, so a modified app can't choose one. It returns 202 with a payment ID and a pending status, which means only that we have taken responsibility for the purchase. The device shows \"processing\" and polls `GET /payments/{id}` or gets a push. A return is `POST /payments/{id}/refunds`."
+  design:
+    points: [state-machine, async-workers, refund-compensation]
+    pushback: The card has been charged, but the library service, which another team runs, keeps failing to unlock the book. How does that purchase end?
+    answer: At 1,200 purchases per second, one relational database is enough. Checkout saves a pending payment, keyed by its ID, with integer cents and the processor's card token, and replies. Workers take it from a durable queue, call the processor, and mark it charged or failed, so a slow processor never holds up checkout. Then we unlock the book. No transaction spans those systems, so I retry the unlock, and if it can never succeed, I retry a refund until it goes through.
+  deepDives:
+    double-charge:
+      points: [idempotency-key, unique-key, processor-key]
+      pushback: Both copies of the request reach different servers in the same millisecond. Later, a server dies just after charging the card, and its work is redone. How many charges are there?
+      answer: There is one. Only the device knows whether a request is a retry, so it creates an idempotency key at the tap and sends it every time. Both servers insert without checking first. A unique constraint on the reader and the key admits one, and the other returns the winner's payment. Our database can't stop a worker from repeating a call after a crash, so I pass a key derived from the same two values to the processor, which recognizes the repeat.
+    timeout:
+      points: [stay-pending, unknown-outcome, webhooks]
+      pushback: Suppose that a status lookup says "no such charge." What can you conclude? And what if a "charged" webhook arrives twice the next day, after the reader has had a refund?
+      answer: I don't know whether they paid, so the payment stays pending and they see "processing." Reporting a failure would invite a second purchase. "No such charge" may only mean "not yet," so I retry with the same key, and the processor either makes the charge or returns the first result. Before it forgets the key at 24 hours, I switch to lookups. Webhooks are deduplicated by event ID and only move a payment forward, so a late one can't undo a refund.
+    books:
+      points: [ledger, reconciliation, correcting-entries]
+      pushback: Your own records balance perfectly, but last week a bug recorded a $10 charge as $1. How do you find out, and how do you fix the records?
+      answer: I keep an append-only, double-entry ledger, in which every movement of money is a set of lines that sum to zero, and balances are computed from them. A balanced ledger can still be wrong, so every day I reconcile it with the processor's settlement report, in both directions. That finds the missing $9. I never edit the original lines. I append a correcting transfer, so an auditor sees both the mistake and the fix.
+    lost-purchase:
+      points: [durable-acceptance, outbox]
+      pushback: Put the crash right after your very first write, and assume that the device never calls again. What makes the charge happen?
+      answer: I acknowledge a purchase only once it is durably stored. Saving a row and then sending a message leaves a gap in which a crash strands the purchase, so my first write is one transaction with both the pending payment and an outbox row. A relay publishes that row whatever happens to the server or the device. Writing only to a durable queue also works, but I prefer the database, where support can see every purchase before any money moves.
+  failure:
+    question: The payment processor goes down for ten minutes, at a peak of 1,200 purchases per second. What happens to those purchases?
+    points: [processor-outage, second-processor, region-failover]
+    pushback: Suppose that you had a second processor and a standby Region. What could go wrong with the purchases in flight when you fail over to each?
+    answer: Purchases stay pending, and workers retry with exponential backoff and jitter. About 720,000 build up, which take seven minutes to drain within the processor's rate limit. A second processor gets only payments that were never sent to the first, because keys don't carry over. A standby Region may lack the latest payments, so I fence the old primary and recover them from the processor. Its keys come from the request alone, so a retry there doesn't charge twice.
+  operations:
+    question: You're on call for payments, and every API call is succeeding. What could still be wrong, and what pages you?
+    points: [alarms, imbalance-alarm, ledger-migration]
+    pushback: Next month, your team replaces the code and the database that keep the accounts. How do you roll that out without losing a cent?
+    answer: We can accept purchases while completing none, so I page on the age of the oldest pending payment. I also page on any imbalance in the ledger or unexplained difference from the processor's report. The replacement first runs in shadow mode, recording the same purchases while the old ledger remains the source of truth. I compare their balances, and once they agree, I move accounts in small stages that I can reverse.

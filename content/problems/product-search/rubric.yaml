@@ -145,7 +145,7 @@ points:
     stage: data
     weight: must
     term: denormalized document
-    text: Each product is one denormalized document with analyzed text and exact-value fields.
+    text: Each product is one denormalized document with the fields to match and filter on, so a search needs no joins.
     hints:
       - Some are matched, and others are filtered.
       - Joins are slow here.
@@ -238,7 +238,7 @@ points:
     weight: should
     level: 4
     term: result cache
-    text: A result cache with a short TTL absorbs popular queries.
+    text: The result cache relies on a short TTL, because it can't tell which searches a product's change affects.
     hints:
       - Many people type the same thing.
       - Results may be a little old.
@@ -302,7 +302,7 @@ points:
     stage: dive
     weight: must
     term: query understanding
-    text: A query understanding step handles stemming, misspellings and synonyms.
+    text: A query understanding step, such as spelling correction, fuzzy matching or synonyms, finds products that the exact words would miss.
     hints:
       - People make mistakes.
       - One thing can have two names.
@@ -348,6 +348,8 @@ points:
     level: 4
     term: versioned index updates
     text: With versioned index updates, an older change cannot overwrite a newer one.
+    alternatives:
+      - One writer per product reads the catalog's current state whenever a change arrives.
     hints:
       - Indexers retry.
       - The catalog knows the true order.
@@ -406,7 +408,9 @@ points:
     stage: failure
     weight: must
     term: partial results
-    text: Replicas cover a lost node, and a deadline returns partial results when a shard is slow.
+    text: At a deadline, a search returns partial results rather than waiting for a slow shard.
+    alternatives:
+      - Send a hedged request to another replica, and use the first answer.
     hints:
       - A query waits for every shard.
       - Shoppers rarely need every match.
@@ -429,7 +433,7 @@ points:
     stage: failure
     weight: must
     term: zero-downtime reindexing
-    text: For zero-downtime reindexing, a new index is built, catches up on changes and goes live with an alias swap.
+    text: For zero-downtime reindexing, a new index is built beside the live one and takes over with a switch, such as an alias swap.
     hints:
       - Shoppers keep searching.
       - Sellers keep editing.
@@ -451,7 +455,7 @@ points:
     weight: should
     level: 4
     term: indexing lag
-    text: Alarms cover indexing lag and the zero-result rate as well as latency.
+    text: Alarms cover failures that cause no errors, such as indexing lag or a rising zero-result rate.
     hints:
       - Old results come back quickly too.
       - Test the whole path.
@@ -475,7 +479,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Query limits and separate clusters reduce the blast radius of expensive queries and bulk work.
+    text: Query limits or separate clusters reduce the blast radius of expensive queries.
     hints:
       - Replicas run the same code.
       - Retries spread a bad request.
@@ -499,7 +503,7 @@ points:
     stage: wrap
     weight: must
     term: eventually consistent index
-    text: An eventually consistent index trades freshness for fast, flexible queries, and the catalog remains the source of truth.
+    text: Searches read a separate, eventually consistent index, and the catalog remains the source of truth.
     hints:
       - There are now two copies.
       - One of them is behind.
@@ -523,7 +527,7 @@ points:
     weight: should
     level: 5
     term: relevance evaluation
-    text: A relevance evaluation with judged queries and online experiments guides ranking changes.
+    text: A controlled relevance evaluation, such as an A/B test on purchases, decides whether a ranking change launches.
     hints:
       - Clicks depend on more than quality.
       - Use both offline and live evidence.
@@ -539,3 +543,101 @@ points:
         - option: A, by about 30 times
           why: That applies the correction backward.
       explanation: B is clicked in 30% of the searches in which it is seen, and A in 10%.
+
+  - id: stale-overwrite
+    stage: dive
+    weight: should
+    term: stale overwrite
+    text: Applying changes as they arrive allows a stale overwrite, which lasts until the product changes again.
+    advice: Tell a copy that is briefly behind from one that stays wrong.
+
+  - id: tombstones
+    stage: dive
+    weight: should
+    level: 4
+    term: tombstone
+    text: A delisted product leaves a tombstone with its version, so a late update can't bring it back.
+    alternatives:
+      - The indexer checks the catalog's current state before it writes.
+    advice: Keep a record of a delete for as long as an older write can arrive.
+
+  - id: reuse-results
+    stage: dive
+    weight: should
+    term: cache key
+    text: Repeated searches share results under a cache key that includes the query, the filters and the sort order.
+    advice: Put everything that changes the results in the key, and nothing else.
+
+  - id: freshness-budget
+    stage: dive
+    weight: should
+    level: 4
+    term: freshness budget
+    text: Indexing delay and cache age add up, so they share one freshness budget of a minute.
+    advice: Add up every delay between a change and the shopper.
+
+  - id: replay-changes
+    stage: dive
+    weight: should
+    term: catches up
+    text: The new index catches up on every change since its snapshot, through a replay or writes to both indexes.
+    advice: Start the replay from when the snapshot was taken, and not from when the load ended.
+
+  - id: keep-old-index
+    stage: dive
+    weight: should
+    level: 4
+    term: rollback
+    text: The old index keeps receiving updates for a while, so a rollback is quick and loses no edits.
+    advice: Keep the way back current until you trust the change.
+
+  - id: zone-replicas
+    stage: failure
+    weight: must
+    term: replicas
+    text: Replicas on other machines take over a lost node's searches.
+    advice: Keep a copy of every shard in each zone.
+
+  - id: search-alarms
+    stage: failure
+    weight: should
+    term: search alarms
+    text: Search alarms cover the error rate and p99 latency that shoppers experience.
+    advice: Start your alarms from the stated latency and availability targets.
+
+agenda:
+  api:
+    points: [search-endpoint, facets, pagination]
+    pushback: A search matches a million products. Where does the count next to each brand come from, and what happens when a scraper asks for page 5,000?
+    answer: "`GET /search` takes the query, filters such as brand and price, a sort order and a cursor. It returns 24 product summaries, the facet counts and the next cursor. The server filters, sorts and counts over all of the matches, since one page says nothing about the rest. Reaching a deep page means finding and discarding everything before it, so I use a cursor and stop at 1,000 results. Few real shoppers go past the third page."
+  design:
+    points: [document-model, indexing-pipeline, derived-data, sharding]
+    pushback: Suppose that your 400 GB of searchable data fits on three machines, but at 10,000 searches per second, they run out of CPU. What exactly do you add, and how many machines does one search touch?
+    answer: "The catalog remains the source of truth, and a search service queries a slightly delayed copy in OpenSearch. An indexer follows the catalog's change stream and flattens each product into one document, with analyzed text and exact fields for filters. I hash product IDs into ten shards, and each search visits one copy of all ten. More shards therefore wouldn't add throughput. I add nodes and replicas: three copies on 16 nodes cover the 100 cores that the peak needs."
+  deepDives:
+    ranking:
+      points: [inverted-index, ranking, query-understanding]
+      pushback: Someone types "iphnoe." A million cases and cables mention the iPhone, some three times in the title. How does the phone itself come first, within 300 ms?
+      answer: I first correct the spelling and add synonyms, since I can't rank what didn't match. An inverted index lists the products for each word, and I intersect those lists. Text relevance alone would favor the cases, and running a model on a million matches would take ten seconds. So each shard scores cheaply, with BM25 and a boost for sales, which gets the phone onto the shortlist. A model then reranks the best 1,000 by sales, ratings and price.
+    update-order:
+      points: [stale-overwrite, versioned-updates, tombstones]
+      pushback: Now the newer change removes the product from sale, and the older price change is replayed three hours later. Can shoppers find the product?
+      answer: If the last arrival wins, search shows the old price until the product next changes, which may be never. So each write carries the whole document and the catalog's version, and the index accepts only a higher version. Deleting a document would also discard its version, and the replay would bring the product back. I write a tombstone instead, which keeps the version and is excluded from every search, and clear it only after the longest possible replay.
+    freshness:
+      points: [reuse-results, result-cache, freshness-budget]
+      pushback: A price drops from $60 to $45, so the product now belongs in thousands of "under $50" searches that didn't include it. At worst, how many seconds pass before it appears?
+      answer: "About 60% of searches repeat within half a minute, so I cache results under the normalized query, filters, sort order and cursor. I can't invalidate them, because a price cut moves a product into entries that don't mention it. They simply expire after 30 seconds. The delays add up: I allow 15 seconds for the pipeline, 10 for the index to refresh and 30 for the cache. The worst case is 55 seconds, which is within the minute."
+    reindex:
+      points: [reindex, replay-changes, keep-old-index]
+      pushback: The job takes three hours, during which sellers make millions of edits. A day later, you find that the new results are worse. How do you keep every edit, both when you launch the change and when you undo it?
+      answer: I build a second index from the daily export while the first keeps serving. Then I replay the change stream from when that export was taken, so no edit is missed. Once it has caught up, I compare counts and sample results, and switch an alias atomically. I keep updating the old index for a few days, so going back is the same switch and loses nothing. The price is twice the storage for that time.
+  failure:
+    question: At the peak, one search machine dies, and another starts taking five seconds to answer. What do shoppers see?
+    points: [zone-replicas, partial-results, query-isolation]
+    pushback: The cause turns out to be one scraper's enormous query, which takes down every machine that it is retried on. How do you keep it from stopping all of search?
+    answer: Every shard has a copy in each of three zones, so the others cover the dead machine. The slow one is worse, because a search waits for every shard. At a deadline, I return what I have, marked as partial, and don't cache it. Replicas don't help against a harmful query, since they run the same code. I limit query complexity and shed bots first, and as we grow, I would pin clients to independent clusters.
+  operations:
+    question: You own search in production. What do you monitor to know that it is working well for shoppers?
+    points: [search-alarms, monitoring, relevance-evaluation]
+    pushback: A teammate has a new ranking model, and says that it's better because its top result gets the most clicks. What would convince you to launch it?
+    answer: I alarm on errors and p99 latency. Stale or empty results come back quickly too, so I also watch the zero-result rate and the time until a test edit is searchable. Those clicks prove little, because shoppers favor whatever is on top. I would screen the model against queries that people have judged, and then run an A/B test on a share of the traffic. It launches if purchases improve and latency stays under 300 ms.

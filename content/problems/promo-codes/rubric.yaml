@@ -1,6 +1,5 @@
 points:
   - id: ask-limits
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for every limit, because each needs its own mechanism.
 
   - id: ask-exactness
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask whether the cap is hard, because an approximate count would allow a much simpler design.
 
   - id: ask-when-used
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: redemption timing
@@ -38,7 +35,6 @@ points:
     advice: Ask when a use is final, because abandoned checkouts otherwise eat up the promotion.
 
   - id: ask-traffic
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: peak traffic
@@ -50,7 +46,6 @@ points:
     advice: Ask about skew as well as volume, because one popular code is harder than many quiet ones.
 
   - id: hot-code-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: hot key
@@ -72,7 +67,6 @@ points:
       - run dynamodb/hot-partition
 
   - id: time-to-exhaustion
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -111,7 +105,7 @@ points:
     stage: api
     weight: must
     term: code validation
-    text: Code validation is a read-only call, separate from the calls that reserve, confirm and release a use.
+    text: Code validation is a read-only call, separate from the call that takes a use.
     hints:
       - Customers want to see the discount before they commit.
       - Looking shouldn't use anything up.
@@ -152,7 +146,6 @@ points:
       explanation: No retry can succeed, so every checkout makes all four attempts just when the service is busiest.
 
   - id: one-per-customer
-    formerId: design.1
     stage: data
     weight: must
     term: unique key
@@ -179,7 +172,6 @@ points:
       explanation: The unique key makes competing claims take turns, and only a committed claim uses up the customer's redemption.
 
   - id: reservation
-    formerId: design.4
     stage: data
     weight: should
     term: reservation
@@ -203,11 +195,10 @@ points:
       explanation: The conditional state change succeeds once, so the use comes back once.
 
   - id: sharded-counter
-    formerId: design.2
     stage: design
     weight: must
     term: sharded counters
-    text: The total is split across sharded counters, such as 50 with 2,000 uses each, and none may go below zero.
+    text: One database row can't keep up, so the total is split across sharded counters, such as 50 with 2,000 uses each.
     alternatives:
       - Create 100,000 token rows and claim one with SKIP LOCKED.
       - An atomic Redis counter as a gate, with a durable store that enforces the cap.
@@ -233,11 +224,10 @@ points:
       explanation: One code always hashes to one row. Choose the row at random or by customer to spread the writes.
 
   - id: cached-rules
-    formerId: design.3
     stage: design
     weight: should
     term: rule cache
-    text: A code's rules are the same for everyone, so they live in a rule cache in each server's memory.
+    text: A code's rules rarely change, so they are read from a rule cache, such as each server's memory.
     hints:
       - They hardly ever change.
       - Only the counting is hard.
@@ -261,7 +251,7 @@ points:
     weight: should
     level: 4
     term: pre-provisioning
-    text: Pre-provisioning readies capacity and counters in advance, because the rush is over before autoscaling reacts.
+    text: Pre-provisioning readies capacity in advance, because the rush is over before autoscaling reacts.
     hints:
       - Think about how long the rush lasts.
       - Compare that with how long new capacity takes.
@@ -282,7 +272,6 @@ points:
       explanation: Pre-provisioning has to raise the minimum, or autoscaling undoes it before the launch.
 
   - id: read-then-write
-    formerId: design.5
     stage: design
     weight: misconception
     term: read-modify-write
@@ -324,15 +313,15 @@ points:
       explanation: An item lives in one partition, so its limit is independent of the table's capacity.
 
   - id: empty-shard
-    formerId: dive.1
     stage: dive
     weight: must
     term: counter rebalancing
-    text: Near the end, a request that finds an empty counter tries a couple of others, and background counter rebalancing spreads what is left.
+    text: No uses are stranded in a divided total, because requests try a few other counters or counter rebalancing gathers what is left.
     alternatives:
       - Claim from one shared pool of tokens, so that no uses are stranded.
+      - Keep a single count, which runs out for everyone at once.
     hints:
-      - The parts of a divided budget don't run out together.
+      - Check whether one request can be refused while a use remains somewhere else.
       - You can't afford to ask all of them every time.
     advice: Plan for the last few uses, because one empty counter doesn't mean that the code has run out.
     learn:
@@ -350,7 +339,6 @@ points:
       explanation: The same 100 uses now exist twice. Move them in one transaction, or subtract first so that a crash errs on the safe side.
 
   - id: idempotent-redeem
-    formerId: dive.2
     stage: dive
     weight: must
     term: idempotent redemption
@@ -374,11 +362,10 @@ points:
       explanation: Look for the order's earlier result before any other test, because its own first attempt may have changed the state.
 
   - id: exhausted-flag
-    formerId: dive.3
     stage: dive
     weight: should
     term: sold-out flag
-    text: Once the code is exhausted, every server sets a sold-out flag within a second and rejects requests from memory.
+    text: Once the code is exhausted, a cached sold-out flag refuses requests without touching the database.
     hints:
       - The answer rarely changes now.
       - Put a sign on the door.
@@ -444,11 +431,10 @@ points:
       explanation: The replica missed 2,500 × 0.2 = 500 decrements, so the cap is exceeded by that many.
 
   - id: fallback
-    formerId: failure.1
     stage: failure
     weight: must
     term: fallback policy
-    text: Checkout has a fallback policy that the business agreed to, so customers can order without the code or have it checked later.
+    text: Checkout has a fallback policy that the business agreed to, so customers can still order, such as without the code.
     hints:
       - A discount is less important than the store.
       - Someone should decide this before the outage.
@@ -469,7 +455,6 @@ points:
       explanation: The discount fails closed while ordering stays open, and the customer chooses.
 
   - id: reconciliation
-    formerId: failure.2
     stage: failure
     weight: must
     term: reconciliation
@@ -491,7 +476,6 @@ points:
       explanation: Forty customers paid, but their uses were released and went to others. Only the orders reveal it, since the counters and redemptions agree.
 
   - id: kill-switch
-    formerId: failure.3
     stage: failure
     weight: should
     term: kill switch
@@ -542,11 +526,10 @@ points:
       explanation: A share can move only when its owner gives it up, so a partition strands uses instead of duplicating them.
 
   - id: trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: consistency trade-off
-    text: "States the consistency trade-off: a few uses may be left over for a while, but the cap is never exceeded."
+    text: "States the consistency trade-off: it is better to refuse a valid code or leave uses over than to exceed the cap."
     hints:
       - One direction is ruled out by design.
       - Think about who might be turned away unfairly.
@@ -566,7 +549,6 @@ points:
       explanation: The design keeps the cap and gives up strict ordering.
 
   - id: next-step
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: promotion abuse
@@ -611,3 +593,65 @@ points:
         - option: A schema rule that a discount is at most 100%
           why: A discount of 90% passes that rule.
       explanation: At this speed, the limit on money has to be enforced in the request path.
+
+  - id: redemption-records
+    stage: data
+    weight: must
+    term: redemption record
+    text: Each use has a durable redemption record, with its code, customer and order, apart from the code's rules.
+    advice: Store who used a code and for which order, and not just a count.
+
+  - id: conditional-take
+    stage: dive
+    weight: must
+    term: conditional decrement
+    text: Checking that a use remains and taking it are one atomic step, such as a conditional decrement.
+    advice: Put the check in the write, because two readers can both see the last use.
+
+  - id: durable-count
+    stage: dive
+    weight: should
+    level: 4
+    term: durably replicated
+    text: A use is durably replicated before it is granted, because a lagging replica would give it out again after a failover.
+    advice: Ask whether a counter is durable as well as atomic.
+
+  - id: reopen-code
+    stage: dive
+    weight: should
+    term: returned uses
+    text: Returned uses can be claimed again, so being sold out is never treated as permanent.
+    advice: Say what clears a cached refusal.
+
+agenda:
+  api:
+    points: [validate-and-redeem, rejection-reasons]
+    pushback: A customer sees the discount in their cart and reloads five times. By the time they order, the code has run out. What did those reloads use up, and what exactly does checkout get back?
+    answer: "`POST /codes/{code}/validate` takes the customer and the cart, and returns the discount. It is read-only and promises nothing, so reloading uses nothing up. `PUT /codes/{code}/redemptions/{orderId}` claims a use, which checkout later confirms or releases. A refusal is a 409 with a reason, here `EXHAUSTED`, so checkout can explain it to the customer and tell it apart from a 503 that is worth retrying. Marketing sets rules and limits through a separate admin call."
+  design:
+    points: [redemption-records, reservation, cached-rules]
+    pushback: Paying takes about a minute, and some customers never finish. In that minute, 150,000 people try a code that has 100,000 uses. Who is promised the discount, and what happens to the abandoned uses?
+    answer: A stateless service uses one relational database, with each code's rules, its remaining uses and a record of every redemption. The rules total 10 MB and rarely change, so every server keeps them in memory. Counting at payment would promise the discount to all 150,000, so I reserve a use at checkout, and only the first 100,000 get one. Checkout confirms it as the customer pays. After ten minutes unpaid, a background job returns it for someone else.
+  deepDives:
+    exact-count:
+      points: [conditional-take, sharded-counter, durable-count]
+      pushback: Twenty seconds into the rush, the machine that keeps the count dies, and its replica takes over. Could you end up giving out 100,001?
+      answer: One row takes about 500 updates per second, so I split the total into 50 counters of 2,000. A request picks one at random and decrements it only if it is above zero, in a single statement, so together they can't exceed the cap. Each commit reaches a synchronous standby before I reply, so a failover forgets nothing. One Redis counter would be fast enough, but a replica that was 100 ms behind would give away about 250 extra discounts.
+    one-per-customer:
+      points: [one-per-customer, idempotent-redeem, atomic-claim]
+      pushback: Your server crashes partway through the first attempt, right after its first write. Once the retry finishes, how many uses are gone, and does the customer have the discount?
+      answer: I insert the redemption under a unique key of code and customer, so only one request succeeds, and I store the order ID in it. After a conflict, the same order ID means a retry, which gets the saved discount. A different one means a second tab, which gets `ALREADY_USED`. The insert and the decrement share one transaction, so a crash leaves both or neither. Either way, after the retry, one use is gone and the customer has the discount.
+    last-uses:
+      points: [empty-shard, exhausted-flag, reopen-code]
+      pushback: Now the code has run out, but the traffic doesn't stop. What does each refusal cost you, and what happens when 5,000 unpaid orders give their uses back?
+      answer: My total is split over 50 counters, which empty at slightly different times. Trying them all would take 125,000 queries per second, so a request tries up to three, while a background job gathers the leftovers and publishes which counters have any. When none does, servers see a sold-out flag and refuse new claims from memory. The flag clears when uses come back. A stale flag can't break the cap, because only the database grants a use.
+  failure:
+    question: Your service can't reach its data for two minutes in the middle of the sale. What happens to customers who are checking out with a code?
+    points: [fallback, trade-off, regional-budgets]
+    pushback: For next year, the business wants the sale to run in two Regions. If the link between them breaks, what happens to the total limit and to one use per customer?
+    answer: "Checkout uses a short timeout and a fallback that the business has agreed to: it says that the code can't be applied, and offers the full price. I don't grant discounts that I can't count, because we may fall short of the cap but never exceed it. With two Regions, each owns a share of the uses, and each customer redeems in one home Region. A broken link can then strand some uses, but it can't break either limit."
+  operations:
+    question: A big code goes live at noon tomorrow. How do you prepare, and how do you show finance afterward that the count was right?
+    points: [prewarm, reconciliation, kill-switch, guardrails]
+    pushback: Ten seconds after launch, someone notices that marketing typed 90% instead of 9%. What do you do now, and what do you change for next time?
+    answer: The rush lasts about 40 seconds, which is too short for autoscaling, so I scale up and create the counters beforehand. Afterward, I reconcile confirmed redemptions with paid orders, and check that remaining, held and confirmed uses add up to the cap. For the typo, a kill switch reaches every server within five seconds. About 25,000 uses were claimed before anyone noticed, so next time I want a dollar budget per campaign, a second approver and a cost preview.

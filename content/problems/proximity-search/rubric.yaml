@@ -186,7 +186,7 @@ points:
     stage: data
     weight: should
     term: precomputed rating
-    text: Each business has a precomputed rating, kept as a sum and a count that change atomically with each review.
+    text: Each business has a precomputed rating, such as a sum and a count, so a search doesn't read its reviews.
     alternatives:
       - Recompute a business's rating from its reviews after each change, in order.
     hints:
@@ -261,7 +261,7 @@ points:
     stage: design
     weight: should
     term: change data capture
-    text: The database is the source of truth, and change data capture keeps a search index for words, filters and location up to date.
+    text: Change data capture or an outbox carries every committed edit to the search index, even after a crash.
     alternatives:
       - Keep the spatial and text indexes in the database itself, so that there is nothing to synchronize.
     hints:
@@ -404,7 +404,7 @@ points:
     weight: should
     level: 4
     term: weighted rating
-    text: Ranking combines distance and relevance with a weighted rating that accounts for the number of reviews.
+    text: Ranking uses a weighted rating that accounts for the number of reviews.
     hints:
       - A perfect score can rest on very little.
       - Start every business with a few imaginary reviews.
@@ -521,7 +521,7 @@ points:
     stage: wrap
     weight: must
     term: freshness trade-off
-    text: "States the freshness trade-off: searches may be a minute behind, in exchange for speed and availability."
+    text: "Makes the freshness trade-off: searches keep answering from a copy that may be slightly behind, even while writes are unavailable."
     hints:
       - Searches read a copy.
       - Think about someone who has just made a change.
@@ -545,7 +545,7 @@ points:
     weight: should
     level: 5
     term: geographic partitioning
-    text: Geographic partitioning comes with worldwide growth, and follows load and latency while handling searches at the borders.
+    text: Worldwide growth calls for geographic partitioning, with a plan for searches that cross a border.
     alternatives:
       - Keep a full copy of the index in every Region for as long as it fits.
     hints:
@@ -572,7 +572,7 @@ points:
     weight: should
     level: 5
     term: review abuse
-    text: Treats review abuse as a main risk, and keeps ratings recomputable so that fake reviews can be removed afterward.
+    text: Suspected review abuse is held back or removed, and the rating is recomputed without it.
     hints:
       - A higher rating is worth money.
       - You often find out only weeks later.
@@ -590,3 +590,97 @@ points:
         - option: Adding ten imaginary average reviews to each business
           why: Five thousand real rows swamp them.
       explanation: Every account looks normal by itself, so the signal is in what happens to the target.
+
+  - id: business-calls
+    stage: api
+    weight: should
+    term: business endpoints
+    text: Business endpoints return a place's details, and list and accept its reviews.
+    advice: Cover what people do after they search.
+
+  - id: business-records
+    stage: data
+    weight: must
+    term: business records
+    text: Business records hold each place's details and coordinates, and reviews are separate records that are found by business.
+    advice: Name the main records and the key by which each is read.
+
+  - id: separate-reads
+    stage: design
+    weight: should
+    term: read path
+    text: Searches far outnumber writes, so they have their own read path, such as a search index or replicas.
+    advice: Let the ratio of reads to writes shape the design.
+
+  - id: fits-one-node
+    stage: dive
+    weight: should
+    term: fits on one machine
+    text: The searchable data fits on one machine, so it is the query load, and not the size, that needs more servers.
+    advice: Find out which resource runs short before you shard.
+
+  - id: atomic-rating
+    stage: dive
+    weight: must
+    term: atomic increment
+    text: An atomic increment, a lock or a single writer keeps simultaneous reviews from overwriting each other's effect on the rating.
+    advice: Let the database do the addition, because reading and writing back loses updates.
+
+  - id: old-location
+    stage: dive
+    weight: should
+    term: old location
+    text: A move also removes the old location, such as by replacing one entry that is keyed by the business's ID.
+    advice: Check what a move leaves behind if the location is part of a key.
+
+  - id: ordered-edits
+    stage: dive
+    weight: should
+    level: 4
+    term: version check
+    text: A version check or strictly ordered processing keeps an older edit from overwriting a newer one.
+    advice: Assume that updates to a copy can be repeated or delayed.
+
+  - id: empty-results
+    stage: failure
+    weight: should
+    term: result quality
+    text: A check on result quality, such as the share of empty searches or a known test search, catches missing or misplaced businesses.
+    advice: Monitor what searches return, and not only whether they succeed.
+
+agenda:
+  api:
+    points: [search-endpoint, business-calls, stable-paging]
+    pushback: I walk a block before I scroll to the second page, and several shops in one mall are tied for 20th place. Do I see any twice, or miss any?
+    answer: "`GET /search` takes coordinates, a radius of at most 20 km, words and filters, and returns 20 short summaries and a cursor. The cursor holds the original search point, so the order doesn't shift as you walk, and the last score and ID, which breaks the tie in the mall. `GET /businesses/{id}` returns the details, and owners edit them with a `PUT`. Reviews are listed and posted under `/businesses/{id}/reviews`, with stars and text."
+  design:
+    points: [business-records, separate-reads, one-review]
+    pushback: Each user may review a business only once. Someone double-taps Submit, and the two requests reach different servers. What ends up in your tables?
+    answer: We have 10,000 searches per second at the peak and only about 13 writes per second on average, so I separate the two paths. A business service keeps businesses, with their coordinates, and reviews in one PostgreSQL database. A search service queries a copy in a search engine, which handles words, filters and location together. Businesses are keyed by ID, and reviews by business and user. With that key, the second insert conflicts, and a double tap leaves one review.
+  deepDives:
+    nearby:
+      points: [spatial-index, neighbor-cells, exact-distance, density]
+      pushback: I want the 20 nearest places, first downtown, with 5,000 businesses per square kilometer, and then in farmland. How much do you read each time, and how do you know that nothing closer was left out?
+      answer: A B-tree narrows only one dimension, so I need a spatial index. With geohash, I read every cell that the circle touches, since the nearest place may be across an edge, and then filter and sort by exact distance. No single cell size suits both places, so I prefer my search engine's tree, which adapts to density. For the nearest 20, I start small and widen, stopping only when the 20th match is closer than any area that I haven't read.
+    scale:
+      points: [fits-one-node, replicate-index, regional-growth]
+      pushback: On Friday night, a fifth of all searches are in Manhattan. Which machines feel it? And what changes if you go worldwide, with 50 times the data?
+      answer: The searchable data is only 20 GB, so the limit is CPU, at about 100 busy cores. I put a full copy of the index on each of 24 nodes, which is cheap at 13 writes per second. Any node answers any search, so Manhattan spreads over all of them. Worldwide, each continent gets its own index, and I route by the place being searched. At a border, both sides hold the businesses within 20 km, which is our largest radius.
+    ratings:
+      points: [rating-totals, atomic-rating, rating-confidence]
+      pushback: A new place gets its first two reviews in the same millisecond, both with five stars. What is stored afterward, and does it now outrank a neighbor with 500 reviews that average 4.7?
+      answer: Ranking needs every candidate's rating, so I store a sum and a count on the business. Reading them and writing them back could lose a review, so the transaction that inserts the review increments both in place. That leaves a sum of ten and a count of two. For ranking, I use a Bayesian average, adding ten imaginary reviews at the overall mean, say 3.5. The newcomer scores 3.75, while its neighbor stays at about 4.7.
+    moves:
+      points: [derived-index, old-location, ordered-edits]
+      pushback: The owner saves a wrong address and corrects it a second later. One of your servers crashes, and its work on the first edit is retried last. At which of the three addresses does the restaurant show up?
+      answer: It shows up only at the corrected one. Writing to two stores could leave them different after a crash, so I write to the database, and an indexer follows its log, a few seconds behind. Documents are keyed by business ID, with the location as an attribute, so one write replaces the old position. Keying by cell would leave a copy behind. Each write carries the business's version, and the index ignores the older edit when it is retried.
+  failure:
+    question: At the dinner peak, you lose one of three zones, including the database server that takes writes. What can users still do?
+    points: [zone-headroom, trade-off, rebuild]
+    pushback: Later, you find that every copy of the index behind your searches has corrupt entries. How do you replace it while searches and edits keep coming?
+    answer: Searches continue on the copies in the other two zones, which go from about half of their CPU to 80%. Reviews and edits pause until the standby takes over. Results may be slightly old, which I prefer to an error. The database is still the source of truth, so I load a new index from a snapshot beside the live one and replay the changes since that snapshot. Then I compare sample searches and switch, keeping the old one for a rollback.
+  operations:
+    question: Searches are fast, and the error rate is zero. What could still be wrong with the results, and how would you detect it?
+    points: [index-lag, empty-results, review-abuse]
+    pushback: One restaurant climbs from three stars to nearly five overnight, on 400 new reviews. What does your system do about it?
+    answer: A stalled index keeps answering, so a probe edits a test business every few seconds, and I alarm when an edit takes a minute to appear. Bad data, such as swapped coordinates, causes no errors either, so I track the share of searches with no results, by city. Even a famous place gets only a few reviews per hour, so I hold back a burst like that as likely fraud. I keep every review, so I can recompute the rating without the fake ones.

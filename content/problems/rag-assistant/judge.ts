@@ -282,11 +282,15 @@ export default {
   deepDives: [
     { question: 'An intern asks about executive salaries. What happens?', coverage: 'judged' },
     {
-      question: 'Why not keep everything in one database?',
+      question: 'What kind of store would you choose for searching 50 million passages, and why?',
       coverage: 'partly judged',
       note: 'Keeping an index in step is judged, but not its memory or recall.',
     },
-    { question: 'A document is deleted. Can it come back?', coverage: 'judged' },
+    {
+      question:
+        'Changes from the wiki can arrive twice or out of order. How do you make sure that a deleted document stays gone?',
+      coverage: 'judged',
+    },
     {
       question: 'The answers are often wrong. How do you improve them?',
       coverage: 'not judged',

@@ -102,7 +102,7 @@ points:
     stage: api
     weight: must
     term: citations
-    text: The answer is streamed with citations that the server resolves to the passages that it retrieved.
+    text: The answer comes with citations that link to the documents that were actually retrieved.
     hints:
       - Text alone cannot be verified.
       - You know which passages you sent.
@@ -144,9 +144,9 @@ points:
     stage: data
     weight: must
     term: chunking
-    text: Use chunking along the document's structure, and store the document ID, version and readers with every passage.
+    text: Use chunking to split documents into passages that are indexed separately and point back to their document.
     hints:
-      - One vector cannot represent all of it.
+      - One vector cannot represent a whole handbook.
       - Each piece must lead back to its source.
     advice: Split documents into passages that make sense alone, because passages are what you match, cite and delete.
     learn: [lesson rag]
@@ -166,9 +166,9 @@ points:
     stage: data
     weight: must
     term: vector index
-    text: Store the embeddings in an approximate vector index, and measure the recall that its settings and compression cost.
+    text: Store the embeddings in an approximate vector index, so a search doesn't compare the question with every passage.
     hints:
-      - Comparing with all of them reads 200 GB.
+      - Comparing a question with every passage reads 200 GB.
       - You can accept missing a neighbor now and then.
     advice: Use an approximate index, because an exact search would read every vector for every question.
     learn: [question rag-approximate-index]
@@ -232,9 +232,9 @@ points:
     stage: design
     weight: should
     term: hybrid search
-    text: Use hybrid search, which merges keyword and vector results, and rerank the best candidates.
+    text: Use hybrid search, which merges keyword and vector results, because embeddings blur exact strings.
     hints:
-      - The two codes have nearly the same embedding.
+      - Two different error codes can have nearly the same embedding.
       - An older kind of search tells them apart easily.
     advice: Search by keyword too, because embeddings blur exact strings such as error codes.
     learn: [question rag-error-codes, lesson search]
@@ -255,6 +255,8 @@ points:
     weight: should
     term: relevance threshold
     text: Apply a relevance threshold, and say that nothing was found instead of letting the model guess.
+    alternatives:
+      - Check that the passages support the answer, and decline if they don't.
     hints:
       - Some passage is always the nearest.
       - Nearest does not mean relevant.
@@ -341,7 +343,9 @@ points:
     stage: dive
     weight: should
     term: tombstone
-    text: Apply changes only if their version is newer, and keep a tombstone so that a late edit cannot restore a deleted document.
+    text: A deletion leaves a tombstone, so that a late edit cannot restore the document.
+    alternatives:
+      - Confirm with the source that a document exists before indexing it.
     hints:
       - Each change has a number.
       - A missing row has nothing to compare it with.
@@ -404,7 +408,7 @@ points:
     stage: failure
     weight: must
     term: fallback
-    text: Each stage has a fallback, such as keyword search without the embedder or plain results without the model, but the access check fails closed.
+    text: There is a useful fallback without the models, such as a list of documents from keyword search.
     hints:
       - Passages are useful even without a summary.
       - One check must never be skipped.
@@ -426,7 +430,7 @@ points:
     stage: failure
     weight: must
     term: evaluation set
-    text: Run an evaluation set of real questions after every change, and measure retrieval and generation separately.
+    text: An evaluation set of real questions shows whether retrieval or generation is at fault, and whether a change helps.
     hints:
       - No error rate will show it.
       - A bad answer can start in the search or in the model.
@@ -449,7 +453,7 @@ points:
     weight: should
     level: 4
     term: source reconciliation
-    text: Alarm on the age of unindexed changes, and run source reconciliation to find the changes that were never sent.
+    text: Periodic source reconciliation finds the changes and deletions that were never sent.
     hints:
       - Your queue looks perfectly healthy.
       - The source can list what it has.
@@ -511,7 +515,7 @@ points:
     stage: wrap
     weight: should
     term: token cost
-    text: The main trade-off is answer quality against token cost and latency, which the number of passages controls.
+    text: Token cost dominates the bill, so sending fewer passages saves the most, at some risk to answer quality.
     hints:
       - The search cluster is the smaller part.
       - Look at what fills the prompt.
@@ -533,7 +537,7 @@ points:
     weight: should
     level: 5
     term: derived copies
-    text: Govern all derived copies of a document, including vectors, cached answers, conversations and logs.
+    text: Deletion or a retention limit covers all derived copies of a document, such as cached answers, conversations and logs.
     hints:
       - The index is only one place.
       - Every prompt contained some of the text.
@@ -571,3 +575,109 @@ points:
         - option: Checking that each citation opens for the user
           why: The old page still exists and opens.
       explanation: A grounded answer is only as good as its source.
+
+  - id: streamed-answer
+    stage: api
+    weight: should
+    term: streamed answer
+    text: The API returns a streamed answer, so the first words appear while the model is still writing.
+    advice: Stream a model's output, because people notice the wait for the first word.
+
+  - id: rerank
+    stage: dive
+    weight: should
+    term: reranker
+    text: A reranker picks the best few of many candidates for the prompt.
+    advice: Retrieve widely and rerank, because a longer prompt costs more and distracts the model.
+
+  - id: filter-recall
+    stage: dive
+    weight: should
+    term: filtering afterward
+    text: Filtering afterward isn't enough alone, because someone who may read few documents can be left with no results.
+    advice: Work out how many of the top results survive a selective filter.
+
+  - id: newer-version
+    stage: dive
+    weight: should
+    term: newer version
+    text: A change applies only if it has a newer version than the stored one, so repeats and late edits do nothing.
+    alternatives:
+      - Treat each change as a signal to fetch the document's current state from its source.
+    advice: Order changes by the source's version, and never by their arrival.
+
+  - id: store-size
+    stage: dive
+    weight: should
+    term: size of the vectors
+    text: The size of the vectors, rather than the query rate, determines how large the store must be.
+    hints:
+      - There are only 20 searches per second.
+      - Multiply the passages by 4 KB.
+    advice: Size a vector store by its memory first.
+
+  - id: second-copy
+    stage: dive
+    weight: should
+    term: separate search engine
+    text: A separate search engine scales and rebuilds on its own, but unlike a single database, it is a copy that can lag.
+    advice: Name what a second store buys and what it costs to keep in sync.
+
+  - id: filter-support
+    stage: dive
+    weight: should
+    level: 4
+    term: filtered search
+    text: Tests the store's filtered search, because an approximate index can return too few results under a selective filter.
+    advice: Benchmark a vector store with your real filters.
+
+  - id: access-fails-closed
+    stage: failure
+    weight: must
+    term: fails closed
+    text: The access check fails closed, so nothing restricted is shown when permissions can't be verified.
+    advice: Decide for each stage whether it may be skipped, and never skip authorization.
+
+  - id: compare-before-switch
+    stage: failure
+    weight: should
+    term: retrieval quality
+    text: Compares the old and new models' retrieval quality on real questions before switching everyone.
+    advice: Prove a model on your own documents, because a public benchmark may not resemble them.
+
+agenda:
+  api:
+    points: [citations, streamed-answer, query-rewrite]
+    pushback: An employee asks about parental leave, and then types only "And for contractors?" What does that call carry, and what do you search for?
+    answer: "`POST /conversations/{id}/questions` takes the text, and the user's identity comes from single sign-on. It streams the answer as it's written, followed by citations that the server resolves to the documents that it retrieved. A follow-up carries the same conversation ID, so a small model can rewrite it as \"What parental leave do contractors get?\" before the search. There is also a call to rate an answer, and connectors put and delete documents."
+  design:
+    points: [retrieve-then-generate, chunking, vector-index, ingestion]
+    pushback: Someone changes one paragraph in a 200-page handbook, and answers must reflect it within five minutes. What work does that edit cause?
+    answer: Connectors record each change in a documents table, which feeds a queue. Indexers split documents at headings into passages of about 400 tokens, embed them, and store them by document and position in an approximate vector index. For the handbook, they embed only the changed passages and remove the old ones. To answer, I embed the question, search, and give the best eight passages to the model. I prefer this to fine-tuning, because facts in weights are hard to update or cite.
+  deepDives:
+    answer-quality:
+      points: [evaluation, hybrid-search, rerank, abstain]
+      pushback: Here are two complaints. A question about error E4012 got the fix for E4021, and "Can I bring my dog?" got a confident yes, although no document mentions pets. What do you change for each?
+      answer: I first collect a few hundred real questions with their correct passages, and measure retrieval and generation separately. Embeddings blur exact strings such as error codes, so I add keyword search and merge the two lists. A reranker then picks eight of the best 50. A vector search always returns something, even for the dog, so below a relevance threshold I say that we found nothing. I rerun the test questions after every change.
+    permissions:
+      points: [permission-filter, filter-recall, recheck-access]
+      pushback: The intern may read only 2% of our documents, and lost access to one a second ago, while indexing is ten minutes behind. Do they still get an answer that is both safe and useful?
+      answer: Anything in the prompt can leak, so forbidden text must never reach the model. Each passage carries its reader groups, and I filter inside the search. Filtering only afterward would leave the intern about one passage out of 50. The index's permissions can lag, so I also check the results against the documents table on the primary. A revocation then applies as soon as it commits, and only new grants wait for the index.
+    deleted-document:
+      points: [newer-version, versioned-changes, reconcile, derived-copies]
+      pushback: Legal deleted a page last week, and the wiki never sent you that event. Where is its text now, and what gets rid of it?
+      answer: I apply a change only if its version is newer than mine. A deletion is one more version, kept as a tombstone, so a late edit loses instead of looking like a new document. For lost events, a nightly job compares IDs and versions with each source in both directions, and removes that page's content and vectors. Its text also lives in conversations and logs, so those have retention limits, and I leave out earlier answers whose sources are gone.
+    vector-store:
+      points: [store-size, second-copy, filter-support]
+      pushback: One teammate wants everything in PostgreSQL, and another wants a dedicated engine. A typical employee may read 2% of the passages. What would you measure to settle it?
+      answer: The vectors take about 200 GB, and that sizes the store, since there are only 20 searches per second. PostgreSQL with pgvector keeps vectors and permissions in one transaction, and I'd choose it for a few million passages. At 50 million and doubling, I want a separate engine for sharding, keyword ranking and rebuilds, and I accept a copy that lags. I'd compare recall and latency under the 2% filter, because an approximate index can return too few permitted results.
+  failure:
+    question: The provider of your language and embedding models is down for an hour. What do employees get?
+    points: [degrade, access-fails-closed]
+    pushback: The models come back, but now you can't look up anyone's current permissions. Search works, and 200,000 people are waiting. What do you serve?
+    answer: Without the embedder, I search by keyword, and without the language model, I show the matching passages with links. That's more useful than an error, and edits wait in the queue meanwhile. Each fallback has an alarm, since it raises no errors. Permissions are the one stage with no fallback. The index's copy may be out of date, and a leak can't be undone, so I refuse to answer until I can check them.
+  operations:
+    question: A better embedding model comes out. How do you roll it out across 10 million documents while people keep asking questions?
+    points: [embedding-migration, compare-before-switch, context-cost]
+    pushback: Finance will approve it only if you also cut the monthly bill by a third. Where do you look, and what do you risk?
+    answer: Vectors from different models can't be compared, so I fill a second index, which takes about 11 hours, and send new changes to both. I compare them on the test questions, and then switch the index and the query model together. Most of the bill is prompt tokens, at about 1.6 billion per day. Sending four passages instead of eight cuts that by 40%, and the same test questions show how many answers get worse.

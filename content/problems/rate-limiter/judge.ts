@@ -301,13 +301,22 @@ export default {
     "the limiter's 2 ms share of the latency",
   ],
   deepDives: [
-    { question: 'Which algorithm would you use?', coverage: 'judged', followUp: 'window-boundaries' },
     {
-      question: 'One customer sends half of the traffic. What happens?',
+      question:
+        'Which algorithm would you use to hold a customer to 100 requests per second with short bursts, and why not the others?',
+      coverage: 'judged',
+      followUp: 'window-boundaries',
+    },
+    {
+      question: 'One customer sends half of your 200,000 requests per second. What happens?',
       coverage: 'judged',
       followUp: 'hot-customer',
     },
-    { question: "What should a gateway do when Redis doesn't answer?", coverage: 'not judged' },
+    {
+      question:
+        "A gateway can't get an answer about a customer's current usage. What should it do with the request?",
+      coverage: 'not judged',
+    },
   ],
   hints: [
     {

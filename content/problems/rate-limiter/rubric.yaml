@@ -1,6 +1,5 @@
 points:
   - id: ask-limit-key
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask what the limit is keyed on, because that becomes the key of every counter.
 
   - id: ask-accuracy
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask how much overshoot is acceptable, because it decides whether gateways may count locally.
 
   - id: ask-failure-mode
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: failure policy
@@ -38,7 +35,6 @@ points:
     advice: Ask what should happen when the limiter is down, because that is a business decision and not a technical one.
 
   - id: ask-fleet
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: number of gateways
@@ -50,7 +46,6 @@ points:
     advice: Ask about the fleet, because limiting on one server and on forty are different problems.
 
   - id: gateway-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Work out the load per host and on the shared store, because the two differ by a factor of 40.
 
   - id: shard-count
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: shard count
@@ -90,7 +84,6 @@ points:
       - question utilisation-knee
 
   - id: memory
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: memory footprint
@@ -108,7 +101,6 @@ points:
     advice: Estimate the memory, because it shows that you shard for throughput and not for capacity.
 
   - id: status-429
-    formerId: design.4
     stage: api
     weight: should
     term: 429 response
@@ -136,7 +128,7 @@ points:
     stage: api
     weight: should
     term: check-and-consume call
-    text: The limiter exposes a single check-and-consume call that takes a key and a cost, consumes the quota and returns the decision.
+    text: The limiter exposes a single check-and-consume call that takes a key, uses up quota and returns the decision.
     hints:
       - The caller needs a decision and enough detail to build a response.
       - Think about when the quota is actually used up.
@@ -157,7 +149,7 @@ points:
     stage: data
     weight: must
     term: bucket state
-    text: The bucket state for each key is only a token count and a last refill time in memory, with a TTL so that idle keys disappear.
+    text: The bucket state is just a token count and a timestamp, and the refill is calculated on each request rather than by a timer.
     alternatives:
       - Store the counts of the current and previous windows for each key, with a TTL.
     hints:
@@ -204,7 +196,6 @@ points:
       explanation: Static stability means that a control plane outage stops changes but not enforcement.
 
   - id: check-at-gateway
-    formerId: design.1
     stage: design
     weight: must
     term: gateway enforcement
@@ -230,7 +221,6 @@ points:
       explanation: A limiter protects only the work behind it, so everything before the check must be cheap or cached.
 
   - id: token-bucket
-    formerId: design.2
     stage: design
     weight: must
     term: token bucket
@@ -258,11 +248,10 @@ points:
       explanation: The capacity sets the largest burst, and the refill rate sets the long-term average.
 
   - id: atomic-update
-    formerId: design.3
     stage: design
     weight: must
     term: atomic operation
-    text: Reading, deciding and taking a token is one atomic operation in the shared store, so two gateways cannot spend the same token.
+    text: Checking and updating a count is one atomic operation in a shared store, so two gateways can't both spend the last request.
     alternatives:
       - Route each key to one limiter process that updates its bucket serially.
       - Use compare-and-set and retry on a conflict.
@@ -309,7 +298,6 @@ points:
       explanation: Only 4 of every 20 hash values keep their shard. For a limiter, the cost is just one extra burst per customer.
 
   - id: local-counters
-    formerId: design.5
     stage: design
     weight: misconception
     term: local counters
@@ -348,7 +336,6 @@ points:
       explanation: Addresses don't map to customers, so IP limits are only a backstop for unauthenticated traffic.
 
   - id: window-boundary
-    formerId: dive.1
     stage: dive
     weight: must
     term: fixed window
@@ -374,13 +361,13 @@ points:
       explanation: The estimate is 80 × 0.75 + 30 = 90, which leaves room for 10.
 
   - id: token-leases
-    formerId: dive.2
     stage: dive
     weight: must
     term: token leasing
-    text: With token leasing, gateways take tokens in batches and spend them locally, which saves a call per request and makes the limit slightly soft.
+    text: With token leasing, gateways take tokens in batches and spend them locally, which saves a call per request.
     alternatives:
       - Count locally and synchronize the totals in the background.
+      - Split the customer's limit among several keys on different shards.
     hints:
       - Not every request has to ask.
       - A gateway could take twenty at once.
@@ -400,12 +387,11 @@ points:
       explanation: Five gateways can take all 100 tokens and leave none for the other 35, so the batch size must scale with the key's traffic.
 
   - id: hot-key
-    formerId: dive.3
     stage: dive
     weight: should
     level: 4
     term: hot key
-    text: A very large customer is a hot key on one shard, which is relieved by splitting its bucket or by leasing larger batches.
+    text: A very large customer is a hot key on one shard, so adding shards doesn't help.
     hints:
       - A key lives on one shard.
       - More shards don't divide a key.
@@ -426,12 +412,11 @@ points:
       explanation: A split bucket preserves the limit only if requests spread evenly, so choose the bucket at random.
 
   - id: store-clock
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
     term: clock skew
-    text: Refills use the store's clock, so clock skew between gateways cannot create or destroy tokens.
+    text: Time comes from one clock, such as the store's, so clock skew between gateways cannot change a customer's allowance.
     hints:
       - A refill is the elapsed time multiplied by the rate.
       - Let whoever keeps the bucket read the clock.
@@ -471,11 +456,10 @@ points:
       explanation: A lock held for 2 ms allows 1 ÷ 0.002 = 500 holders per second, however many gateways there are.
 
   - id: fail-open
-    formerId: failure.1
     stage: failure
     weight: must
     term: fail-open policy
-    text: If the store doesn't answer within a few milliseconds, gateways follow a fail-open policy and apply a rough local limit.
+    text: Gateways follow a fail-open policy, because a broken limiter must not take down the API.
     hints:
       - Rejecting everyone turns your protection into the outage.
       - Use a short timeout, and then make a local decision.
@@ -497,11 +481,10 @@ points:
       explanation: Failing open works only with a short timeout, ideally with a circuit breaker that stops calling the store.
 
   - id: counter-loss
-    formerId: failure.2
     stage: failure
     weight: must
     term: replica failover
-    text: Each shard has replica failover, and losing counters is harmless because it only refills the buckets once.
+    text: Replica failover or an empty replacement is enough, because lost counts give each customer only one extra burst.
     hints:
       - Think about how long a count stays relevant.
       - A missing key looks like a new customer.
@@ -521,7 +504,6 @@ points:
       explanation: A bucket remembers only about two seconds of history, so durable storage would buy almost nothing.
 
   - id: shadow-mode
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -546,11 +528,10 @@ points:
       explanation: Nobody is rejected in shadow mode, so it can't show how clients react. Enforce the limit gradually afterward.
 
   - id: monitoring
-    formerId: failure.4
     stage: failure
     weight: should
     term: throttle rate
-    text: Monitor the throttle rate per customer, the latency of the check and how often the fallback is used.
+    text: Monitor the throttle rate per customer, which distinguishes one runaway script from a rule that hurts many.
     hints:
       - Who is rejected tells you more than how many requests are.
       - A limiter that has failed open produces no errors.
@@ -590,13 +571,12 @@ points:
       explanation: Per-customer limits provide fairness. Overload from many well-behaved customers needs load shedding.
 
   - id: accuracy-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: accuracy trade-off
-    text: The accuracy trade-off gives up precision for low latency and availability.
+    text: "States the accuracy trade-off: exact counts through a failure would cost latency and availability."
     hints:
-      - It cannot be exact, fast and always available.
+      - A limiter cannot be exact, fast and always available.
       - One of those three was negotiable.
     advice: State the trade-off explicitly, because it shows which decisions would change under a stricter requirement.
     learn:
@@ -614,7 +594,6 @@ points:
       explanation: A strict limit has to fail closed, so it costs availability.
 
   - id: multi-region
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 5
@@ -643,7 +622,7 @@ points:
     weight: should
     level: 5
     term: concurrency limits
-    text: Request counts are only a proxy for load, so the limiter evolves toward cost-weighted tokens and concurrency limits.
+    text: Request counts are only a proxy for load, so expensive calls need weighted costs or concurrency limits.
     hints:
       - Requests aren't equally expensive.
       - By Little's law, slow requests occupy more workers at the same rate.
@@ -661,3 +640,65 @@ points:
         - option: "20"
           why: That divides the rate limit by the duration, but the concurrency cap is what binds.
       explanation: By Little's law, 50 slots ÷ 5 seconds is 10 per second, so the cap tightens by itself as calls get slower.
+
+  - id: limits-api
+    stage: api
+    weight: should
+    term: admin call
+    text: An admin call lets operators set a plan's or a customer's limit without a deployment.
+    advice: Cover the operators' interface as well as the request path.
+
+  - id: small-customers
+    stage: dive
+    weight: should
+    level: 4
+    term: stranded quota
+    text: Dividing a small limit leaves stranded quota in some places while others reject requests, so only busy keys are treated this way.
+    advice: Test an optimization for your largest customer against your smallest.
+
+  - id: fast-timeout
+    stage: failure
+    weight: should
+    term: short timeout
+    text: A short timeout or a circuit breaker keeps requests from piling up behind a check that hangs.
+    advice: Plan for a slow dependency as well as a dead one.
+
+  - id: local-fallback
+    stage: failure
+    weight: should
+    term: local limit
+    text: Each gateway enforces a rough local limit in the meantime, so the backend keeps some protection.
+    advice: Keep a crude limit in reserve, because the limiter is likeliest to fail during a flood.
+
+agenda:
+  api:
+    points: [check-call, status-429, limits-api]
+    pushback: A customer starts 500 slow requests at once, far over their limit, and then asks support for a higher one. When is each request counted, and what does support call?
+    answer: The gateway calls `allow(apiKey, cost)`, which returns the decision, the remaining quota and a time to retry. That one call both checks and consumes, so each of the 500 is counted before it starts. The excess gets a 429 with a Retry-After header, and we ask clients to add jitter. Support calls `PUT /admin/limits/{apiKey}` with the new limit, which applies within a minute and needs no deployment.
+  design:
+    points: [check-at-gateway, atomic-update, shard-by-key, rule-storage]
+    pushback: You're handling 200,000 requests per second. A customer with one request left sends 40 at the same instant, one to each gateway. How many get through, and why?
+    answer: The check runs in the gateway, right after authentication, so a rejected request costs the backend nothing. Local counts would multiply the limit by 40, so usage lives in Redis, on eight shards by API key. One Lua script reads, decides and writes atomically, so exactly one of those 40 gets through. The limits themselves must not be lost, so they live in a durable table that each gateway caches and refreshes every 30 seconds.
+  deepDives:
+    algorithm:
+      points: [token-bucket, window-boundary, bucket-state, store-clock]
+      pushback: A customer's requests alternate between two gateways whose clocks are half a second apart. Take me through what you store and calculate for each request. Does the limit hold?
+      answer: I use a token bucket that holds 200 tokens and gains 100 per second, which sets the burst and the rate separately. A fixed window allows double the limit across a boundary, and a sliding log stores every request. I store only the tokens and the last refill time. Each request adds the elapsed time multiplied by the rate, up to the cap, and takes one. The time comes from Redis, because switching between gateways' clocks would create tokens.
+    hot-customer:
+      points: [hot-key, token-leases, small-customers]
+      pushback: Suppose that you treat every customer the same way. What happens to one with a limit of 100 per second, spread unevenly over 40 gateways?
+      answer: "One key lives on one shard, so this customer saturates it however many shards I add. I let each gateway lease about 100 ms of tokens and spend them from memory, which turns 100,000 calls per second into 400. Splitting the key also works. Both hurt small customers: with batches of 20, ten gateways could hold a whole bucket while the other 30 reject requests. So I lease only for busy keys, and leases expire quickly."
+    store-down:
+      points: [fail-open, fast-timeout, local-fallback]
+      pushback: Say that each check hangs for a full second, and the cause is a runaway script that is still flooding you. What do the other customers see?
+      answer: "I fail open, because the API must keep serving without the limiter. That works only if failing is fast: a one-second wait would leave 5,000 requests stuck on each gateway. So I time out after 5 ms, and a circuit breaker skips later calls. Meanwhile, each gateway enforces a tenth of each limit from memory. The script gets at most four times its limit, and most other customers notice nothing. For password attempts, I'd fail closed."
+  failure:
+    question: A machine that holds the usage counts for 100,000 customers dies, and its memory is gone. How do you recover, and what is the damage?
+    points: [counter-loss, accuracy-trade-off, multi-region]
+    pushback: A manager wants to add a second Region, 80 ms away, and guarantee that no failure ever lets an extra request through. What do you tell them?
+    answer: A replica in another zone takes over. Any missing bucket counts as full, so each customer gets at most one extra burst, and I need no persistence. An exact limit would mean replicating every count synchronously and rejecting requests whenever we're unsure, which breaks both our 2 ms budget and our availability target. I'd accept a few percent of error, have each Region enforce a share of the limit, and rebalance the shares in the background.
+  operations:
+    question: Customers have never had limits before. How do you turn them on, and how do you know that they're working?
+    points: [shadow-mode, monitoring, cost-based-limits]
+    pushback: A month later, one customer slows down the API for everyone again, without ever exceeding their limit. How can that be, and what do you change?
+    answer: I start in shadow mode, contact the customers who would be rejected, and then enforce gradually with a quick rollback. I watch the throttle rate per customer, the number of throttled keys, the check's latency and how often we fall back. A customer within the limit can still hurt us, because some calls are far more expensive than others. I'd give each endpoint a cost in tokens, cap concurrent requests and keep load shedding in the backend.

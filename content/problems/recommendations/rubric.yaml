@@ -140,6 +140,8 @@ points:
     weight: must
     term: precomputed neighbor lists
     text: Related products are stored as precomputed neighbor lists that are keyed by product ID.
+    alternatives:
+      - Product embeddings are computed in advance and loaded into an index.
     hints:
       - Start from the access pattern.
       - Few product pairs are ever shown.
@@ -161,7 +163,7 @@ points:
     weight: should
     level: 4
     term: feature store
-    text: A feature store gives training and serving the same point-in-time feature values.
+    text: Training uses feature values as they were at serving time, from a feature store or a log, so offline results aren't inflated.
     hints:
       - Inputs change over time.
       - Training can accidentally see the future.
@@ -266,7 +268,7 @@ points:
     stage: dive
     weight: must
     term: cold-start problem
-    text: Popularity and product attributes solve the cold-start problem for new shoppers and products.
+    text: A new product's attributes, such as its category and description, stand in for behavior to solve the cold-start problem.
     hints:
       - Behavior is not your only data.
       - A product has a description from day one.
@@ -333,7 +335,7 @@ points:
     weight: should
     level: 4
     term: A/B test
-    text: An A/B test on purchases decides whether a model ships.
+    text: An A/B test on randomly assigned shoppers decides whether a model ships.
     hints:
       - Old logs reflect the old model.
       - Compare similar groups at the same time.
@@ -420,7 +422,7 @@ points:
     weight: should
     level: 4
     term: fallback rate
-    text: Alarms cover the fallback rate and the model's age as well as errors and latency.
+    text: Alarms cover silent degradation, such as a rising fallback rate or an aging model, as well as errors and latency.
     hints:
       - Graceful degradation hides failures.
       - Look at what was served.
@@ -461,7 +463,7 @@ points:
     stage: wrap
     weight: must
     term: precomputation trade-off
-    text: The precomputation trade-off gives up freshness for low latency and cost.
+    text: "States the precomputation trade-off: work done in advance is cheap and fast to serve, but stale, so it suits what changes slowly."
     hints:
       - Think about when the work is done.
       - Some results are never read.
@@ -521,3 +523,92 @@ points:
         - option: 540 candidates
           why: That needs 162% of the fleet.
       explanation: Tripling the traffic needs 180%, and halving the shortlist brings that to 90%.
+
+  - id: events-call
+    stage: api
+    weight: should
+    term: behavior events
+    text: A separate call or stream collects behavior events, such as views, clicks and purchases.
+    advice: Design the way in for feedback as well as the way out for lists.
+
+  - id: shared-behavior
+    stage: dive
+    weight: should
+    term: collaborative filtering
+    text: Finds relevant products by collaborative filtering, which learns from what the same shoppers viewed or bought.
+    advice: Say what makes two products related, and correct for their popularity.
+
+  - id: candidate-recall
+    stage: dive
+    weight: should
+    level: 4
+    term: candidate recall
+    text: Checks candidate recall separately, because a better ranking model can't recover a product that it never sees.
+    advice: Measure how often the shortlist contains what people went on to buy.
+
+  - id: live-list
+    stage: dive
+    weight: should
+    term: at request time
+    text: The list is assembled or reranked at request time from recent activity, with no retraining.
+    alternatives:
+      - Each new event triggers a refresh of that shopper's stored list.
+    advice: Get freshness from the model's inputs rather than from training it again.
+
+  - id: new-shopper
+    stage: dive
+    weight: must
+    term: popular products
+    text: A shopper with no history gets popular products for the page or category until their first clicks.
+    advice: Have a useful list that needs no history.
+
+  - id: business-metric
+    stage: dive
+    weight: should
+    term: additional purchases
+    text: Success means additional purchases or spending overall, rather than clicks on the recommendations.
+    advice: Measure what the business gains, because a list can take credit for sales that would have happened anyway.
+
+  - id: quick-rollback
+    stage: failure
+    weight: should
+    term: previous version
+    text: The previous version stays available, so serving can stay on it or roll back at once.
+    advice: Keep the last good output, because old recommendations are better than broken ones.
+
+agenda:
+  api:
+    points: [list-endpoint, events-call, impressions]
+    pushback: You return 20 products. The shopper scrolls past five and buys the third. How do you later tell the ones that they ignored from the ones that they never saw?
+    answer: "`GET /recommendations` takes the shopper, the kind of page, the current product and a limit. It returns ranked product IDs with a request ID and the model's version. `POST /events` takes batches of views, clicks and impressions. An impression says that a product came into view, at which position and for which request, so here I'd log five and join the purchase to the third. Purchases come from the order system, since browser events can be lost or forged."
+  design:
+    points: [offline-pipeline, neighbor-lists, late-filter]
+    pushback: Your top recommendation for a shopper sold out five minutes ago, and they have just bought the second one. What is on their next page?
+    answer: I separate learning from serving, because learning is slow and a list has 150 ms. Events are archived in S3, where nightly jobs train the models and compute related products. Those go into a key-value store by product ID, alongside shoppers' histories and features, so the recommender reads everything by key. Stock changes much faster than those jobs run, so each request ends by dropping sold-out, restricted and just-purchased products. I keep spares, so the next two move up.
+  deepDives:
+    choosing-products:
+      points: [two-stages, shared-behavior, vector-search, candidate-recall]
+      pushback: The scientists ship a much better scoring model, but campers still never see the niche stove that they end up buying through search. Where do you look?
+      answer: "Scoring everything would take 100 seconds of CPU, so I gather about 500 candidates cheaply and rank only those. They come from collaborative filtering: for each of five products in the shopper's history, I read 100 that the same people bought. The stove probably never becomes a candidate, which no ranker can fix. I'd measure how often the candidates include eventual purchases, and add an approximate nearest neighbor search over embeddings, which can find products that rarely sell."
+    freshness:
+      points: [session-stream, live-list, freshness-cost]
+      pushback: A teammate says that computing all 50 million lists overnight would be simpler and cheaper. When would they be right?
+      answer: What goes with a tent changes slowly, so I compute that nightly, per product. What this shopper is viewing changes quickly, so a stream consumer records it within seconds. Each request combines the two and ranks live, with no retraining. The price is a ranking fleet sized for the peak. Overnight lists take just one lookup to serve, but they would miss the tents until tomorrow. They're right for a weekly email, where freshness hardly matters.
+    cold-start:
+      points: [new-shopper, cold-start, feedback-loop]
+      pushback: We add 100,000 products a day. A month later, most have never been shown, because proven sellers always score higher. What do you do?
+      answer: A new shopper gets popular products for the page's category, and after one click has a history under a session ID. For a new product, I use its category, brand and description to add it to similar products' lists. It may still rank low, and what is never shown never earns purchases. To break that loop, I give one of the 20 places to a plausible unknown, chosen with some randomness. That costs a few sales and buys unbiased evidence.
+    model-evaluation:
+      points: [experiments, business-metric, feature-store]
+      pushback: Offline, it predicted last month's purchases almost perfectly. Live, clicks rise by 10% and sales are flat. What could explain that gap, and do you ship it?
+      answer: Offline tests only screen models, because the logs reflect what the old model showed. I decide with an A/B test, split by shopper, on total spending, with latency and returns as guardrails. More clicks with flat sales isn't a win, so I don't ship. A nearly perfect offline score suggests leakage, such as features that already include the purchases being predicted. I log the feature values used at serving time, and train on those.
+  failure:
+    question: At the peak, personalized lists start taking two seconds instead of 150 ms. What do shoppers see?
+    points: [fallback, quality-alarms]
+    pushback: Suppose that personalization stays broken for three days, while every page loads on time and returns a 200. Who notices, and how?
+    answer: They see a less personal list, on time. After 80 ms, I stop waiting for the ranker and return the candidates in their stored order. Without candidates, I serve best sellers from memory, and the page has its own timeout, after which it renders without us. Those fallbacks hide the failure from error and latency graphs while we lose sales, so I also alarm on the fallback rate, the model's age and stream lag.
+  operations:
+    question: New models and data go out every week or sooner. One job reports success, but half of its output is empty. How do you keep that from shoppers?
+    points: [safe-publish, quick-rollback, ranking-cost]
+    pushback: The next release is correct, but it doubles your serving bill just before the busiest day of the year. What can you turn down?
+    answer: Each run writes a new version beside the current one. I compare its coverage with the last run, try it on a little traffic and only then switch a pointer. This one fails that check, so we keep serving the previous version, which is also my rollback. Serving cost is mostly ranking, which is requests times candidates. I'd halve the 500 candidates before turning anyone away, and keep the costlier model only if its additional sales pay for it.

@@ -367,15 +367,25 @@ const rideHailing = {
     'the end of a trip',
   ],
   deepDives: [
+    {
+      question: 'A million drivers are on the move. How do you quickly find the best one for a rider?',
+      coverage: 'partly judged',
+      note: 'The load of a search is judged, but not cell boundaries or travel times.',
+    },
     { question: 'Two riders get the same best driver. How do you avoid offering both?', coverage: 'judged' },
-    { question: "The driver doesn't answer, and then accepts late. What happens?", coverage: 'judged' },
+    {
+      question:
+        "A driver doesn't answer an offer within the ten seconds allowed, and then accepts late. What happens?",
+      coverage: 'judged',
+    },
     {
       question: 'A game ends, and 40,000 people leave one stadium. What breaks?',
       coverage: 'partly judged',
       note: 'A hot cell is judged, but not its size.',
     },
     {
-      question: 'Is the nearest driver for each rider the best overall?',
+      question:
+        'Several riders in one neighborhood request cars within a few seconds. How do you decide who gets which car?',
       coverage: 'not judged',
       note: 'No rule says which match is the best.',
     },

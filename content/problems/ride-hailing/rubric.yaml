@@ -1,6 +1,5 @@
 points:
   - id: ask-scale
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the number of drivers and their update interval, because together they set the largest load in the system.
 
   - id: ask-exclusivity
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask whether offers are exclusive, because that tells you where you need strong consistency.
 
   - id: ask-ranking
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: matching criteria
@@ -38,7 +35,6 @@ points:
     advice: Ask what makes a match good, because ranking by arrival time needs more than coordinates.
 
   - id: ask-freshness
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: location accuracy
@@ -50,7 +46,6 @@ points:
     advice: Ask how long a location matters, because short-lived data needs no durable storage.
 
   - id: update-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -69,7 +64,6 @@ points:
     advice: Work out the update rate first, because it rules out an ordinary database.
 
   - id: ride-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -111,7 +105,6 @@ points:
     advice: Size the live data, because it shows that throughput is the constraint and storage is not.
 
   - id: driver-connection
-    formerId: design.4
     stage: api
     weight: should
     term: persistent connection
@@ -160,7 +153,6 @@ points:
       explanation: The key must identify the booking and not the attempt, so create it once before the first send.
 
   - id: locations-in-memory
-    formerId: design.1
     stage: data
     weight: must
     term: in-memory location store
@@ -185,12 +177,11 @@ points:
       explanation: Overwriting is safe only if the order comes from the sender, because the network can reorder reports.
 
   - id: geospatial-index
-    formerId: design.2
     stage: data
     weight: must
     learn: [lesson geospatial]
     term: geospatial index
-    text: A geospatial index divides the map into cells, so a search reads only the rider's cell and its neighbors.
+    text: A geospatial index, such as geohash cells or a quadtree, limits a search to the drivers near the rider.
     alternatives:
       - An R-tree or k-d tree answers nearest-neighbor queries.
     hints:
@@ -210,13 +201,13 @@ points:
       explanation: A rider on the edge of a cell is 1 km from the edge of the block, so a wider search needs another ring of cells.
 
   - id: atomic-reservation
-    formerId: design.3
     stage: design
     weight: must
     term: conditional write
     text: A conditional write moves a driver from available to offered, so only one rider can reserve them.
     alternatives:
       - A single-threaded dispatcher owns each driver and makes all of that driver's assignments in order.
+      - An atomic set-if-absent with an expiration reserves the driver.
     hints:
       - Both searches return the same driver.
       - Checking and changing the driver's state must be one step.
@@ -258,7 +249,6 @@ points:
       explanation: Ranking can't recover a driver whom the shortlist dropped, so its length trades ETA calls for match quality.
 
   - id: scan-all-drivers
-    formerId: design.5
     stage: design
     weight: misconception
     term: full scan
@@ -295,11 +285,10 @@ points:
       explanation: A position is replaced within seconds, so history belongs in an asynchronous log if anyone needs it.
 
   - id: offer-expiration
-    formerId: dive.1
     stage: dive
     weight: must
     term: offer timeout
-    text: An offer timeout of a few seconds moves the offer to the next driver, and a late acceptance is rejected.
+    text: An offer timeout frees the driver and moves the ride to the next candidate.
     hints:
       - The rider can't wait forever.
       - The first driver may still answer after you have moved on.
@@ -318,11 +307,10 @@ points:
       explanation: The offer ID works as a fencing token, and the store that holds the ride decides which offer is current.
 
   - id: hot-cells
-    formerId: dive.2
     stage: dive
     weight: must
     term: hot cell
-    text: Partition the map across servers by area, and split a hot cell such as a stadium into smaller ones.
+    text: Split a hot cell, such as the stadium's, into smaller ones that different servers handle.
     alternatives:
       - Replicate a hot cell to several nodes and spread its searches across them.
     hints:
@@ -343,13 +331,12 @@ points:
       explanation: Splitting spreads the load but increases the fan-out of wide searches, so start with the nearest cells and stop early.
 
   - id: adaptive-updates
-    formerId: dive.3
     stage: dive
     weight: should
     term: update throttling
-    text: Use update throttling to skip updates from drivers who have barely moved, and smooth bursts before they reach the index.
+    text: Use update throttling to skip updates from drivers who have barely moved.
     hints:
-      - Half of the drivers are parked.
+      - Many of those drivers are parked.
       - The phone knows whether anything has changed.
     advice: Send fewer updates for stationary cars, because they cost capacity and battery without adding information.
     check:
@@ -365,7 +352,6 @@ points:
       explanation: A slow heartbeat separates a parked driver from a disconnected one at a fraction of the cost.
 
   - id: batch-matching
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
@@ -425,7 +411,6 @@ points:
       explanation: With this key, every proximity search is a scatter-gather across all shards.
 
   - id: index-rebuild
-    formerId: failure.1
     stage: failure
     weight: must
     term: index rebuild
@@ -450,7 +435,6 @@ points:
       explanation: A partly rebuilt index gives poor matches without any error, so wait for one reporting interval before trusting it.
 
   - id: durable-trips
-    formerId: failure.2
     stage: failure
     weight: must
     term: durable trip storage
@@ -473,7 +457,6 @@ points:
       explanation: A confirmation is a promise, so the record must already exist outside the zone that might fail.
 
   - id: per-city-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: time to match
@@ -500,7 +483,7 @@ points:
     weight: should
     level: 4
     term: backoff and jitter
-    text: Drain gateways gradually and have apps reconnect with backoff and jitter, which avoids a reconnect storm.
+    text: Apps reconnect with backoff and jitter, which avoids a reconnect storm.
     hints:
       - They all notice at the same moment.
       - A handshake costs far more than an update.
@@ -523,7 +506,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Run groups of cities as independent stacks with staged deployments, which limits the blast radius of a failure.
+    text: Deploy in waves to independent groups of cities, which limits the blast radius of a bad release.
     hints:
       - Rides rarely cross between cities.
       - Redundant servers still share software and data stores.
@@ -542,7 +525,6 @@ points:
       explanation: Cells contain only the changes that reach them separately, so configuration needs staged rollouts too.
 
   - id: consistency-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: consistency trade-off
@@ -565,11 +547,10 @@ points:
       explanation: Stale locations cost a slightly worse match, while a stale assignment double-books a driver.
 
   - id: weakest-point
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: concentrated demand
-    text: The bottleneck is concentrated demand, such as a stadium in the rain, where many requests compete for a few drivers.
+    text: Concentrated demand sends thousands of requests to the same partition and the same few drivers, so more servers alone don't help.
     hints:
       - The total load is not the problem.
       - Picture everyone in one place.
@@ -592,7 +573,7 @@ points:
     weight: should
     level: 5
     term: switchback experiments
-    text: Evolve the matching algorithm with shadow runs and switchback experiments, because riders in one city share the same drivers.
+    text: Compare algorithms with switchback experiments or across whole cities, because riders in one city share the same drivers.
     hints:
       - One rider's match affects other riders.
       - Think about what you randomize.
@@ -608,3 +589,110 @@ points:
         - option: Each matcher gets the riders who prefer it
           why: The clock assigns riders, and they don't know which matcher is running.
       explanation: A match affects supply for a whole trip, so slots must be long enough for that carryover to fade.
+
+  - id: async-match
+    stage: api
+    weight: should
+    term: ride ID
+    text: Requesting a ride returns a ride ID at once, and the match arrives later by polling or a push.
+    advice: Don't hold a request open while a person decides.
+
+  - id: neighbor-cells
+    stage: dive
+    weight: must
+    term: neighboring cells
+    text: The search covers neighboring cells or a radius around the rider, and widens if it finds too few drivers.
+    advice: Look beyond the rider's own cell, because the closest car may be just across its edge.
+
+  - id: next-candidate
+    stage: dive
+    weight: should
+    term: next candidate
+    text: The request that loses moves to its next candidate instead of waiting for that driver to answer.
+    advice: Say what the loser of a race does next.
+
+  - id: durable-guard
+    stage: dive
+    weight: should
+    level: 4
+    term: durable record
+    text: A durable record has the last word on an assignment, because an in-memory lock can be lost in a failover.
+    advice: Back any lock in a cache with a condition or a unique constraint in the database.
+
+  - id: current-offer
+    stage: dive
+    weight: should
+    term: current offer
+    text: An acceptance commits only if it matches the ride's current offer, so a late one is refused.
+    advice: Give each offer an ID, and check it in the write that accepts it.
+
+  - id: stored-deadline
+    stage: dive
+    weight: should
+    level: 4
+    term: stored deadline
+    text: A stored deadline, delayed message or durable workflow lets another server continue the search after a crash.
+    advice: Never keep a deadline only in one process's memory.
+
+  - id: greedy-cost
+    stage: dive
+    weight: should
+    term: greedy matching
+    text: Greedy matching is immediate, but can give away the only car that is close to the next rider.
+    advice: Try your matching rule on two riders and two cars.
+
+  - id: waiting-priority
+    stage: dive
+    weight: should
+    level: 4
+    term: priority grows
+    text: A rider's priority grows with their wait, so a good average doesn't leave anyone without a car.
+    advice: When you optimize a total, check who always loses.
+
+  - id: trips-continue
+    stage: failure
+    weight: should
+    term: trips in progress
+    text: Trips in progress are unaffected, because assignments are stored apart from locations.
+    advice: Say what keeps working in an outage as well as what stops.
+
+agenda:
+  api:
+    points: [driver-connection, idempotent-request, async-match]
+    pushback: Finding a driver can take a minute. The rider loses their signal right after tapping Request, and taps again. What does their app get back?
+    answer: "`POST /rides` takes the pickup and destination, and returns 202 with a ride ID while we look. The rider follows it with `GET /rides/{id}`, and can cancel. The app makes one idempotency key per booking, so the second tap returns the same ride instead of sending another car. Drivers keep a WebSocket open, because a ten-second offer can't wait for a poll. It carries offers down, and locations, acceptances and declines up."
+  design:
+    points: [locations-in-memory, durable-trips, consistency-trade-off]
+    pushback: A million drivers report every four seconds, against a few thousand ride requests per second. Which of those writes can you afford to lose or read late, and what does that buy you?
+    answer: Drivers connect to gateways, and each location overwrites the previous one in sharded Redis. That's 250,000 writes per second but only 100 MB, and each is replaced in four seconds, so I accept stale or lost positions rather than pay for 50 database primaries. Assignments must be exact and durable, so rides and drivers are rows, keyed by ID, in a replicated relational database sharded by metro area. The API saves a ride, and a matcher picks a driver and sends the offer through their gateway.
+  deepDives:
+    nearby-drivers:
+      points: [geospatial-index, neighbor-cells, rank-by-eta]
+      pushback: The only car within two kilometers is across a river, 20 minutes away by road. Another is three kilometers up the highway. How does your search choose?
+      answer: "I store each driver under a geohash cell about a kilometer wide. A search reads the rider's cell and its eight neighbors, since the closest car may be across a boundary, and adds rings while it has too few candidates. That brings in the car on the highway. Distance only makes the shortlist: I ask the maps service for road ETAs for the closest 15, which would be too expensive for everyone, and choose whoever can arrive soonest."
+    driver-race:
+      points: [atomic-reservation, next-candidate, durable-guard]
+      pushback: The machine that recorded the winner dies a millisecond later, and its replacement takes over. Can both riders now end up with that car?
+      answer: The search only suggests drivers. I reserve one with a conditional write that changes their row from available to offered, so one matcher wins, and the other moves straight to its next candidate. No lock is held while the driver thinks. That row is replicated synchronously, so a failover keeps it. A Redis lock could be forgotten in a failover, so if I used one, I'd add a database constraint that allows one active trip per driver.
+    late-acceptance:
+      points: [offer-expiration, current-offer, stored-deadline]
+      pushback: The server that sent the offer crashes five seconds into the wait. What happens to the rider and to that driver?
+      answer: Each offer has an ID and a deadline. After ten seconds, the driver is free again and the ride goes to the next candidate. An acceptance commits only if its offer ID is still current on both the ride and the driver, so the late driver is told that it expired. The deadline is in the database, so it survives the crash. A sweeper finds overdue offers every second and continues the search, and the rider barely notices.
+    stadium:
+      points: [weakest-point, hot-cells, adaptive-updates]
+      pushback: Two thousand cars are parked outside, each reporting every four seconds. One of your servers is at 100% while the rest are idle. How do you take work off it?
+      answer: "Every search reads the same cell on one shard and competes for the same cars, and adding shards doesn't divide a key. I split just the busy cells into smaller ones that hash to different shards, and do that in advance for known venues. Small cells everywhere would make ordinary searches read hundreds of empty ones. I also cut the writes: a parked car sends only a heartbeat every 15 seconds, and I keep just the newest position from a burst."
+    many-riders:
+      points: [greedy-cost, batch-matching, waiting-priority]
+      pushback: Your average pickup time looks good, but a rider at the edge of the neighborhood keeps losing cars to people who asked later. What do you change?
+      answer: Giving each request its nearest car is immediate, but the first rider may save one minute and cost the second seven. Where demand is dense, I collect requests for about two seconds and choose the pairing with the lowest total pickup time. Elsewhere, I match greedily. Minimizing the total can keep skipping someone in an awkward spot, so a rider's weight grows as they wait, and I accept a slightly worse average.
+  failure:
+    question: At rush hour, the server that holds a city's driver locations dies. What do riders notice, and how do you recover?
+    points: [index-rebuild, trips-continue, gateway-reconnects]
+    pushback: The same fault cuts off 100,000 drivers' apps at once, many of them in the middle of a trip. What happens in the next 30 seconds?
+    answer: New searches there find few cars for a few seconds. A replica or an empty node takes over, and incoming reports refill it within four seconds, or 15 for parked cars, so I need no backup. Trips in progress continue, because assignments are in the database, although the car may freeze on the rider's map. The apps reconnect with exponential backoff and jitter, so that they don't overwhelm the surviving gateways.
+  operations:
+    question: You're releasing a new matching algorithm to several hundred cities. How do you roll it out, and what do you watch?
+    points: [per-city-metrics, city-cells, matching-experiments]
+    pushback: A teammate tried it on half of Chicago's riders, and they were picked up 10% sooner than the other half. Are you convinced?
+    answer: "I run it in shadow mode first, and then deploy in waves to groups of cities that run as independent stacks. I watch the time to match and the match rate per city, because a global average hides a small city's outage. The Chicago result doesn't convince me: both halves share the same cars, so one may simply have taken them from the other. I'd run a switchback experiment, which alternates the whole city between versions."

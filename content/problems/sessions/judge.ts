@@ -157,20 +157,36 @@ const sessions = {
     'cookie security',
   ],
   deepDives: [
-    { question: 'Why not use signed tokens and skip the store?', coverage: 'judged' },
-    { question: 'Can a session come back after a logout?', coverage: 'judged' },
     {
-      question: 'A logout in Virginia crosses a renewal in Ireland. Which wins?',
+      question:
+        'Users are split between two Regions, 70 ms apart. How do you keep requests under 50 ms, and people logged in if one Region fails?',
       coverage: 'not judged',
       note: 'There is one Region.',
     },
     {
-      question: 'A user logs in, and their next request reaches the other Region. What happens?',
+      question: 'What kinds of session token could you issue, and which would you choose?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'Within one Region, what could bring a session back after its logout was confirmed, and how do you prevent it?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A user logs out in Virginia just as a stolen copy of their session is renewed in Ireland. What happens?',
       coverage: 'not judged',
       note: 'There is one Region.',
     },
     {
-      question: "Doesn't the idle timeout turn every read into a write?",
+      question:
+        'A user logs in, and 20 ms later their next request reaches a different Region. What happens?',
+      coverage: 'not judged',
+      note: 'There is one Region.',
+    },
+    {
+      question:
+        'A session ends after 24 hours without activity. How do you track that at a million requests per second?',
       coverage: 'not judged',
       note: 'Sessions are not renewed.',
     },

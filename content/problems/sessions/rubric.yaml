@@ -103,9 +103,10 @@ points:
     stage: api
     weight: must
     term: random session ID
-    text: A login returns a new, long, random session ID, which the browser keeps in a Secure, HttpOnly cookie.
+    text: Each login returns a new, long, random session ID that can't be guessed.
     alternatives:
       - A short-lived signed access token together with a random refresh token that is stored on the server.
+      - A signed token that can't be forged.
     hints:
       - Whoever has it is the user.
       - Think about guessing it and about stealing it.
@@ -147,7 +148,7 @@ points:
     stage: data
     weight: must
     term: session TTL
-    text: Sessions are key-value records, keyed by a hash of the session ID, with an expiration time and a session TTL for cleanup.
+    text: Sessions are key-value records, looked up by the session ID or its hash, with a session TTL for cleanup.
     hints:
       - There is one dominant query.
       - Most people never log out.
@@ -217,6 +218,8 @@ points:
     weight: must
     term: active-active Regions
     text: Active-active Regions each validate sessions against their own full copy.
+    alternatives:
+      - Each Region verifies signed tokens locally, against its own copy of the revocations.
     hints:
       - Compare the round trip with the target.
       - The dataset is small.
@@ -238,7 +241,7 @@ points:
     stage: design
     weight: must
     term: asynchronous replication
-    text: Writes commit locally and use asynchronous replication, so a Regional failure loses only the last moments of changes.
+    text: Writes commit locally and reach the other Region by asynchronous replication, so no request waits for it.
     alternatives:
       - Replicate logins and logouts synchronously, and accept that those few requests are slower.
     hints:
@@ -282,6 +285,8 @@ points:
     weight: must
     term: tombstone
     text: A logout writes a tombstone that wins over any other update, so replication can't bring the session back.
+    alternatives:
+      - Only the session's home Region may change it, and it refuses to renew an ended session.
     hints:
       - The later write isn't necessarily the one that should win.
       - A deleted record leaves nothing to compare with.
@@ -306,6 +311,7 @@ points:
     text: If a session isn't found locally, the server checks its home Region before treating the user as logged out.
     alternatives:
       - Route a user to the Region that created the session until it has replicated.
+      - The token is signed, or the login waits for both Regions, so either can verify it at once.
     hints:
       - The request can be faster than replication.
       - The token could say where it came from.
@@ -387,9 +393,9 @@ points:
     weight: should
     level: 4
     term: revocation deadline
-    text: Any caching of validated sessions must fit within the revocation deadline, together with the replication lag.
+    text: Any time for which a token is trusted without a fresh check, plus the replication lag, must fit within the revocation deadline.
     hints:
-      - A page load makes many requests with one session.
+      - Add up every delay between a logout and the last server that learns of it.
       - Delays along the way add up.
     advice: Add up every source of staleness, because the deadline applies to their sum.
     check:
@@ -455,7 +461,7 @@ points:
     weight: should
     level: 4
     term: replication lag
-    text: An alarm watches the replication lag, and sensitive actions fail closed when revocations may be out of date.
+    text: When replication lag means that revocations may be out of date, sensitive actions fail closed while browsing continues.
     hints:
       - Every local request still succeeds.
       - Not all actions are equally risky.
@@ -478,7 +484,7 @@ points:
     weight: should
     level: 5
     term: staged rollout
-    text: A staged rollout goes to one Region at a time, and mass revocations are guarded, because replication spreads mistakes.
+    text: A staged rollout isn't enough alone, because replication spreads bad writes, so mass revocations are also guarded.
     hints:
       - The Regions share code and data.
       - Replication copies bad writes too.
@@ -500,7 +506,7 @@ points:
     stage: wrap
     weight: must
     term: consistency trade-off
-    text: The consistency trade-off is local speed and availability in exchange for a short window in which a revoked session still works.
+    text: "States the consistency trade-off: staying fast and available means that the other Region can miss the latest logins and logouts."
     hints:
       - The two copies aren't always the same.
       - Think about which difference is dangerous.
@@ -539,3 +545,153 @@ points:
         - option: 33%
           why: The partner takes one extra Region's load and not two.
       explanation: Pairs reduce storage and replication, but each Region still needs room to double its traffic.
+
+  - id: cookie-flags
+    stage: api
+    weight: should
+    term: HttpOnly cookie
+    text: The browser keeps the token in a Secure, HttpOnly cookie, out of the reach of scripts.
+    advice: Say where the client keeps the token, because whoever reads it becomes the user.
+
+  - id: token-kinds
+    stage: dive
+    weight: must
+    term: opaque token
+    text: A signed token is verified without a lookup, while an opaque token needs its record on every check.
+    hints:
+      - The facts can live in the token or on the server.
+      - Think about what a logout can change in each case.
+    advice: Compare the two kinds of token by what a check has to read.
+
+  - id: revocation-state
+    stage: dive
+    weight: must
+    term: signed token
+    text: A signed token stays valid until it expires, so a prompt logout still needs a revocation list or a revocable refresh token.
+    advice: Whenever you propose a JWT, say how you take it back.
+
+  - id: last-writer
+    stage: dive
+    weight: should
+    term: last writer wins
+    text: Sees that last writer wins, or a plain delete, would let the later renewal restore the session.
+    advice: Check a store's default conflict rule against the write that you can't lose.
+
+  - id: tombstone-lifetime
+    stage: dive
+    weight: should
+    level: 4
+    term: record of a logout
+    text: The record of a logout is kept until the session would have expired anyway, so even a very late update is harmless.
+    alternatives:
+      - A renewal can never create a record that is missing.
+    advice: Keep a tombstone for as long as anything could revive the record.
+
+  - id: forged-misses
+    stage: dive
+    weight: should
+    level: 4
+    term: forged tokens
+    text: Forged tokens can't flood the link between Regions, because they are rejected locally or their lookups are rate limited.
+    advice: Protect any slow path that a stranger can trigger.
+
+  - id: failover-revives
+    stage: dive
+    weight: should
+    term: lagging replica
+    text: A lagging replica that is promoted after a crash can still hold the session.
+    hints:
+      - The session exists on more than one machine.
+      - A primary can reply before its replica has the write.
+    advice: Ask what an acknowledged write means in your store.
+
+  - id: durable-logout
+    stage: dive
+    weight: should
+    term: durable logout
+    text: A durable logout is recorded in a log or a synchronously replicated store before it is confirmed.
+    advice: Give logouts more durability than logins, because losing one is a security hole.
+
+  - id: refill-race
+    stage: dive
+    weight: should
+    level: 4
+    term: racing read
+    text: A racing read can put the session back in a cache, so entries are short-lived or can't overwrite a revocation.
+    alternatives:
+      - No cache sits in front of the session store.
+    advice: Bound a cache's staleness with a TTL, because an eviction can be undone.
+
+  - id: idle-precision
+    stage: dive
+    weight: should
+    term: approximate idle limit
+    text: Accepts an approximate idle limit, which may be off by a few minutes, in return for far fewer writes.
+    advice: Ask how exact a timeout has to be before you pay for precision.
+
+  - id: absolute-lifetime
+    stage: dive
+    weight: should
+    term: absolute lifetime
+    text: An absolute lifetime, counted from the login, ends a session however active it is.
+    advice: Cap a sliding expiration, or a stolen session can live forever.
+
+  - id: session-alarms
+    stage: failure
+    weight: should
+    term: session checks
+    text: Alarms cover the latency and failure rate of session checks in each Region.
+    advice: Watch rejected sessions as well as errors, because a wrong 401 looks like a healthy response.
+
+  - id: lag-alarm
+    stage: failure
+    weight: should
+    level: 4
+    term: lag alarm
+    text: A lag alarm fires well before slow replication would break the deadline for logouts.
+    advice: Measure replication with heartbeats, because local requests succeed while it is stalled.
+
+agenda:
+  api:
+    points: [random-token, cookie-flags, server-side-logout]
+    pushback: I want to steal a session. I can run a script on one of your pages, and I copied a token from a shared computer before its owner logged out. Does either get me a working token?
+    answer: The login service calls `POST /sessions` with the user and device, and gets a new token that nobody can guess. `GET /sessions/current` returns the user or 401, `DELETE` logs out, and two more calls list and end all of a user's sessions. The token lives in a Secure, HttpOnly, SameSite cookie, so your script can't read it. Logging out revokes the session on the server as well as clearing the cookie, so your copy stops working too.
+  design:
+    points: [shared-store, session-record, logout-everywhere]
+    pushback: Someone loses their phone, and presses "Log out everywhere" on their laptop. Among 200 million sessions, how do you end theirs?
+    answer: Web servers are stateless, so losing one logs nobody out. Each request hashes its token and reads that key from sharded Redis, which suits a million lookups per second over only 100 GB. The record holds the user, the device and timestamps. I check expiration on every read, and a TTL cleans up. A second record per user lists their sessions and holds a revoked-before time, so logging out everywhere raises that time and revokes those sessions without a scan.
+  deepDives:
+    two-regions:
+      points: [local-reads, async-replication, core-trade-off]
+      pushback: One user logs in and another logs out, and their Region goes dark a moment later. What does the other Region believe about each, and can you live with that?
+      answer: "One ocean crossing exceeds the budget, so both Regions are active, and each checks sessions against its own full copy. Writes commit locally and replicate asynchronously through a durable log, at only 5 MB per second. The survivor can miss the last moments: the first user logs in again, and the second user's session still works there, which is the more serious loss. I accept that for browsing, because waiting for both Regions would slow every write and make each depend on the other."
+    token-format:
+      points: [token-kinds, revocation-state, local-cache]
+      pushback: A stolen token must stop working everywhere within a minute of a logout, and replication can take 20 seconds. How many of your million lookups per second can you avoid?
+      answer: "A signed token needs no lookup, but a logout can't change it, so I'd still need a revocation list or revocable refresh tokens. I choose an opaque random token, because the device list and idle timeout need records anyway. Servers could remember a valid session for ten seconds, which turns a page's 20 lookups into one. I wouldn't go further, because delays add up: 20 seconds for replication and ten for caching leave 30 for a failover."
+    logout-conflict:
+      points: [tombstones, last-writer, tombstone-lifetime]
+      pushback: That renewal gets stuck on its way, and reaches Virginia two days later, twice. What does it find there?
+      answer: With last writer wins, the renewal would overwrite the logout, and after a plain delete, it would recreate the record. So a logout writes a tombstone, a revoked flag that nothing can clear, while renewal times merge by taking the later one. Both Regions then agree, whatever the order and however often a change arrives. I keep the tombstone until the session's 30 days are over, so the late renewal finds it and the session stays revoked.
+    region-switch:
+      points: [home-region-fallback, forged-misses]
+      pushback: Now an attacker sends 100,000 made-up tokens per second. What does each one cost you?
+      answer: The session may not have replicated yet, and a 401 would look like a failed login. The token's prefix names the Region that issued it, so on a miss I ask there and store the result locally. Only that one request crosses the ocean. Made-up tokens would all take the same slow path, so I rate limit it, and a signature on the token would let me reject them locally. If the issuer is unreachable, the user logs in again.
+    lost-logout:
+      points: [failover-revives, durable-logout, refill-race]
+      pushback: One request read the session just before the logout and finishes just after it. Then the machine that took the logout dies. Is the session dead a minute later?
+      answer: Redis replies before its replica has a write, so a failover can bring the session back. I record each logout in a durable log before confirming it, apply it again about 20 seconds later, and replay the log after any failover. The other danger is a slow request that refills a cache with the old session. I have no cache in front of Redis, and if I added one, its entries would last only ten seconds.
+    idle-timeout:
+      points: [throttle-refresh, idle-precision, absolute-lifetime]
+      pushback: One user comes back after 23 hours and 59 minutes. Elsewhere, a thief's script uses a stolen session every hour for months. What happens to each?
+      answer: Renewing on every request would mean replicating a million writes per second. I renew only when the stored time is more than a few minutes old, so a burst of page views causes one write. The limit can therefore come a few minutes early, and that user may have to log in again, which the requirements allow. Every read also checks the creation time, so the thief's session ends after 30 days, however often it's renewed.
+  failure:
+    question: Virginia goes down at the peak, and its users must be working in Ireland within five minutes. Walk me through those minutes.
+    points: [region-failover, spare-capacity, replication-lag]
+    pushback: It turns out that Virginia is still serving some users, but can't reach Ireland. Someone logs out there, and a thief tries to pay with that session in Ireland. What happens?
+    answer: Health checks take about 90 seconds and the DNS TTL adds 60, so traffic moves in under three minutes. Ireland already has the sessions and normally runs below 50%, so nothing has to scale. In a partition, logouts stop arriving, and an alarm fires at 20 seconds of lag. I let browsing continue, even for the thief. Payments and password changes check both Regions, and ask the user to authenticate again if one is unreachable.
+  operations:
+    question: Every page depends on this service. What do you alarm on, and how do you ship changes to it?
+    points: [session-alarms, lag-alarm, correlated-failure]
+    pushback: A bad release in one Region starts revoking valid sessions by the million, and returns no errors. How far does the damage spread?
+    answer: I alarm on the latency and failures of session checks in each Region, including a jump in 401s, and on heartbeats that show 20 seconds of replication lag. Releases go to one Region at a time. That doesn't contain this bug, because revocations replicate and can't be undone, and all those users would hit the login service together. So bulk revocations are rate limited, which gives us time to see the alarm and roll back.

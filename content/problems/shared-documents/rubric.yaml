@@ -1,6 +1,5 @@
 points:
   - id: ask-convergence
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: convergence
@@ -13,7 +12,6 @@ points:
     learn: [lesson crdt]
 
   - id: ask-scale
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask for the editors per document, because that decides whether one server can own a document.
 
   - id: ask-offline
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: offline editing
@@ -38,7 +35,6 @@ points:
     advice: Ask about offline editing, because long divergence affects the choice of merge algorithm.
 
   - id: ask-latency
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: edit latency
@@ -50,7 +46,6 @@ points:
     advice: Ask about latency and history, because they decide how long you may batch and what you must keep.
 
   - id: edit-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -75,7 +70,6 @@ points:
     advice: Estimate the write rate before and after batching, because it sizes your storage tier.
 
   - id: document-servers
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -111,7 +105,6 @@ points:
     advice: Estimate the bytes written, because it shows how much cheaper edits are than whole documents.
 
   - id: send-operations
-    formerId: design.2
     stage: api
     weight: must
     term: edit operations
@@ -134,11 +127,10 @@ points:
       explanation: A position has meaning only in a particular version, so the server must know which edits the client hadn't seen.
 
   - id: deduplicate-operations
-    formerId: dive.4
     stage: api
     weight: should
     term: sequence number
-    text: Each operation carries a client ID and a sequence number, so a resent operation is applied once.
+    text: Each operation carries a unique ID, such as a client ID and a sequence number, so a resent operation is applied once.
     hints:
       - Inserting twice is different from inserting once.
       - The edit needs a name.
@@ -157,11 +149,10 @@ points:
       explanation: Each independent sequence needs its own client ID, or real edits are mistaken for duplicates.
 
   - id: operation-log
-    formerId: design.3
     stage: data
     weight: must
     term: operation log
-    text: Edits are appended to an operation log before they are broadcast, and periodic snapshots keep loading fast.
+    text: Edits are appended to a durable operation log for each document before they are shown as saved.
     hints:
       - You could keep everything that was ever typed.
       - Replaying all of it would be slow.
@@ -180,7 +171,6 @@ points:
       explanation: A snapshot must match its revision exactly, because replaying an insert inserts the text again.
 
   - id: ephemeral-cursors
-    formerId: design.4
     stage: data
     weight: should
     term: ephemeral state
@@ -203,7 +193,6 @@ points:
       explanation: A cursor update replaces the previous one, whereas each edit adds to those before it.
 
   - id: one-server-per-document
-    formerId: design.1
     stage: design
     weight: must
     term: document owner
@@ -227,7 +216,6 @@ points:
       explanation: One owner makes ordering simple, and in return a document can't outgrow one server.
 
   - id: optimistic-edits
-    formerId: dive.2
     stage: design
     weight: must
     term: optimistic updates
@@ -249,7 +237,6 @@ points:
       explanation: The client transforms incoming operations against its pending ones, just as the server does.
 
   - id: lock-or-overwrite
-    formerId: design.5
     stage: design
     weight: misconception
     term: last write wins
@@ -269,12 +256,11 @@ points:
       explanation: Ben's copy still has the old text of Ana's paragraph, so his save silently undoes her edit.
 
   - id: hot-document
-    formerId: failure.3
     stage: design
     weight: should
     level: 4
     term: viewer fan-out
-    text: For a very popular document, the editors are capped and the viewer fan-out goes through relays or cached copies.
+    text: For a very popular document, the viewer fan-out goes through relays or cached copies.
     hints:
       - Almost all of them only read.
       - Readers can be a little late.
@@ -292,7 +278,6 @@ points:
       explanation: The owner sends 20 × 50 and each relay sends 20 × 1,000, so relays spread the fan-out without reducing it.
 
   - id: transform-or-crdt
-    formerId: dive.1
     stage: dive
     weight: must
     term: operational transformation
@@ -315,11 +300,12 @@ points:
       explanation: Ana added four characters before Ben's position, so 3 becomes 7 and the text is "the cats".
 
   - id: offline-sync
-    formerId: dive.3
     stage: dive
     weight: must
     term: reconnect sync
     text: In a reconnect sync, a client reports its last revision, fetches what it missed and rebases its own edits on top.
+    alternatives:
+      - With a CRDT, the two sides exchange the updates that the other lacks, and merge them.
     hints:
       - Both sides have moved on.
       - Find the last point on which they agree.
@@ -397,11 +383,10 @@ points:
       explanation: The inverse of Ana's insert shifts by Ben's three characters, which leaves "my car".
 
   - id: server-recovery
-    formerId: failure.1
     stage: failure
     weight: must
     term: unacknowledged edits
-    text: When a document's server dies, another one loads the snapshot and the log, and clients resend their unacknowledged edits.
+    text: Clients keep their unacknowledged edits while people go on typing, and resend them after reconnecting.
     hints:
       - Think about who has the last few letters.
       - Storage and the clients together know everything.
@@ -420,11 +405,10 @@ points:
       explanation: At every moment, an edit must be either in durable storage or in its author's buffer.
 
   - id: fencing
-    formerId: failure.2
     stage: failure
     weight: must
     term: fencing token
-    text: A lease gives each document one owner, and the log checks a fencing token so that a former owner can't write.
+    text: The store checks a fencing token on each write, so a former owner can't append edits.
     alternatives:
       - Each append is conditional on its revision being unused, so only one server can win it.
       - With a CRDT, two servers may accept edits at once, because their updates merge.
@@ -491,7 +475,6 @@ points:
       explanation: Once a format has been written, its first reader is the oldest release that you can return to.
 
   - id: ot-versus-crdt
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: OT versus CRDT
@@ -514,11 +497,10 @@ points:
       explanation: This form of OT depends on one server's order, and a CRDT converges without one.
 
   - id: intent
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: semantic conflicts
-    text: No merge algorithm prevents semantic conflicts, so people need cursors and history to notice and fix a bad merge.
+    text: No merge algorithm prevents semantic conflicts, so people need a way, such as version history, to fix a bad merge.
     hints:
       - Identical is different from correct.
       - Think about who can judge the result.
@@ -557,3 +539,103 @@ points:
         - option: Their own typing at once, and each other's after about 400 ms
           why: The path is one trip there and one trip back, which is one round trip.
       explanation: Distance delays only remote edits, which is why one home Region per document is acceptable.
+
+  - id: live-channel
+    stage: api
+    weight: should
+    term: persistent connection
+    text: A persistent connection, such as a WebSocket, delivers other people's edits and cursors as they happen.
+    advice: Choose a channel that the server can push on when both sides send small messages constantly.
+
+  - id: owner-lease
+    stage: failure
+    weight: must
+    term: expiring lease
+    text: An expiring lease or a coordination service gives each document one owner at a time.
+    alternatives:
+      - No owner is needed, because the store orders the edits or a CRDT merges them.
+    advice: Don't rely on hashing for exclusivity, because routers can disagree about the list of servers.
+
+  - id: partitioned-log
+    stage: dive
+    weight: must
+    term: partitioned by document
+    text: Edits go to a store that is partitioned by document, because one primary can't take that many small writes.
+    hints:
+      - No edit involves two documents.
+      - Count the writes, and not just the bytes.
+    advice: Size the log by its writes rather than by its bytes.
+
+  - id: snapshots
+    stage: dive
+    weight: must
+    term: periodic snapshots
+    text: Periodic snapshots let a document load without replaying its whole history.
+    advice: Pair a log with snapshots, so that loading time doesn't grow with age.
+
+  - id: safe-truncation
+    stage: dive
+    weight: should
+    level: 4
+    term: edits expire
+    text: Old edits expire only after a snapshot includes them, even in a document that is rarely edited.
+    advice: Check a retention rule against the quietest document as well as the busiest.
+
+  - id: reload-state
+    stage: failure
+    weight: must
+    term: durable storage
+    text: Another server rebuilds each document from durable storage, which has every edit that was shown as saved.
+    advice: Acknowledge an edit only when another server could recover it.
+
+  - id: reconnect-jitter
+    stage: failure
+    weight: should
+    level: 4
+    term: reconnect with jitter
+    text: Clients reconnect with jitter or are admitted gradually, so that recovery doesn't overload the survivors.
+    advice: Spread out reconnections, because every client notices a failure at once.
+
+  - id: edit-latency
+    stage: failure
+    weight: should
+    term: sync delay
+    text: Monitors sync delay as users feel it, such as the time until an edit is saved or reaches a collaborator.
+    advice: Measure the delay between screens, because local typing always looks instant.
+
+agenda:
+  api:
+    points: [send-operations, live-channel, deduplicate-operations]
+    pushback: I type "hello", and my connection drops before I hear back. My app sends it again. What in your messages keeps me from getting "hellohello"?
+    answer: "`POST /documents` creates a document, and `GET /documents/{id}` returns its text and revision, or an earlier version. Editing uses a WebSocket. The app sends operations, such as an insert or a delete, because sending the whole text would overwrite other people's work. The server pushes acknowledgments, other people's edits and cursors. Each edit carries a client ID and a sequence number, so a resent \"hello\" is acknowledged again but applied only once."
+  design:
+    points: [one-server-per-document, operation-log, ephemeral-cursors, hot-document]
+    pushback: A company announcement has 100 people typing and moving their cursors, and 50,000 watching. What gets stored, and who sends what to whom?
+    answer: Gateways route all of a document's editors to one server, which holds the text in memory. Any document fits on one server, so I scale by spreading documents. That owner numbers each edit and appends it to a log keyed by document and revision, and only then acknowledges and broadcasts it. Cursors are relayed from memory and never stored. Even 100 editors make only a few hundred edits per second, and the owner sends each to 50 relays, which serve the viewers.
+  deepDives:
+    merging:
+      points: [transform-or-crdt, optimistic-edits, ot-versus-crdt]
+      pushback: The text is "cat". Ana adds "the " at the start while Ben adds "s" at the end, on a slow network. Take me through Ben's screen, step by step. What would make you choose another algorithm?
+      answer: I use operational transformation. Ben sees "cats" at once, and sends an insert at position 3 with his base revision. The server has already accepted Ana's four characters, so it shifts his position to 7. His app transforms her edit against his pending one, and both reach "the cats". OT needs a central order, which we have anyway, and keeps documents compact. A CRDT merges in any order but stores IDs and tombstones, so I'd choose it if devices synced directly.
+    offline:
+      points: [offline-sync, intent, per-user-undo]
+      pushback: A colleague rewrote the same sentence in the meantime, and the result is nonsense. Could you have prevented that, and what happens when the traveler presses Undo?
+      answer: The app keeps its pending edits and last revision on disk. On reconnecting, it fetches what it missed, transforms its own edits against those and submits them. Everyone converges, but no algorithm preserves meaning, so two good rewrites can merge into nonsense, and people repair that from the history. Undo can't return to an old revision, since that would erase the colleague's work. It inverts the traveler's own edit, transforms it against everything since, and submits it as a new edit.
+    two-servers:
+      points: [owner-lease, fencing]
+      pushback: One server freezes for 30 seconds, just before saving an edit. Its users move to another server, and then it wakes up and finishes the write. What happens?
+      answer: With OT, two owners would each hand out the same revision, so a server claims a document with a ten-second lease. A frozen server doesn't know that its lease has expired, so the log has to enforce it. Each claim raises an epoch, which the new owner records before loading, and every append is conditional on it. The late write fails, and that server drops the document. With a CRDT, two servers would be harmless, because their updates merge.
+    edit-storage:
+      points: [partitioned-log, snapshots, safe-truncation]
+      pushback: We keep detailed history for only 30 days. One document has a million edits, and another got ten, a year ago. How does each one open today?
+      answer: It's only 50 MB per second, but too many writes for one primary, and too expensive as separate S3 objects. I append to Cassandra, partitioned by document and sorted by revision, and save a snapshot to S3 every 1,000 revisions. The busy document loads its latest snapshot and the edits after it. The quiet one never reaches 1,000, and no edit may expire before a snapshot includes it. So I also take one when the last person leaves, backed by a daily job.
+  failure:
+    question: A server with 10,000 open documents dies while people are typing. What do they see, and what is lost?
+    points: [reload-state, server-recovery, reconnect-jitter]
+    pushback: Make it a whole Availability Zone, with three million people cut off in the same second. Does your recovery still work?
+    answer: People keep typing, with their changes marked as pending, and other people's edits pause. When the leases expire, other servers load the snapshots and replay the logs. Clients resend their unacknowledged edits, and sequence numbers remove repeats. Nothing is lost, even with a zone, because I acknowledge only after two zones have an edit. The danger then is millions of documents loading at once, so clients reconnect with backoff and jitter.
+  operations:
+    question: How would you know in production that editing has become slow, or that two people are seeing different text?
+    points: [edit-latency, detect-divergence, format-evolution]
+    pushback: Next week's release adds a new kind of edit, and some browser tabs have been open for a month. How do you ship it so that you can still roll back?
+    answer: I alarm on acknowledgment latency and on the delay until collaborators see an edit. A bad merge raises no error, so clients compare a checksum at confirmed revisions, and on a mismatch they save their pending text, reload and report it. Operations have a versioned format. I first ship code that reads the new kind, make outdated tabs reload, and only then enable writing it. Rolling back turns off the writers and keeps the readers, since those edits stay in the log.

@@ -119,7 +119,7 @@ points:
     stage: api
     weight: must
     term: client order ID
-    text: Each order has a client order ID and travels over a lasting session, so a broker can resend it safely and recover missed reports.
+    text: Each order has a client order ID, so a broker can resend it without placing it twice.
     hints:
       - The broker cannot tell whether it arrived.
       - Sending it again must be harmless.
@@ -166,6 +166,8 @@ points:
     weight: must
     term: order book
     text: Each stock's order book has sorted price levels with a first-in, first-out queue at each, which gives price-time priority.
+    alternatives:
+      - A heap for each side, ordered by price and then by arrival.
     hints:
       - Two things decide whose turn it is.
       - Group the orders by the first of them.
@@ -213,9 +215,9 @@ points:
     stage: design
     weight: must
     term: matching engine
-    text: A matching engine keeps each book in memory and changes it from a single thread, with stocks divided among engines.
+    text: A matching engine keeps each book in memory and changes it from a single thread.
     hints:
-      - They have to take turns anyway.
+      - Orders for one stock have to take turns anyway.
       - Make each turn as short as possible.
     advice: Give each book one thread and no I/O, because serial work gets faster only by getting shorter.
     learn:
@@ -239,7 +241,7 @@ points:
     term: sequencer
     text: A sequencer gives every input a number in a log, which defines the one order that all components follow.
     hints:
-      - Someone has to decide.
+      - Something has to decide which order came first.
       - Record the decision before acting on it.
     advice: Fix the order in one place, because fairness, recovery and audits all depend on it.
     learn:
@@ -281,7 +283,7 @@ points:
     stage: design
     weight: should
     term: risk checks
-    text: Risk checks on size, price and credit run in memory before an order reaches the book, and count open orders.
+    text: Risk checks run in memory before an order reaches the book.
     hints:
       - A trade is hard to take back.
       - An order that is waiting can trade at any time.
@@ -328,11 +330,11 @@ points:
     stage: dive
     weight: must
     term: market data feed
-    text: A numbered market data feed goes out apart from matching, and subscribers recover from gaps by retransmission or a snapshot.
+    text: The market data feed is numbered, so subscribers notice gaps and recover by retransmission or a snapshot.
     alternatives:
       - A tier of relays sends the numbered feed over TCP, and disconnects subscribers that fall behind.
     hints:
-      - The engine cannot wait for the slowest.
+      - A subscriber has to notice that it missed something.
       - A receiver must be able to notice what is missing.
     advice: Number the updates and move recovery off the live path, because one slow subscriber must not delay the market.
     learn:
@@ -448,7 +450,7 @@ points:
     stage: failure
     weight: must
     term: hot standby
-    text: A hot standby follows the same log and takes over, while the old primary is fenced and repeated outputs are dropped by number.
+    text: A hot standby follows the same log, so it already has the books when it takes over.
     hints:
       - Replaying the whole day takes too long.
       - The silent server may not be dead.
@@ -494,9 +496,9 @@ points:
     weight: should
     level: 5
     term: disaster recovery
-    text: Disaster recovery uses an asynchronous copy at a distant site, so trading halts while the last trades are reconciled.
+    text: Disaster recovery reconciles the last trades with members' or the clearing house's records before trading reopens.
     hints:
-      - Light takes time to travel.
+      - Other parties keep records too.
       - Others hold records of the last trades.
     advice: State what a site loss can lose and how you settle it, because distance makes that a business decision.
     learn:
@@ -518,9 +520,9 @@ points:
     stage: wrap
     weight: must
     term: availability trade-off
-    text: "States the availability trade-off: one ordered stream per stock gives fairness, but caps its throughput and halts it when in doubt."
+    text: "States the availability trade-off: trading halts whenever the true order of events is in doubt, because a wrong trade is worse."
     hints:
-      - Everything for a stock passes through one place.
+      - Compare the cost of a pause with the cost of a wrong trade.
       - Think about when you would stop the market.
     advice: Say when you would halt, because an exchange that is wrong does more harm than one that is closed.
     learn:
@@ -542,7 +544,7 @@ points:
     weight: should
     level: 5
     term: replay testing
-    text: Releases go through replay testing against recorded days, and rule changes take effect at a known point in the log.
+    text: Releases go through replay testing against recorded days, and must reproduce their trades.
     hints:
       - You have a record of every real input.
       - Two versions can be compared output by output.
@@ -561,3 +563,106 @@ points:
         - option: At the moment when it next becomes the primary
           why: Until then, it would follow a different rule from the primary.
       explanation: A rule is part of the state machine, so every replica must change it at the same position.
+
+  - id: session-replay
+    stage: api
+    weight: should
+    term: missed reports
+    text: A broker can recover missed reports after a disconnection, for example by asking for everything after a sequence number.
+    advice: Number what you send, so that a client can say where it stopped.
+
+  - id: by-symbol
+    stage: design
+    weight: should
+    term: partitioned by stock
+    text: The work is partitioned by stock, and one stock's orders are never split among engines.
+    advice: Divide the work where no ordering is needed, which is between stocks.
+
+  - id: partial-fills
+    stage: dive
+    weight: must
+    term: partial fills
+    text: An order takes the best prices first, in partial fills up to its limit, and any remainder waits in the book.
+    advice: Walk one order through two price levels, and say what is left on each side.
+
+  - id: old-primary
+    stage: failure
+    weight: should
+    level: 4
+    term: old primary
+    text: The old primary is fenced, for example by needing a majority, so it can't create a competing history.
+    advice: Assume that a server that you declared dead is still running.
+
+  - id: multicast
+    stage: dive
+    weight: should
+    term: multicast
+    text: Updates go out once by multicast, so no subscriber is always served first.
+    alternatives:
+      - Relays send to all subscribers in parallel, with equalized delays.
+    advice: Check whether the order of your sends gives anyone a head start.
+
+  - id: slow-subscriber
+    stage: dive
+    weight: should
+    term: slow subscriber
+    text: A slow subscriber can't delay matching or other subscribers, because publishing and recovery run separately.
+    advice: Never let a reader push back on the matching engine.
+
+  - id: open-exposure
+    stage: dive
+    weight: should
+    term: open orders
+    text: Open orders count against the limit until they are canceled, because any of them can trade at any moment.
+    advice: Reserve credit when you accept an order, rather than when it trades.
+
+  - id: remote-lag
+    stage: failure
+    weight: should
+    term: remote copy
+    text: The remote copy may lack the last trades, because waiting for it would break the one-millisecond target.
+    advice: Turn a distance into a round trip before you promise synchronous replication.
+
+  - id: gradual-release
+    stage: wrap
+    weight: should
+    term: outside trading hours
+    text: A release goes out outside trading hours, to a small group of stocks first.
+    advice: Limit a release's reach, because every replica shares its bugs.
+
+agenda:
+  api:
+    points: [order-id, cancel-race, session-replay]
+    pushback: A broker sends an order and then a cancellation, and loses its connection before hearing anything. How does it safely find out whether it owns the shares?
+    answer: "Brokers keep a TCP session open. They send `NewOrder`, with a client order ID, symbol, side, price and quantity, and `Cancel`. We push numbered reports: accepted, rejected, executed or canceled. After reconnecting, the broker asks for the reports after its last number and resends anything unacknowledged, which is safe because we remember IDs all day. A cancellation removes only what is left, so the broker may own some shares. Prices go out on a separate, anonymous feed."
+  design:
+    points: [single-writer, sequencer, by-symbol]
+    pushback: Your busiest stock gets 21,000 messages per second, and two of them reach different servers in the same microsecond. Which is first, and how do you prove it a year later?
+    answer: Gateways validate orders and route them by stock to one of eight partitions. There, a sequencer numbers each message and appends it to a log, keyed by partition and sequence. That number defines which is first, since clocks disagree, and the archived log proves it. One thread applies the log to books in memory, and emits reports and market data. The busiest stock leaves under 50 microseconds per message, which rules out a database transaction for each order.
+  deepDives:
+    order-book:
+      points: [order-book, partial-fills, cancel-index]
+      pushback: One seller offers 100 shares at $10.01, and 10,000 more orders wait at $10.02. I buy 150 at up to $10.03, and then the 5,000th seller cancels. What work does each step take?
+      answer: Each side has a tree of price levels, and each level is a doubly linked queue, oldest first, which gives price-time priority. You get 100 shares at $10.01 and 50 from the front of the $10.02 queue, where a partly filled order keeps its place. Anything that I couldn't fill within your limit would wait as a bid. More than nine in ten orders are canceled, so a hash map leads from an ID to its node, which I unlink in constant time.
+    failover:
+      points: [replicate-first, determinism, hot-standby, old-primary]
+      pushback: It had told the buyer about a trade, but not the seller. And it was only paused, so it wakes up two seconds later. How does everyone end up with the same trades?
+      answer: Nothing is matched or acknowledged until two of three servers have the input. A hot standby applies the same log, and the engine reads no clock or random numbers, so it reaches exactly the same trades. On taking over, it resends the last reports under the same numbers, so the seller hears and the buyer's gateway drops the repeat. The old leader can no longer get a majority, so it can't commit anything when it wakes up.
+    market-data:
+      points: [multicast, market-data, slow-subscriber]
+      pushback: During a burst, one subscriber misses a single update, and another stalls for 30 seconds. How does each get a correct book again, and who else notices?
+      answer: Separate connections would take 10 GB per second in a burst, and favor whoever is first in the loop. A publisher sends each update once by UDP multicast, and the switches copy it to everyone together. Updates are numbered, so the first subscriber sees the gap and asks a replay server. The second buffers the live feed, loads a snapshot and applies what follows it. Nobody else notices, because neither the engine nor the publisher waits for a receiver.
+    credit-limit:
+      points: [risk-checks, open-exposure, credit-across-engines]
+      pushback: The firm has $1 million left. A bug sends a hundred $500,000 orders at once, for different stocks and over several connections, and none has traded yet. How many do you accept?
+      answer: I accept two at most. Gateways check credit in memory before an order reaches the book, reserve its value, and release it when a cancellation is confirmed. A central service would add a round trip to every order, so I divide the limit among the member's gateways in advance. The total can't be exceeded, although one gateway may refuse while another has room, until a background task rebalances them. A monitor and a kill switch back that up.
+  failure:
+    question: At 11 a.m., you lose the whole main data center. The recovery site is 1,000 km away. What happens to the market?
+    points: [trade-off, remote-lag, site-loss]
+    pushback: The CEO wants to reopen in 30 seconds, and a broker has a confirmation for a trade from the last millisecond. Can you satisfy both?
+    answer: I can't promise both, so the market halts. A round trip to that site takes at least 10 ms, against a budget of one, so its copy is asynchronous and may lack that broker's trade. Reopening at once could sell the same shares again, which is worse than a pause. We cancel the open orders, and reconcile with the members' and the clearing house's records to establish which trades stand. We have up to two hours for that.
+  operations:
+    question: You have a new version of the matching code. How do you make sure that it's correct and fast enough, and how do you release it?
+    points: [gradual-release, safe-releases, tail-latency]
+    pushback: After the release, average latency is unchanged, but brokers say that a few orders take 50 ms at the open. What do you look for?
+    answer: Each release replays recorded days and must reproduce their trades, and I replay market opens at twice their speed. It then goes out overnight, to one partition first. I watch p99.9, because averages hide pauses, and one 50 ms pause delays a thousand orders for the busiest stock. I'd look for garbage collection, disk writes or scheduling delays on the matching thread. That's why I preallocate memory, pin engines to cores and take snapshots on the standby.

@@ -317,9 +317,13 @@ const ticketSales = {
   notJudged: ['the waiting room and its fairness', 'bots', 'orders of several seats', 'the purchase limit'],
   deepDives: [
     { question: 'Two fans click the same seat. Who gets it?', coverage: 'judged' },
-    { question: 'The hold expires while the card is being charged. What happens?', coverage: 'judged' },
     {
-      question: 'How does the waiting room survive a million people?',
+      question: "A fan's eight minutes to pay run out while their card is being charged. What happens?",
+      coverage: 'judged',
+    },
+    {
+      question:
+        'A million fans arrive within minutes for 60,000 seats. How do you stay up and treat them fairly?',
       coverage: 'partly judged',
       followUp: 'waiting-room',
       note: 'Places in line, admission and the load are judged. No rule can say how fast to admit, or tell a bot from a fan.',

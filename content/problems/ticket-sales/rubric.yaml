@@ -1,6 +1,5 @@
 points:
   - id: ask-demand
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: peak demand
@@ -14,7 +13,6 @@ points:
       - question flash-sale-counter-design
 
   - id: ask-hold
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -27,7 +25,6 @@ points:
     advice: Ask what happens to a seat during payment, because the answer adds a state and a deadline to your data model.
 
   - id: ask-seating
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: assigned seating
@@ -39,7 +36,6 @@ points:
     advice: Ask whether seats are numbered, because a counter and individual seats have different contention problems.
 
   - id: ask-limits
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: purchase limits and bots
@@ -51,7 +47,6 @@ points:
     advice: Ask about limits and bots, because scalpers add load and make the sale unfair.
 
   - id: ask-consistency
-    formerId: clarify.5
     stage: clarify
     weight: should
     term: double booking
@@ -65,7 +60,6 @@ points:
       - lesson cap
 
   - id: arrival-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: opening peak
@@ -92,7 +86,6 @@ points:
       - question seat-rush-numbers
 
   - id: write-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: write rate
@@ -140,7 +133,7 @@ points:
     weight: should
     level: 4
     term: signed token
-    text: Booking calls require a short-lived signed token that is tied to the account, so bots can't skip the line or share a place.
+    text: Booking calls require a signed token that is tied to the account, so bots can't skip the line.
     alternatives:
       - Keep the admitted accounts in a server-side set, and check it on every booking call.
     hints:
@@ -160,7 +153,6 @@ points:
       explanation: A signature doesn't limit how often a token is used, so also cap the holds and requests for each account.
 
   - id: seat-record
-    formerId: design.2
     stage: data
     weight: must
     term: seat status
@@ -209,7 +201,6 @@ points:
       explanation: With one global lock order, the second transaction waits at the first seat and no cycle can form.
 
   - id: waiting-room
-    formerId: design.1
     stage: design
     weight: must
     term: waiting room
@@ -237,11 +228,10 @@ points:
       explanation: By Little's law, the room admits 5,000 ÷ 4 = 1,250 fans per minute.
 
   - id: conditional-hold
-    formerId: design.3
     stage: design
     weight: must
     term: conditional write
-    text: A hold is one conditional write that succeeds only if the seat is available or its hold has expired, and the loser is told at once.
+    text: The check and the claim are one conditional write, which succeeds only if the seat is still available.
     alternatives:
       - SELECT FOR UPDATE and the update in one short transaction.
       - Redis SET NX with a TTL for the hold, backed by a unique constraint on the sale.
@@ -265,11 +255,10 @@ points:
       explanation: A transaction alone doesn't close the gap. The UPDATE needs the condition, or the SELECT needs FOR UPDATE.
 
   - id: cached-seat-map
-    formerId: design.4
     stage: design
     weight: should
     term: cached seat map
-    text: The cached seat map may be a second or two old, because the write decides who gets a seat.
+    text: Browsing reads a cached seat map, which may be a second or two old, instead of querying the database for each view.
     alternatives:
       - Push seat changes to viewers over SSE or WebSockets from an in-memory view.
     hints:
@@ -291,7 +280,6 @@ points:
       explanation: About 200 of the 1,000 seats are gone. Staleness costs refused clicks, which become more common as seats run out.
 
   - id: lock-during-payment
-    formerId: design.5
     stage: design
     weight: misconception
     term: row lock
@@ -332,11 +320,10 @@ points:
       explanation: Reactive scaling takes minutes, so a known spike needs capacity in advance and admission control.
 
   - id: one-winner
-    formerId: dive.1
     stage: dive
     weight: must
     term: write serialization
-    text: When two fans click the same seat, the database's write serialization means that the second one's condition fails.
+    text: "The store's write serialization picks the winner: claims on one seat take turns, and the second is refused."
     alternatives:
       - A unique constraint on event and seat rejects the second insert.
       - A single-threaded owner of the seat handles one claim first and refuses the other.
@@ -360,11 +347,10 @@ points:
       explanation: The database picks one winner, but the app learns who it is only by checking the number of updated rows.
 
   - id: hold-expiration
-    formerId: dive.2
     stage: dive
     weight: must
     term: hold expiration
-    text: Hold expiration is automatic, because the deadline is stored with the seat and the next buyer may take it over without a cleanup job.
+    text: Hold expiration doesn't depend on a cleanup job, because a seat whose stored deadline has passed counts as available.
     alternatives:
       - A delayed message releases the seat if the same hold is still unpaid.
       - A Redis key with a TTL represents the hold.
@@ -387,7 +373,6 @@ points:
       explanation: With lazy expiration, every reader has to apply the deadline, including the query behind the map.
 
   - id: idempotent-charge
-    formerId: dive.3
     stage: dive
     weight: must
     term: idempotency key
@@ -414,12 +399,11 @@ points:
       explanation: A key protects retries only while it is remembered. After that, look the charge up before trying again.
 
   - id: late-payment
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
     term: grace period
-    text: A payment gets a grace period, and the sale is confirmed only if the hold still belongs to that order, with a refund otherwise.
+    text: A payment in progress gets a grace period, so a fan who paid in time rarely loses the seat.
     alternatives:
       - Move the seat to a state that can't expire while the charge is in flight, and resolve it from the provider's result.
     hints:
@@ -482,11 +466,10 @@ points:
       explanation: A lock reduces contention, but only a condition or constraint in the database protects the sale.
 
   - id: provider-outage
-    formerId: failure.1
     stage: failure
     weight: must
     term: fault isolation
-    text: Fault isolation through timeouts, a bulkhead and a circuit breaker keeps a slow payment provider from taking every thread, while orders wait as pending.
+    text: Fault isolation, such as timeouts, a bulkhead or a circuit breaker, keeps a slow payment provider from stalling the rest of the site.
     alternatives:
       - Charge from a queue with a fixed number of workers, and pause admissions while the backlog grows.
     hints:
@@ -509,7 +492,6 @@ points:
       explanation: Only 10 charges finish per second. The bulkhead protects the threads, but admissions must slow down too.
 
   - id: reconciliation
-    formerId: failure.2
     stage: failure
     weight: must
     term: reconciliation
@@ -536,11 +518,10 @@ points:
       explanation: Finding no charge doesn't mean that none is coming. Wait until attempts have ended, and check canceled orders for charges too.
 
   - id: sale-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: sale monitoring
-    text: Sale monitoring covers the age of pending orders, failed reservations and the admission rate.
+    text: Sale monitoring shows whether fans are getting tickets, with measures such as the age of pending orders, failed holds or the admission rate.
     hints:
       - Think of the crowd, the seats and the money.
       - Ask what grows first when something is stuck.
@@ -561,7 +542,6 @@ points:
       explanation: Age detects a stall in the same time at any volume, while a count is slow when traffic is light.
 
   - id: load-test
-    formerId: failure.4
     stage: failure
     weight: should
     level: 4
@@ -591,7 +571,7 @@ points:
     weight: should
     level: 5
     term: home Region
-    text: Each event has one home Region for writes, and a failover pauses sales until the old writer is fenced and recent orders are reconciled.
+    text: If the event's home Region fails, sales pause until the old writer is fenced and the latest sales are recovered.
     alternatives:
       - Replicate synchronously across three Regions with consensus, and accept the extra latency.
     hints:
@@ -614,7 +594,6 @@ points:
       explanation: The replica doesn't show the last two seconds of sales, so those seats can be sold again.
 
   - id: bottleneck
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: weakest point
@@ -638,7 +617,6 @@ points:
       explanation: The waiting room is a critical dependency, and failing closed keeps the damage to a pause.
 
   - id: trade-off
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: consistency trade-off
@@ -666,7 +644,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Large sales run in their own cells, which limits the blast radius and lets capacity be rented only for the sale.
+    text: Large sales run in their own cells, which limits the blast radius when one of them is overloaded.
     hints:
       - One event can bring more load than all the others together.
       - No purchase spans two events.
@@ -685,3 +663,77 @@ points:
         - option: A shortage of memory on its booking servers
           why: Those servers handle only this sale.
       explanation: A cell isolates only what is inside it, so shared dependencies need a quota for each cell.
+
+  - id: repeat-order
+    stage: api
+    weight: should
+    term: repeated order
+    text: A repeated order returns the original one, because it carries the same hold ID or idempotency key.
+    advice: Make the call that spends money safe to repeat, because anxious fans click twice.
+
+  - id: pending-order
+    stage: api
+    weight: should
+    term: pending order
+    text: Paying returns a pending order at once, and the client polls or is notified of the result.
+    advice: Keep a slow provider out of the response, and give the client a status to follow.
+
+  - id: seat-order
+    stage: dive
+    weight: should
+    level: 4
+    term: deadlock
+    text: Overlapping groups can't stay in a deadlock, because seats are claimed in a fixed order or a conflict aborts one claim.
+    alternatives:
+      - One script or a single writer claims the whole group, so nothing waits while holding a seat.
+    advice: Whenever you lock several rows, say in which order you take them.
+
+  - id: cheap-waiting
+    stage: dive
+    weight: should
+    term: waiting fans
+    text: Waiting fans get their status from a CDN, a cache or a separate tier, so they put no load on the booking path.
+    advice: Size the line itself, because it carries the crowd that the shop doesn't.
+
+  - id: confirm-or-refund
+    stage: dive
+    weight: should
+    level: 4
+    term: automatic refund
+    text: The sale is confirmed only if the seat still belongs to that order, and otherwise the fan gets an automatic refund.
+    alternatives:
+      - The seat is never released until the charge has a final result.
+    advice: Follow a late charge to its end, because any deadline can be missed.
+
+agenda:
+  api:
+    points: [reserve-then-confirm, repeat-order, pending-order]
+    pushback: A charge takes two seconds, and we promise a response in 500 ms. An anxious fan presses Pay twice. What does each call return?
+    answer: "`GET /events/{id}/seats` returns availability. `POST /events/{id}/holds` takes up to four seat IDs and returns a hold ID with an expiration time, or 409, so a fan learns that a seat is gone before typing a card number. `POST /orders` takes the hold and a payment token, and returns 202 with a pending order. A second press names the same hold and gets the same order. The page polls `GET /orders/{id}` for the tickets."
+  design:
+    points: [seat-record, cached-seat-map, hold-expiration]
+    pushback: A fan picks four seats and closes the laptop, and any background jobs that you run are ten minutes behind. When do other fans see those seats as free?
+    answer: We sell only about 100 seats per second, so a stateless shop uses one relational database, and workers charge cards from a queue. Each seat is one row, keyed by event and seat, with a status, a hold ID and a deadline. Nearly all traffic is browsing, so I rebuild the map every second and serve it from a cache. An expired hold counts as available, so abandoned seats reappear after eight minutes without any cleanup job.
+  deepDives:
+    seat-race:
+      points: [conditional-hold, one-winner, multi-seat-transaction, seat-order]
+      pushback: Now one family asks for seats 1 through 4, while another asks for 6, 5, 4 and 3, in that order. What does each end up with?
+      answer: If I read and then write, both fans can see a free seat. So I use one update that matches only if the seat is available or its hold has expired. The database lets one writer change a row at a time, so the second matches nothing and gets a 409. For a group, I use one transaction and roll back unless every seat matches. I claim them in ascending order to avoid a deadlock, so one family gets all four and the other gets none.
+    opening-rush:
+      points: [waiting-room, cheap-waiting, admission-token]
+      pushback: Those fans refresh every ten seconds, and a scalper's script skips your pages and calls the booking API directly. Which of those requests get through?
+      answer: I put a waiting room in front, and admit about 50 fans per second, which matches our sales rate. Each account gets a signed place in line, and early arrivals are shuffled. Fans poll one "now serving" number that the CDN caches, so almost none of those 100,000 requests per second reach us. When their turn comes, they get a short-lived signed pass tied to their account. Every booking call verifies it, so the script is refused.
+    late-payment:
+      points: [late-payment, confirm-or-refund, idempotent-charge]
+      pushback: Your call to the payment provider times out, and five minutes later you still don't know whether the card was charged. What do you do with the money and the seat?
+      answer: Submitting the order extends the hold by two minutes, which makes this race rare. A timeout doesn't mean that the charge failed, so I retry with the order ID as the idempotency key until I know. By then the seat may be gone, so I mark it sold only if it still belongs to this hold, and otherwise refund automatically. Freezing the seat until the provider answers also works, but keeps seats off the market during an outage.
+  failure:
+    question: Two minutes into the sale, the payment provider starts taking 30 seconds per charge. What do fans see, and what do you do?
+    points: [provider-outage, reconciliation, home-region]
+    pushback: Then your whole Region goes down, with some cards charged and those sales not yet recorded. What has to happen before you sell another seat?
+    answer: Charges run in a fixed worker pool with timeouts and a circuit breaker, so browsing stays fast. Orders show as pending while I extend their holds and slow admissions. If the Region fails, I pause the sale and fence the old primary, because the remote replica may lack the last few seconds. Each charge carries its order and seat IDs, so I reconcile the provider's records with ours, and complete or refund each difference before reopening.
+  operations:
+    question: The sale is on Friday at 10 a.m., and the date can't move. How do you prepare, and what do you watch once it opens?
+    points: [sale-metrics, load-test, event-isolation]
+    pushback: Next year, ten concerts go on sale in the same minute, and one draws five times its forecast. What happens to the other nine?
+    answer: Autoscaling takes minutes and the spike takes seconds, so I scale up beforehand and run a load test that jumps straight to twice the peak. During the sale, I watch the admission rate, failed holds and the age of the oldest pending order. With ten concerts, each gets its own cell, rented for the day, so one crowd can't hurt the others. They still share the payment provider, so I divide its capacity through their admission rates.

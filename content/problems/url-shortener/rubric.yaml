@@ -1,6 +1,5 @@
 points:
   - id: ask-traffic
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the read and write rates first, because their ratio tells you which path to optimize.
 
   - id: ask-link-options
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask about aliases and expiration, because they change both the write path and how long you can cache.
 
   - id: ask-analytics
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: click analytics
@@ -38,7 +35,6 @@ points:
     advice: Ask whether clicks are counted, because the answer decides which redirect you can use.
 
   - id: request-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: redirects per second
@@ -65,7 +61,6 @@ points:
       - question daily-users-to-rate
 
   - id: storage
-    formerId: estimate.2
     stage: estimate
     weight: should
     term: storage
@@ -85,7 +80,6 @@ points:
       - question link-shortener-estimate
 
   - id: code-length
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: keyspace
@@ -150,7 +144,6 @@ points:
       explanation: Scope keys to the customer, and reject a reused key whose request differs.
 
   - id: key-lookup
-    formerId: design.1
     stage: data
     weight: must
     term: primary key
@@ -200,7 +193,6 @@ points:
       explanation: Checking the timestamp at read time is exact, however late the cleanup runs.
 
   - id: cache
-    formerId: design.2
     stage: design
     weight: must
     term: redirect cache
@@ -228,7 +220,6 @@ points:
       explanation: Database load follows the miss rate, so a small change in the hit rate can double it.
 
   - id: id-ranges
-    formerId: design.3
     stage: design
     weight: must
     term: ID range
@@ -257,7 +248,6 @@ points:
       explanation: Codes must be unique but need not be contiguous, and 10,000 lost IDs out of trillions cost nothing.
 
   - id: unguessable-codes
-    formerId: design.4
     stage: design
     weight: should
     term: guessable codes
@@ -281,7 +271,6 @@ points:
       explanation: Format-preserving encryption is a keyed permutation. It is one-to-one, so it scatters the codes without introducing collisions.
 
   - id: truncated-hash
-    formerId: design.5
     stage: design
     weight: misconception
     term: truncated hash
@@ -302,7 +291,6 @@ points:
       explanation: By the birthday paradox, a collision is likely after about 2 million links, which is less than a day's worth.
 
   - id: conditional-alias
-    formerId: dive.1
     stage: dive
     weight: must
     term: conditional write
@@ -326,7 +314,6 @@ points:
       explanation: A failed condition says that the alias exists and not who created it, so read the row before reporting a conflict.
 
   - id: temporary-redirect
-    formerId: dive.2
     stage: dive
     weight: must
     term: 302 redirect
@@ -350,7 +337,6 @@ points:
       explanation: You can't recall a cached 301, so choose the status code before links go out.
 
   - id: async-clicks
-    formerId: dive.3
     stage: dive
     weight: should
     term: click stream
@@ -377,7 +363,6 @@ points:
       explanation: Replay counts the batch twice unless the position is saved atomically with the total.
 
   - id: hot-link
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
@@ -442,7 +427,6 @@ points:
       explanation: Reads peak near 20,000 per second, while writes and storage are modest. A cache helps more than a different database.
 
   - id: cold-cache
-    formerId: failure.1
     stage: failure
     weight: must
     term: cache stampede
@@ -470,7 +454,6 @@ points:
       explanation: Coalescing removes only duplicates, so the long tail still needs spare database capacity or load shedding.
 
   - id: redirect-availability
-    formerId: failure.2
     stage: failure
     weight: must
     term: link replication
@@ -494,7 +477,6 @@ points:
       explanation: A replica of immutable data is correct for everything that it has, and it lacks only the last moments of writes.
 
   - id: takedown
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
@@ -568,7 +550,6 @@ points:
       explanation: Conditional writes are atomic only within a Region, so each alias needs one home Region or a strongly consistent table.
 
   - id: read-optimized
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: read-heavy workload
@@ -590,7 +571,6 @@ points:
       explanation: Caches and replicas are easy here because links don't change. Instant edits remove that assumption.
 
   - id: next-step
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: weakest point

@@ -250,15 +250,33 @@ const videoStreaming: Specification = {
     'failover between CDNs',
   ],
   deepDives: [
-    { question: 'A million people press Play at midnight. What reaches the origin?', coverage: 'judged' },
+    {
+      question:
+        'How do you start a movie within two seconds and keep it playing, on anything from fiber to a weak mobile signal?',
+      coverage: 'not judged',
+      note: 'The player and its network are not simulated.',
+    },
+    {
+      question:
+        'A million people press Play on a new release within a minute of midnight. Where does that load land, and how do you prepare?',
+      coverage: 'judged',
+    },
     {
       question: 'A movie takes eight hours to encode. How do you publish it sooner?',
       coverage: 'partly judged',
       followUp: 'chunked-encoding',
       note: 'Tracking the chunks and publishing last are judged, but not how many are encoded at once.',
     },
-    { question: 'How do you store 170,000 positions per second?', coverage: 'judged' },
-    { question: 'Which store should hold the positions?', coverage: 'judged' },
+    {
+      question:
+        'Five million people are watching. How do you let each one resume on another device, within 30 seconds of where they stopped?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        "Viewers' resume positions arrive at 170,000 writes per second. What kind of store would you keep them in, and why?",
+      coverage: 'judged',
+    },
   ],
   hints: [
     {

@@ -1,6 +1,5 @@
 points:
   - id: ask-viewers
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for peak concurrency and devices, because they determine the bandwidth and the formats.
 
   - id: ask-content
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask whether the content is live or user-generated, because either one is a different system.
 
   - id: ask-playback
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: startup time
@@ -38,7 +35,6 @@ points:
     advice: Ask what good playback means, because startup time and stalls are what you will optimize.
 
   - id: peak-bandwidth
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: peak bandwidth
@@ -57,7 +53,6 @@ points:
     learn: [lesson estimation, question video-egress]
 
   - id: cdn-offload
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: origin load
@@ -80,7 +75,6 @@ points:
       explanation: Origin load follows the miss rate, so a small drop in hits multiplies it.
 
   - id: movie-size
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage per title
@@ -115,11 +109,10 @@ points:
     advice: Estimate requests as well as bytes, because you pay for both, and each can be the bottleneck.
 
   - id: signed-playback
-    formerId: design.4
     stage: api
     weight: should
     term: signed URL
-    text: The playback API checks the subscription and returns a short-lived signed URL that the CDN can verify.
+    text: The playback API checks the subscription and returns a short-lived signed URL.
     alternatives:
       - Segments are encrypted with DRM, and only entitled devices get a license.
     hints:
@@ -139,7 +132,6 @@ points:
       explanation: The edge can check a signature by itself and still serve everyone the same cached object.
 
   - id: adaptive-bitrate
-    formerId: design.3
     stage: api
     weight: must
     term: adaptive bitrate streaming
@@ -161,7 +153,6 @@ points:
       explanation: The segment takes 4 × 8 ÷ 2 = 16 seconds to arrive, which is why players need a buffer and may abandon a slow download.
 
   - id: segments-and-renditions
-    formerId: design.2
     stage: data
     weight: must
     term: video segments
@@ -189,7 +180,7 @@ points:
     weight: should
     level: 4
     term: versioned URLs
-    text: Segments are immutable and have versioned URLs, so a new encode is published by switching the manifest.
+    text: Video files are immutable and have versioned URLs, so a new encode is published by switching a pointer or the manifest.
     hints:
       - People are watching the old one right now.
       - Caches don't all refresh at the same moment.
@@ -208,7 +199,6 @@ points:
       explanation: Sessions keep using the old version, so keep its segments until those sessions have ended.
 
   - id: separate-paths
-    formerId: design.1
     stage: design
     weight: must
     term: ingestion pipeline
@@ -234,7 +224,7 @@ points:
     weight: should
     level: 4
     term: origin shield
-    text: An origin shield between the edges and storage turns the misses of many edges into one fetch.
+    text: An origin shield or request collapsing turns many simultaneous misses for a file into one fetch from storage.
     hints:
       - Each edge has its own cache.
       - They all miss on the same objects.
@@ -253,7 +243,6 @@ points:
       explanation: The origin goes from 1% of the requests to 5%, so it needs room for a shield failure.
 
   - id: videos-in-database
-    formerId: design.5
     stage: design
     weight: misconception
     term: video storage
@@ -290,11 +279,10 @@ points:
       explanation: Encoding in advance is paid for once and produces files that every viewer can share.
 
   - id: parallel-encoding
-    formerId: dive.1
     stage: dive
     weight: must
     term: parallel encoding
-    text: Split a title into chunks for parallel encoding, and retry only the chunks that fail.
+    text: Split a title into chunks for parallel encoding on many workers.
     hints:
       - Minute 3 doesn't depend on minute 90.
       - Consider how much work a crash should cost.
@@ -313,11 +301,10 @@ points:
       explanation: The slowest chunk sets the finish time, which here is 4 + 2 + 5 minutes.
 
   - id: prewarm-release
-    formerId: dive.2
     stage: dive
     weight: must
     term: cache prewarming
-    text: Before a release, use cache prewarming at the edges and collapse concurrent misses into one origin request.
+    text: Before a big release, cache prewarming puts its first minutes at the edges.
     hints:
       - The caches have never seen this title.
       - You knew the date weeks ago.
@@ -336,7 +323,6 @@ points:
       explanation: A request warms only the caches on its path, so prewarming has to target each location.
 
   - id: resume-position
-    formerId: dive.3
     stage: dive
     weight: should
     term: playback position
@@ -397,7 +383,6 @@ points:
       explanation: Viewing is so skewed that a small cache of popular titles serves most of the bytes.
 
   - id: multi-cdn
-    formerId: failure.1
     stage: failure
     weight: must
     learn: [lesson cdn]
@@ -420,7 +405,6 @@ points:
       explanation: Failover is invisible only if all the timeouts and the first new download fit within the buffer.
 
   - id: graceful-degradation
-    formerId: failure.2
     stage: failure
     weight: must
     term: graceful degradation
@@ -443,7 +427,6 @@ points:
       explanation: A timeout and a bulkhead keep an optional dependency from using up the capacity that Play needs.
 
   - id: playback-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: rebuffering
@@ -470,7 +453,7 @@ points:
     weight: should
     level: 5
     term: failover capacity
-    text: Reserve failover capacity and cap bitrates in an emergency, because no provider can absorb terabits of traffic unannounced.
+    text: Failover capacity is limited, so reserve it in advance or cap bitrates to keep everyone watching.
     hints:
       - The backup has limits too.
       - You can reduce the demand without turning anyone away.
@@ -489,7 +472,6 @@ points:
       explanation: The slower half uses 5 Tbps, which leaves 11 Tbps for 2.5 million viewers.
 
   - id: delivery-cost
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: delivery cost
@@ -512,7 +494,6 @@ points:
       explanation: Delivery costs $225,000, so a 20% reduction saves $45,000.
 
   - id: uncacheable-path
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: weakest point
@@ -554,3 +535,133 @@ points:
         - option: 30%
           why: That is the saving on a single stream that uses the new codec.
       explanation: The saving is 30% × 80% × 50%, so device support limits it as much as catalog coverage does.
+
+  - id: playback-call
+    stage: api
+    weight: must
+    term: playback call
+    text: A playback call returns the address of the video, which the player fetches separately, so no video passes through the API.
+    advice: Keep small, personal calls apart from large files that everyone shares.
+
+  - id: progress-call
+    stage: api
+    weight: should
+    term: progress call
+    text: A progress call saves the viewer's position, which another device reads in order to resume.
+    advice: Give each requirement a call, including resuming.
+
+  - id: cdn-delivery
+    stage: design
+    weight: must
+    term: CDN edges
+    text: Viewers get video from CDN edges near them, because one Region can't deliver that much bandwidth worldwide.
+    advice: Let the bandwidth estimate choose the delivery path.
+
+  - id: files-and-metadata
+    stage: data
+    weight: should
+    term: object storage
+    text: Video lives in object storage, and databases hold only metadata, such as the catalog.
+    advice: Keep large files out of the database, and store their keys there.
+
+  - id: fast-start
+    stage: dive
+    weight: should
+    term: low bitrate
+    text: Playback starts at a low bitrate, so the first picture comes quickly, and improves as the buffer fills.
+    advice: Trade the first seconds' sharpness for a fast start.
+
+  - id: aligned-keyframes
+    stage: dive
+    weight: should
+    level: 4
+    term: keyframes
+    text: Renditions are cut at the same moments, on keyframes, so the player can switch between them without a glitch.
+    advice: Explain what makes pieces of different renditions interchangeable.
+
+  - id: chunk-retry
+    stage: dive
+    weight: should
+    term: failed or slow chunk
+    text: Only a failed or slow chunk is run again, and running it twice is harmless.
+    advice: Make each job small and repeatable, because the slowest one sets the finish time.
+
+  - id: publish-last
+    stage: dive
+    weight: should
+    term: published last
+    text: The title is published last, once every file that it lists exists.
+    advice: Make a title visible in one final step, because a CDN may cache an error.
+
+  - id: position-key
+    stage: dive
+    weight: should
+    term: partitioned by viewer
+    text: Positions are partitioned by viewer, so a popular title doesn't create a hot partition.
+    advice: Choose a key whose load stays even when everyone does the same thing.
+
+  - id: newest-position
+    stage: dive
+    weight: should
+    level: 4
+    term: newest report
+    text: The newest report wins, by when it was made, so a delayed one can't overwrite it.
+    advice: Order reports by their time, and not by arrival or position, because people rewind.
+
+  - id: write-store
+    stage: dive
+    weight: should
+    term: key-value store
+    text: A sharded key-value store fits, because the writes are small and independent, and need no joins or transactions.
+    hints:
+      - Each write replaces one tiny value.
+      - Think about how long a position must be kept.
+    advice: Choose a store from the access pattern and the write rate.
+
+  - id: position-history
+    stage: dive
+    weight: should
+    term: old positions
+    text: Old positions are kept on replicated disks, because losing the last update is acceptable but losing the history isn't.
+    advice: Distinguish losing the latest write from losing the whole record.
+
+agenda:
+  api:
+    points: [playback-call, signed-playback, progress-call]
+    pushback: A subscriber copies the video's address from their browser and posts it on a forum. Who can watch, and what stops the rest?
+    answer: "`POST /playback` takes the title and the device's capabilities, and checks the subscription and country. It returns a signed manifest URL, a license URL and the position to resume from, which `PUT /progress/{titleId}` saves. The player fetches the video over plain HTTP, apart from my API. A posted URL soon expires, and the files are encrypted anyway. Playing them takes a DRM license from `POST /licenses`, which only a subscriber gets."
+  design:
+    points: [separate-paths, cdn-delivery, files-and-metadata, immutable-urls]
+    pushback: A studio sends a corrected version of a movie while 100,000 people are watching it. What happens to them, and to the next person who presses Play?
+    answer: Publishing and playback share only finished files and a catalog entry. A studio uploads a master to S3, and a workflow encodes it. PostgreSQL holds each title's rights and current encode. Players call a small API, and then get the video from CDN edges, because 25 Tbps can't come from one Region. Files never change, and their URLs include the encode's ID. For the correction, I switch the title's pointer, so current viewers keep the old files and new viewers get the new ones.
+  deepDives:
+    smooth-playback:
+      points: [segments-and-renditions, adaptive-bitrate, fast-start, aligned-keyframes]
+      pushback: In the middle of a scene, a viewer's connection drops from 5 Mbps to 2. What has to be true of your files for her to see no pause, skip or garbled frame?
+      answer: I encode each title at several bitrates, cut into four-second segments that a manifest lists. The player starts low for a quick first picture, and chooses each next segment from its buffer and download speed. When her connection drops, the buffer keeps playing while it fetches a rendition below 2 Mbps. Every segment starts with a keyframe, and the cuts line up across renditions, so she sees only a softer picture.
+    release-night:
+      points: [prewarm-release, origin-shield, uncacheable-path]
+      pushback: Suppose that every byte of video is served perfectly, and yet thousands of people are staring at a spinner at 12:01. Where do you look?
+      answer: No edge has a new title, so I prewarm them with its first minutes, and withhold the licenses until midnight. For the rest, each edge collapses simultaneous misses, and an origin shield turns a hundred edges' fetches into one. That leaves what can't be cached. Every stream begins with an entitlement check and a license, at 17,000 starts per second, so I'd look there first. I scale and load test those services before the release.
+    encoding:
+      points: [parallel-encoding, chunk-retry, publish-last]
+      pushback: The work is 99% done when one machine dies and another slows to a crawl. The studio wants the title listed right now. What do you do?
+      answer: I split the master at keyframes into one-minute chunks, so a two-hour movie becomes 120 pieces of about four minutes' work, which run in parallel. A workflow retries the dead machine's chunk and starts a second copy of the straggler. Each job writes to a fixed key, so repeats are harmless. The studio waits those few minutes. I list the title only when every file passes its checks, because viewers would otherwise get errors that the CDN might cache.
+    resume:
+      points: [resume-position, position-key, newest-position]
+      pushback: A million of them are on the same episode, and one's phone sends an hour-old position after she has moved on with the TV. Does either cause trouble?
+      answer: The player reports every 30 seconds and on pause, which makes about 170,000 writes per second. I don't retry a failed save, since the next replaces it. I partition by profile and sort by title, so a hit episode spreads evenly, instead of sending 34,000 writes per second to one key. Each report is stamped when it's made, and I keep the newest, so the phone's loses. Keeping the largest position would be wrong, because people rewind.
+    position-store:
+      points: [write-store, position-history]
+      pushback: We have 200 million subscribers. One comes back to a series after six months, and you lost a storage node last week. Where does the episode start?
+      answer: These are small overwrites by key, with no joins, so I want a sharded key-value store. Eight Redis shards could take the rate, but memory is expensive for every title that anyone has ever started, and losing a whole shard would reset its viewers. I choose Cassandra, which handles steady writes well and keeps three copies on disk. It takes a few dozen nodes, and that viewer resumes where they stopped.
+  failure:
+    question: On a busy evening, the network that delivers most of your video starts failing across Europe. What do viewers see?
+    points: [multi-cdn, failover-capacity, graceful-degradation]
+    pushback: Whatever you have left can carry only half of that traffic, and people restarting their apps have knocked over recommendations and watch history. What do you give up?
+    answer: "Ideally they see nothing, because the player retries on a second CDN while its buffer plays. Both CDNs carry traffic daily, so the caches are warm, and I reserve capacity, since nobody absorbs terabits unannounced. If that isn't enough, I remove the top renditions and keep everyone watching at a lower quality. Other features sit behind timeouts and can't block Play: without recommendations we show a static list, and without positions we start from the beginning."
+  operations:
+    question: How do you know that viewers are having a good experience, and where does most of the money go?
+    points: [playback-metrics, delivery-cost, codec-migration]
+    pushback: A new codec needs 30% fewer bits, but costs ten times as much to encode, and older TVs can't play it. Do you adopt it, and how?
+    answer: Servers can look healthy while viewers suffer, so players report startup time, rebuffering and failed starts, which I break down by CDN, ISP and device. Delivery dominates the bill, because we encode once and pay for every view, so sending fewer bits pays off first. I'd adopt the codec for the few hundred titles that get most of the viewing, and keep H.264 for older devices. For rarely watched titles, it may never repay the encoding.

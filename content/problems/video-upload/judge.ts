@@ -261,14 +261,19 @@ const videoUpload = {
   ],
   deepDives: [
     {
-      question: 'The connection drops at 90%. What happens?',
+      question:
+        'A creator is uploading a 2 GB video from a phone, and the connection drops at 90%. What happens?',
       coverage: 'not judged',
       note: 'An upload is one request.',
     },
     { question: 'How do you know that every acknowledged video gets processed?', coverage: 'judged' },
-    { question: 'What if a job runs twice, or the video is deleted while it runs?', coverage: 'judged' },
     {
-      question: 'How do you keep the wait short at the peak?',
+      question: 'Two machines end up processing the same video at the same time. What happens?',
+      coverage: 'judged',
+    },
+    {
+      question:
+        'Uploads triple to 20 per second every evening. How do you still get each video published within a few minutes?',
       coverage: 'partly judged',
       note: 'The deadline is judged, but not transcoding in parallel.',
     },

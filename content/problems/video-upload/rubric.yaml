@@ -126,7 +126,7 @@ points:
     stage: api
     weight: must
     term: 202 Accepted
-    text: Completing an upload returns 202 Accepted, and the client polls or is notified when the video is ready.
+    text: Completing an upload returns at once, such as with 202 Accepted, and the client polls or is notified when the video is ready.
     hints:
       - Processing can take minutes.
       - The app may be closed by then.
@@ -171,9 +171,11 @@ points:
     weight: should
     level: 4
     term: conditional update
-    text: Publish with a conditional update once every output exists, so that a late worker can't expose a partial or deleted video.
+    text: Publish with a conditional update on the status, so that a late worker can't bring back a deleted video.
+    alternatives:
+      - A deletion is a separate tombstone that workers never overwrite and playback always checks.
     hints:
-      - Several things must be true first.
+      - The status can change between a check and a write.
       - The record may have changed since the job started.
     advice: Make publishing one guarded transition, because workers finish late, twice and out of order.
     learn: [question s3-publish-many-files, question dynamodb-optimistic-lock]
@@ -217,7 +219,7 @@ points:
     stage: design
     weight: must
     term: renditions
-    text: Transcode each video into several renditions in a widely supported format, for adaptive streaming through a CDN.
+    text: Transcode each video into several renditions in a widely supported format.
     hints:
       - The original may use a codec that some devices lack.
       - Viewers' connections differ too.
@@ -383,6 +385,8 @@ points:
     weight: must
     term: visibility timeout
     text: A worker deletes its message only after saving the outputs, so the visibility timeout hands a crashed job to another worker.
+    alternatives:
+      - A lease or a workflow's heartbeat expires, and the job is assigned again.
     hints:
       - The worker can't report its own death.
       - Think about when the job leaves the queue.
@@ -405,6 +409,8 @@ points:
     weight: must
     term: dead-letter queue
     text: A video that keeps failing goes to a dead-letter queue after a few attempts, and its creator is told.
+    alternatives:
+      - After a few attempts, the video is marked as failed and its creator is told.
     hints:
       - The job keeps coming back.
       - The creator is still waiting for an answer.
@@ -427,7 +433,7 @@ points:
     weight: should
     level: 4
     term: stuck videos
-    text: Monitor the time to publish and sweep for stuck videos, because a lost job produces no error.
+    text: A periodic sweep finds stuck videos and starts them again, because a lost job produces no error.
     hints:
       - The queue may never have heard of it.
       - The database knows how long it has been waiting.
@@ -471,7 +477,7 @@ points:
     stage: wrap
     weight: must
     term: publishing delay
-    text: The main trade-off is that videos have a publishing delay, in return for fast, reliable uploads and a smaller fleet.
+    text: Accepts a publishing delay when processing is behind, in return for uploads that stay fast and available.
     hints:
       - Something has to give during a spike.
       - Think about what the creator sees after uploading.
@@ -494,7 +500,7 @@ points:
     weight: should
     level: 4
     term: Spot Instances
-    text: Cut costs by transcoding on Spot Instances and moving originals to archival storage.
+    text: Cuts a major cost, for example by transcoding on Spot Instances or moving originals to archival storage.
     hints:
       - The jobs can be interrupted safely.
       - Some files are almost never read again.
@@ -516,7 +522,7 @@ points:
     weight: should
     level: 5
     term: backfill
-    text: Run a re-encode of the library as a separate, low-priority backfill with versioned outputs, so that new uploads stay fast and rollback is easy.
+    text: Re-encode the library as a separate, low-priority backfill with versioned outputs, so new uploads stay fast and rollback is easy.
     hints:
       - The library is hundreds of times a day's uploads.
       - The new settings may turn out to be faulty.
@@ -532,3 +538,97 @@ points:
         - option: About an hour, until a second backfill job ends
           why: No new backfill job starts while an upload is waiting.
       explanation: A low-priority queue isn't enough for long jobs, so reserve workers for uploads or make the backfill preemptible.
+
+  - id: verify-upload
+    stage: api
+    weight: should
+    term: stored file
+    text: The server confirms the stored file itself before acknowledging the upload, rather than trusting the client.
+    advice: Acknowledge only what you have verified, because the creator may delete their copy.
+
+  - id: upload-progress
+    stage: dive
+    weight: should
+    term: upload progress
+    text: The server side records upload progress, so a restarted app can ask what is missing and continue.
+    advice: Keep an upload's progress where it outlives the app and its URLs.
+
+  - id: abandoned-uploads
+    stage: dive
+    weight: should
+    level: 4
+    term: abandoned uploads
+    text: Abandoned uploads are removed after a deadline, because their parts still cost money.
+    advice: Add a lifecycle rule for uploads that never finish.
+
+  - id: long-video-lane
+    stage: dive
+    weight: should
+    level: 4
+    term: separate queue
+    text: Long videos get a separate queue or a limited share of the workers, so they can't hold up short clips.
+    advice: Keep large jobs from occupying every worker.
+
+  - id: orphan-outputs
+    stage: dive
+    weight: should
+    level: 4
+    term: leftover outputs
+    text: Leftover outputs that were written after a deletion are cleaned up.
+    advice: Follow a deletion through to the files that a running job has yet to write.
+
+  - id: reliable-handoff
+    stage: dive
+    weight: must
+    term: reliable handoff
+    text: A reliable handoff, such as an outbox, a change stream or a storage event, keeps a crash from separating an upload from its job.
+    alternatives:
+      - Send the job on every attempt, and acknowledge only after the queue has accepted it.
+    hints:
+      - Recording an upload and starting its work are two steps.
+      - Let one write cause the other.
+    advice: Look for a crash between any two writes to different systems.
+
+  - id: publish-alarm
+    stage: failure
+    weight: should
+    term: oldest waiting video
+    text: Alarms cover the time to publish or the age of the oldest waiting video, and not just errors.
+    advice: Page on the wait that creators experience, because a stalled pipeline raises no errors.
+
+agenda:
+  api:
+    points: [presigned-upload, accepted-and-status, verify-upload]
+    pushback: A buggy app claims that it has finished a 2 GB upload when only half has arrived. The creator deletes their copy as soon as you say OK. What do you reply?
+    answer: "`POST /videos` takes the title and size, and returns a video ID with presigned URLs, so the bytes go straight to S3. The app then calls `POST /videos/{id}/complete`. I check the stored object and its size myself, so the buggy app gets an error. Otherwise I return 202, which means that the file is safe but not yet playable. The app polls `GET /videos/{id}` or gets a notification, and can call `DELETE` at any time."
+  design:
+    points: [video-record, transcode-queue, renditions-for-devices, async-trade-off]
+    pushback: Every video must pass another team's content check, and it's down for an hour. What happens to someone who uploads during that hour?
+    answer: Files live in S3, and PostgreSQL has one row per video ID, with its status and file keys. A finished upload becomes a job on a durable queue. A worker validates the file, calls the content check, writes a thumbnail and three H.264 renditions for HLS, and publishes the video. I chose the queue because it turns an outage into a delay. During that hour, uploads still succeed, and videos show as processing until the check is back.
+  deepDives:
+    dropped-upload:
+      points: [resumable-upload, upload-progress, abandoned-uploads]
+      pushback: The phone dies, and the app next opens two days later with no idea how far it got. Thousands of other creators never come back at all. What happens in each case?
+      answer: The app uses a multipart upload, with 8 MB parts that each have a checksum, so a drop repeats only the parts in flight. S3 records the progress under the upload's ID, which I keep with the video. Two days later, the app asks which parts are missing and gets fresh URLs for just those. We pay for the parts of unfinished uploads, so a lifecycle rule removes them after a week.
+    fast-publishing:
+      points: [scale-on-backlog, parallel-segments, long-video-lane]
+      pushback: A typical clip takes one worker ten seconds. Now 300 ten-minute videos arrive together. How do you keep the wait short for them, and for the clip right behind them?
+      answer: At ten seconds per clip, the peak keeps 200 workers busy. I scale on the backlog per worker, because a transcoder's CPU is at 100% however many jobs are waiting, and I raise the minimum before each evening. More workers don't speed up one long video, so I cut those at keyframes, transcode the pieces in parallel and join them. They also get their own queue, so the short clip never waits behind them.
+    repeated-work:
+      points: [idempotent-jobs, conditional-publish, orphan-outputs]
+      pushback: The creator deletes the video a millisecond before the slower machine finishes. What is left afterward, and can anyone watch it?
+      answer: A queue can't tell a slow worker from a dead one, so I make jobs idempotent. Output keys depend only on the video, profile and rendition, so a repeat writes the same files. Checking for a deletion and then publishing would leave a gap, so publishing is one update that matches only while the status is processing. Here it matches nothing, and nobody can watch. The worker sees that the video is deleted, and removes the outputs that it wrote.
+    lost-job:
+      points: [reliable-handoff, stuck-videos]
+      pushback: A server crashes right after recording one upload, and an operator accidentally wipes the pending work for a hundred others. Nothing logs an error. When are those videos published?
+      answer: If I save the status and then send the job, a crash in between leaves the video processing forever. So the API writes only to the database, and a relay turns committed changes into jobs. It may repeat one, but can't skip one, so the first video is on time. For the other hundred, a sweeper finds videos that have been processing for too long and queues them again. It backs off, because it can't tell lost from slow.
+  failure:
+    question: A machine dies halfway through converting a video. What happens to that video?
+    points: [worker-crash, bad-files, sandbox-transcoders]
+    pushback: The next machine dies on it too. Someone crafted that file to exploit your decoder. How much damage can it do?
+    answer: A worker extends the visibility timeout while it runs, and deletes its message only after saving the outputs, so after a crash the job reappears for another worker. After a few attempts, it goes to a dead-letter queue, and the creator is told that it failed. I assume that the decoder can be compromised, so it runs in a disposable sandbox with resource limits and access to only that job's files. The attacker reaches nobody else's video.
+  operations:
+    question: You own this pipeline. What pages you, and how do you keep its bill down?
+    points: [publish-alarm, pipeline-cost, reencode-backfill]
+    pushback: We now want a year of videos, about 180 million, converted to a new codec, and its first settings may be wrong. How do you run that?
+    answer: I page on the time from upload to publication, the oldest unpublished video and the failure rate by input format. Storage grows by about 30 PB per year, so originals move to an archival tier, and most workers are Spot Instances, since jobs are safe to repeat. The new codec is a throttled backfill with its own workers, so new uploads never wait for it. It writes under a new profile, and rolling back only changes a pointer.

@@ -223,7 +223,11 @@ const webCrawler = {
   deepDives: [
     { question: 'How do you keep many fetchers to one request per second per site?', coverage: 'judged' },
     { question: "How do you know whether you've already seen a URL?", coverage: 'judged' },
-    { question: 'Can a crash lose a URL?', coverage: 'judged' },
+    {
+      question:
+        'A machine crashes partway through handling a page and its links. How do you make sure that no URL is lost?',
+      coverage: 'judged',
+    },
     { question: 'How do you avoid spending the crawl on worthless pages?', coverage: 'not judged' },
   ],
   hints: [

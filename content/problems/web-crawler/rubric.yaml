@@ -1,6 +1,5 @@
 points:
   - id: ask-scale
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -13,7 +12,6 @@ points:
     advice: Ask for the page count and the recrawl interval first, because together they set the fetch rate.
 
   - id: ask-politeness
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
@@ -26,7 +24,6 @@ points:
     advice: Ask about politeness early, because the per-site limit shapes how you distribute work.
 
   - id: ask-content
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: content types
@@ -38,7 +35,6 @@ points:
     advice: Ask which content is in scope, because media and rendering multiply the cost.
 
   - id: fetch-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -57,7 +53,6 @@ points:
     advice: Convert the monthly goal to a rate, because it sizes the fetcher fleet.
 
   - id: data-volume
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
@@ -103,7 +98,7 @@ points:
     stage: api
     weight: must
     term: asynchronous API
-    text: Seed URLs go to an asynchronous API that stores them, returns 202 and reports their status later.
+    text: Seed URLs go to an asynchronous API that stores them, replies at once and reports their status later.
     alternatives:
       - Operators drop a seed file in a bucket, and a loader adds its URLs to the queue.
     hints:
@@ -148,11 +143,10 @@ points:
       explanation: Storing first means that every message refers to a page that exists. A crash in between only causes a refetch.
 
   - id: page-storage
-    formerId: design.4
     stage: data
     weight: must
     term: object storage
-    text: Compressed pages go into object storage, and their metadata goes into a table.
+    text: Pages go into object storage, and their metadata goes into a table.
     alternatives:
       - A wide-column store on a distributed file system, such as Bigtable, holds both content and metadata.
     learn: [question small-objects-bill]
@@ -176,7 +170,7 @@ points:
     stage: data
     weight: should
     term: normalized URL
-    text: The URL table is keyed by a hash of the normalized URL and records the last fetch, the content hash and the next due time.
+    text: Links are compared by their normalized URL, so different spellings of one address share a key.
     learn: [question shard-key-choice]
     hints:
       - One address can be spelled in many ways.
@@ -195,7 +189,6 @@ points:
       explanation: The scheme and host are case-insensitive, and the fragment is never sent to the server. The path and query can select different pages.
 
   - id: frontier
-    formerId: design.1
     stage: design
     weight: must
     term: URL frontier
@@ -220,7 +213,6 @@ points:
       explanation: Discovery outruns fetching, so the frontier needs disk storage and priorities.
 
   - id: per-host-queues
-    formerId: design.2
     stage: design
     weight: must
     term: per-host politeness
@@ -245,7 +237,6 @@ points:
       explanation: Politeness by hostname misses shared servers, so add a limit for each IP address or domain.
 
   - id: seen-urls
-    formerId: design.3
     stage: design
     weight: must
     term: URL deduplication
@@ -273,7 +264,7 @@ points:
     weight: should
     level: 4
     term: pipeline stages
-    text: Fetching and parsing are separate pipeline stages, because one is I/O-bound and the other is CPU-bound.
+    text: Fetching and parsing are separate pipeline stages, so each can be scaled or run again on its own.
     hints:
       - Compare the time spent waiting with the time spent computing.
       - The two kinds of work don't have to share a thread.
@@ -291,11 +282,10 @@ points:
       explanation: Fetching needs 400 × 2 connections and parsing needs 400 × 0.02 cores, so the stages scale independently.
 
   - id: content-dedup
-    formerId: dive.1
     stage: dive
     weight: must
     term: content hash
-    text: A content hash detects the same page under different URLs, and SimHash catches near-duplicates.
+    text: A content hash, or a fingerprint such as SimHash, detects the same page under different URLs.
     hints:
       - The addresses differ, but the words don't.
       - Reduce a long text to a short number.
@@ -313,11 +303,10 @@ points:
       explanation: Finding close values takes a special index, such as one table for each of four 16-bit blocks.
 
   - id: crawler-traps
-    formerId: dive.2
     stage: dive
     weight: must
     term: crawler traps
-    text: A depth limit and a page budget per site defend against crawler traps such as endless calendars.
+    text: A page budget per site bounds crawler traps, such as endless calendars or filters, including those that a depth limit misses.
     hints:
       - Every one of those links really is new.
       - No site deserves unlimited attention.
@@ -335,11 +324,10 @@ points:
       explanation: The last level alone has 10 to the 10th power pages, so a branching trap needs a page budget as well.
 
   - id: adaptive-recrawl
-    formerId: dive.3
     stage: dive
     weight: should
     term: recrawl interval
-    text: Pages that changed recently get a shorter recrawl interval, and conditional requests skip unchanged bodies.
+    text: Each page's recrawl interval adapts to how often it has changed.
     hints:
       - Your earlier visits tell you something.
       - HTTP also lets you ask whether anything changed.
@@ -357,7 +345,6 @@ points:
       explanation: The crawler learns only by fetching, so cap the interval and use hints such as sitemaps.
 
   - id: dns-cache
-    formerId: dive.4
     stage: dive
     weight: should
     learn: [lesson caching]
@@ -380,7 +367,6 @@ points:
       explanation: A cache helps only when visits fall within the TTL, so fetch a host's URLs close together or resolve names ahead of time.
 
   - id: fetcher-crash
-    formerId: failure.1
     stage: failure
     weight: must
     term: visibility timeout
@@ -405,14 +391,13 @@ points:
       explanation: Redelivery also repeats poison messages, so cap the attempts and use a dead-letter queue.
 
   - id: slow-sites
-    formerId: failure.2
     stage: failure
     weight: must
     term: exponential backoff
-    text: Fetches have a timeout, and failing sites are retried with exponential backoff and eventually dropped.
+    text: Failing sites are retried with exponential backoff and eventually set aside.
     learn: [question timeout-choice, run timeout-retry/full-jitter]
     hints:
-      - A waiting connection does nothing useful.
+      - Retrying at once makes a struggling site worse.
       - Come back later, and later still the next time.
     advice: Bound every fetch and back off per host, because dead sites otherwise consume your capacity.
     check:
@@ -428,14 +413,13 @@ points:
       explanation: Tens of thousands of untried URLs keep the queue busy, so the backoff has to apply to the host.
 
   - id: site-complaints
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: site owner protections
     text: As site owner protections, the User-Agent identifies the crawler and a contact, and a blocklist stops the crawl of a site immediately.
     hints:
-      - How did they know that it was you?
+      - A site's owner sees only your requests in a log.
       - You need a control that affects only one site.
     advice: Build a per-site off switch, because a complaint can't wait for a deployment.
     check:
@@ -455,7 +439,7 @@ points:
     weight: should
     level: 5
     term: SSRF
-    text: Fetchers are isolated from internal networks to prevent SSRF, and size limits contain hostile pages.
+    text: Fetchers can't reach internal addresses, even through a redirect, which prevents SSRF.
     hints:
       - Strangers choose the addresses that you call.
       - Consider what a fetcher can reach from inside your network.
@@ -477,7 +461,7 @@ points:
     weight: should
     level: 5
     term: consistent hashing
-    text: Hosts move between fetchers through consistent hashing and leases, so resizing the fleet doesn't violate politeness.
+    text: Hosts move between fetchers through consistent hashing or another assignment, with leases, so two never crawl one site during a resize.
     alternatives:
       - A shared per-host rate limiter makes it unnecessary for a fetcher to own a host.
     learn: [lesson sharding, question modulo-rehash-cost]
@@ -498,7 +482,6 @@ points:
       explanation: Modulo hashing remaps about 95% of hosts, and old and new fetchers disagree during the rollout.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: politeness over speed
@@ -520,7 +503,6 @@ points:
       explanation: A month has 2.6 million seconds, so you have to prioritize within the site or ask its owner for a higher limit.
 
   - id: bottleneck
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
@@ -614,3 +596,93 @@ points:
         - option: The queue cancels the first download before redelivering
           why: The queue has no control over a consumer.
       explanation: Deduplication covers repeated sends. A message that isn't deleted in time is delivered again.
+
+  - id: ready-hosts
+    stage: dive
+    weight: should
+    term: ready hosts
+    text: Fetchers work on other ready hosts while one waits for its turn, so a large site doesn't stall the crawl.
+    advice: Get throughput from many sites at once, because each yields only a page per second.
+
+  - id: bloom-cost
+    stage: dive
+    weight: should
+    level: 4
+    term: false positives
+    text: A Bloom filter saves memory, but its false positives are pages that are never crawled unless an exact store confirms them.
+    advice: Say what a false positive costs before you choose a Bloom filter.
+
+  - id: seen-and-due
+    stage: dive
+    weight: should
+    level: 4
+    term: single write
+    text: Marking a URL as seen and scheduling it are a single write, so a crash can't leave it known but never fetched.
+    alternatives:
+      - Queue the URL first and mark it afterward, so a crash causes only a duplicate.
+    advice: Check that a retry can't mistake half-finished work for a duplicate.
+
+  - id: repeat-fetches
+    stage: dive
+    weight: should
+    term: duplicate fetch
+    text: Accepts an occasional duplicate fetch as the price of losing nothing.
+    advice: Choose at-least-once processing, and make the repeats harmless.
+
+  - id: fetch-deadline
+    stage: failure
+    weight: must
+    term: total deadline
+    text: Every fetch has a total deadline, so slow or endless responses can't tie up the connections.
+    advice: Limit the whole fetch, because a trickle of bytes defeats an idle timeout.
+
+  - id: crawl-progress
+    stage: failure
+    weight: should
+    term: crawl progress
+    text: Monitors crawl progress, such as pages per second or the age of the oldest due URL.
+    advice: Alarm on progress, because a stalled crawler raises no errors.
+
+  - id: refusal-rate
+    stage: failure
+    weight: should
+    term: refusals from sites
+    text: Watches for refusals from sites, such as a rising share of 429 and 403 responses.
+    advice: Treat other people's error responses as feedback about your own behavior.
+
+agenda:
+  api:
+    points: [submit-seeds, page-events]
+    pushback: An operator submits 100,000 seeds, and some of those pages are several megabytes. What does the operator get back, and what exactly does the indexing team receive?
+    answer: The API is internal. `POST /seeds` stores the URLs and returns 202 with a batch ID, because crawling them can take hours. `GET /seeds/{batchId}` counts the queued, fetched and failed ones, and `PUT /hosts/{host}` changes a site's settings. The indexer subscribes to events that carry the URL, the fetch time and a pointer to the stored page. Events therefore stay small however large a page is, and the indexer reads the content in bulk.
+  design:
+    points: [frontier, page-storage, separate-stages]
+    pushback: You discover that a bug has missed half of the links on every page for a week. That's over 200 million pages. What do you have to do again?
+    answer: A table keyed by URL records each page's status, location and next due time. A scheduler moves due URLs to a frontier. Fetchers download them, pack the compressed pages into S3 and queue pointers. Parsers extract the links, feed new ones back into the table and notify the indexer. I separate those stages because fetching waits on the network while parsing needs CPU. After that bug, I parse the stored pages again without downloading any of them twice.
+  deepDives:
+    politeness:
+      points: [per-host-queues, ready-hosts, rebalancing]
+      pushback: The next 50,000 URLs all belong to one site, and you're in the middle of doubling the fleet. What does that site see, and do you still fetch 400 pages per second?
+      answer: I partition the frontier by host, so one fetcher owns each site, with its queue, robots rules and next allowed time. A heap orders hosts by that time, and a free connection takes whichever is ready. The big site sees one request per second, and I keep my rate as long as about 400 hosts have work. When the fleet grows, consistent hashing reassigns hosts, and a new owner starts only once it holds the lease, so the two never overlap.
+    seen-urls:
+      points: [url-key, seen-urls, bloom-cost]
+      pushback: You check 20,000 links per second against billions of URLs, and 98% are repeats. Could you do that in a few gigabytes of memory, and what would you give up?
+      answer: I normalize each link by lowercasing the host and dropping fragments and tracking parameters. Then I insert its hash into the URL table, whose primary key rejects repeats. A Bloom filter needs only 1.2 GB per billion URLs, but its 1% false positives are pages that we never crawl. Confirming its positives saves little when 98% really are repeats. So I keep the exact table, with a cache of recent URLs in each parser to absorb navigation links.
+    wasted-fetches:
+      points: [content-dedup, crawler-traps, adaptive-recrawl]
+      pushback: A store's filters combine into billions of slightly different pages, all within a few clicks of its home page. Its deals change hourly, and its help pages never do. What do you fetch there next month?
+      answer: A content hash catches copies under different URLs, and SimHash catches those that differ only by a date or an ad. A depth limit stops endless calendars, but not this store, so each site also gets a page budget based on how widely others link to it. Within that, I halve a page's revisit interval when it has changed and double it when it hasn't. The deals get frequent visits, and the help pages get a rare conditional request.
+    lost-urls:
+      points: [fetcher-crash, seen-and-due, repeat-fetches]
+      pushback: It died just after noting that it had seen a new link. Another machine handles that page again and finds the same link. How many times is each of the two pages fetched?
+      answer: "Each stage acknowledges its work only after saving the result, so a dead machine's work reappears after the visibility timeout. The page may be fetched twice, which is harmless. The link is the real risk: if seen and queued were separate writes, the retry would skip it forever. So one row both marks a URL as seen and says that it's due, and it stays due until a fetch is recorded. Both pages are fetched at least once."
+  failure:
+    question: A large hosting provider has trouble, and thousands of sites start hanging or returning errors. What happens to your crawl?
+    points: [fetch-deadline, slow-sites, untrusted-content]
+    pushback: Some of them come back under an attacker's control. One sends a byte per second forever, and another redirects you to 169.254.169.254. What happens?
+    answer: Each host occupies only one connection, and errors pause the whole host with exponential backoff and jitter, so the crawl dips and then moves on to healthy sites. URLs that keep failing go to a dead-letter queue. A 20-second deadline covers the entire fetch, which also ends the trickle. The redirect aims at our instance metadata, so fetchers are blocked from private and link-local addresses. I cap redirects and decompressed sizes too.
+  operations:
+    question: Nobody is waiting on any single page. How do you know that the crawl is healthy, and that it isn't bothering anyone?
+    points: [crawl-progress, refusal-rate, site-complaints]
+    pushback: At 3 a.m., a small shop's owner sees you in their logs and wants you gone. Thousands of their URLs are already scheduled. How do they reach you, and when does the last request go out?
+    answer: I alarm on pages per second, the age of the oldest due URL and the number of ready hosts. A rising share of 429 and 403 responses tells me that sites are objecting. Our User-Agent names the crawler and links to a contact page. A change to robots.txt could take a day to reach us, so on-call blocks the host. Fetchers check the blocklist before every request, so even scheduled URLs stop right away.
