@@ -97,7 +97,7 @@ export function VerdictView({
       )}
       {shouldShowScope(verdict) && (
         <p>
-          <strong>Out of scope:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
+          <strong>Not tested:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
         </p>
       )}
       <footer className="toolbar">

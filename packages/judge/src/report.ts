@@ -86,7 +86,7 @@ export function describeVerdict(
     shouldShowCost(verdict) &&
       [formatCost(verdict), ...components.map(formatComponent)].filter(Boolean).join('\n'),
     !isRejected && headroom && `**Headroom:** ${formatHeadroom(headroom)}.`,
-    shouldShowScope(verdict) && `**Out of scope:** ${joinWithAnd(notJudged)}.`,
+    shouldShowScope(verdict) && `**Not tested:** ${joinWithAnd(notJudged)}.`,
   ];
   return {
     title,

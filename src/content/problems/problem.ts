@@ -19,12 +19,6 @@ export const problemHeaderSchema = z.strictObject({
   /** The places where candidates report having been asked this problem. */
   reportedIn: z.array(z.string(), 'a list of places where this question was reported').default([]),
   sources: z.array(z.string(), 'a list of references').min(1, 'a list of at least one reference'),
-  /** Protocol simulations in which a failure can be predicted, each as `<scenario>/<generator>`. */
-  protocols: z
-    .array(
-      z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/, 'a scenario and generator, such as lock/lock-late-write'),
-    )
-    .default([]),
 });
 
 /**

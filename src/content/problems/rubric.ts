@@ -91,11 +91,6 @@ const learningResourceSchema = z
 const rubricPointSchema = z.strictObject({
   /** The permanent id, which is unique within the problem. */
   id: slugSchema,
-  /** The position, such as `design.4`, that identified the point before it had an id. Labeled sets use it. */
-  formerId: z
-    .string()
-    .regex(/^[a-z]+\.\d+$/)
-    .optional(),
   stage: z.enum(INTERVIEW_STAGE_IDS),
   /** A point is essential, desirable, or a common misconception that the interviewer probes for. */
   weight: z.enum(['must', 'should', 'misconception']),
@@ -145,10 +140,6 @@ export const createRubricSchema = (factSheet: FactSheet) =>
         (points) => new Set(points.map(({ id }) => id)).size === points.length,
         'points with different ids',
       )
-      .refine((points) => {
-        const formerIds = points.flatMap(({ formerId }) => formerId ?? []);
-        return new Set(formerIds).size === formerIds.length;
-      }, 'points with different former ids')
       .refine(
         (points) => INTERVIEW_STAGE_IDS.every((id) => points.some(({ stage }) => stage === id)),
         `points for each of the stages ${INTERVIEW_STAGE_IDS.join(', ')}`,

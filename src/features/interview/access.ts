@@ -4,9 +4,10 @@ import { assertCanReadChannel, isRequestFromChannel } from '../../bot/access.ts'
 import { type ActionInteraction, type AuthorizationPolicy, UserError } from '../../bot/command.ts';
 import { isGuest } from '../../chat/guest-sessions.ts';
 import type { ChannelRef } from '../../chat/index.ts';
+import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from './actions.ts';
 import { getCardAudience } from './card/posts.ts';
-import { isInterviewOver } from './interview.ts';
+import { getCardPosts, isInterviewOver, isTeamInterview } from './interview.ts';
 import type { InterviewParticipant } from './participants.ts';
 import type { InterviewContext, InterviewServices } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
@@ -18,6 +19,32 @@ export async function loadInterview(id: number, { store }: InterviewContext): Pr
   const record = Number.isSafeInteger(id) ? await store.interviews.get(id) : undefined;
   if (!record) throw createInterviewNotFoundError();
   return record;
+}
+
+export async function loadFinishedInterview(id: number, context: InterviewContext): Promise<InterviewRecord> {
+  const record = await loadInterview(id, context);
+  if (!isInterviewOver(record.state)) throw new UserError('This is available after the interview ends.');
+  return record;
+}
+
+/**
+ * Returns the learner's unfinished interview.
+ * @throws UserError if there is none.
+ */
+export async function requireActiveInterview({ store, learner }: InterviewContext): Promise<InterviewRecord> {
+  const record = await store.interviews.findActive(learner.id);
+  if (record) return record;
+  throw new UserError(
+    'You don’t have an interview in progress. Use `/mock start` to start one or `/mock history` to see past interviews.',
+  );
+}
+
+export function requireInterviewProblem({ state }: InterviewRecord): Problem {
+  const problem = getProblemCatalog().find(state.problem);
+  if (problem) return problem;
+  throw new UserError(
+    'This interview can’t continue because its problem is no longer available. Your answers are saved in `/mock history`.',
+  );
 }
 
 export const findOwnParticipant = async (
@@ -67,13 +94,13 @@ const createRolePolicy = (
       interview.learner === context.learner.id
         ? 'candidate'
         : (await findOwnParticipant(interview.id, context))?.role;
-    const audience = getCardAudience(interview.channelRef, interview.state.cardPosts);
+    const audience = getCardAudience(interview.channelRef, getCardPosts(interview.state));
     const denialReason =
       ownRole || isRequestFromChannel(audience, context)
         ? getDenialReason(ownRole ?? 'onlooker', interview)
         : NOT_YOURS_MESSAGE;
     if (denialReason) throw new UserError(denialReason);
-    if (ownRole !== 'candidate' || (isMove && interview.state.format))
+    if (ownRole !== 'candidate' || (isMove && isTeamInterview(interview.state)))
       await assertCanReadChannel(audience, context);
   },
 });
@@ -83,19 +110,19 @@ export const interviewCandidatePolicy = createRolePolicy(
   (role) => role !== 'candidate' && NOT_YOURS_MESSAGE,
 );
 
-/** The id comes from the selected value if the scorecard was chosen from a list. */
-export const getScorecardInterviewId = ({
+/** The id comes from the selected value if the debrief was chosen from a list. */
+export const getDebriefInterviewId = ({
   selectedValues,
   args,
 }: ActionInteraction<MockInterviewActionArgs<'card'>>): number =>
   Number(selectedValues[0] ?? args.interviewId);
-export const scorecardOwnerPolicy: AuthorizationPolicy<
+export const debriefOwnerPolicy: AuthorizationPolicy<
   InterviewServices,
   ActionInteraction<MockInterviewActionArgs<'card'>>
 > = {
   audienceDescription: interviewCandidatePolicy.audienceDescription,
   check: (interaction, context) =>
-    interviewCandidatePolicy.check({ args: { interviewId: getScorecardInterviewId(interaction) } }, context),
+    interviewCandidatePolicy.check({ args: { interviewId: getDebriefInterviewId(interaction) } }, context),
 };
 
 export const interviewAnswerPolicy = createRolePolicy(
@@ -124,7 +151,7 @@ export const transcriptAccessPolicy = createRolePolicy(
 /** The room shows the candidate's unsubmitted design, which stays private in a solo interview. */
 export const interviewRoomPolicy = createRolePolicy(
   'the candidate, and people in the channel of a pair or panel interview',
-  (role, { state }) => role !== 'candidate' && !state.format && NOT_YOURS_MESSAGE,
+  (role, { state }) => role !== 'candidate' && !isTeamInterview(state) && NOT_YOURS_MESSAGE,
 );
 
 export const joinInterviewPolicy = createRolePolicy(
@@ -149,15 +176,11 @@ export const interviewRaterPolicy = createRolePolicy(
   (role, { state }) => {
     if (!isInterviewOver(state)) return 'Scoring opens when the interview ends.';
     return role === 'candidate'
-      ? 'You can’t submit an interviewer score for yourself. Use *Self-assessment* on your scorecard instead.'
+      ? 'You can’t submit an interviewer score for yourself.'
       : denyNonParticipant(role);
   },
 );
 
-export const interviewReviewerPolicy = createRolePolicy(
-  'the participants, after the interview ends',
-  (role, { state }) =>
-    role === 'onlooker'
-      ? 'Only participants can review the answers.'
-      : !isInterviewOver(state) && 'This is available after the interview ends.',
+export const interviewTickPolicy = createRolePolicy('the interviewers', (role) =>
+  role === 'observer' ? 'Only the interviewers tick what they hear.' : denyNonParticipant(role),
 );

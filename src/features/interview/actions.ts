@@ -8,14 +8,15 @@ import {
   uniquenessTagArg,
 } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
-import { INTERVIEW_STAGE_IDS } from '../../content/problems/index.ts';
 import { behavioralActionSchemas } from './behavioral/actions.ts';
 
 const interviewArgs = z.object({ interviewId: integerArg });
 export type InterviewIdArgs = z.output<typeof interviewArgs>;
 
-/** `stage` is the stage that the button leaves. Buttons from earlier versions have none. */
-const nextStageArgs = interviewArgs.extend({ stage: z.enum(INTERVIEW_STAGE_IDS).optional() });
+/** `position` is the question that the button leaves. See `getPosition`. Buttons from earlier versions have none. */
+const nextArgs = interviewArgs.extend({ position: z.string().optional() });
+/** A select supplies the positions of the ticked points, and a button none. */
+const assessArgs = interviewArgs.extend({ topic: z.string(), tag: uniquenessTagArg });
 
 const meetingArgs = z.object({ meetingId: integerArg });
 export type MeetingIdArgs = z.output<typeof meetingArgs>;
@@ -26,13 +27,18 @@ const voteArgs = interviewArgs.extend({ levels: z.string().default('') });
 const planArgs = z.object({ timezone: z.string().default('UTC'), problemId: z.string().default('') });
 
 const ownActions = defineActions('mock', {
-  /** `subject` identifies the question, which the form repeats. See `encodeQuestionSubject`. */
-  answer: interviewArgs.extend({ problemId: z.string().default(''), subject: z.string().default('') }),
+  /** `position` identifies the question, which the form repeats. */
+  answer: interviewArgs.extend({ problemId: z.string().default(''), position: z.string().default('') }),
   said: interviewArgs,
-  /** `option` is a letter, or a request such as `unsure`. `questionNumber` keeps an old button from answering a later question. */
-  choose: interviewArgs.extend({
-    questionNumber: integerArg,
-    option: z.string().regex(/^(?:[A-J]|unsure|skip|rephrase|defer)$/),
+  /** Chooses which of the numbers in a message was the estimate. */
+  pick: interviewArgs.extend({ position: z.string(), index: integerArg }),
+  /** The candidate ticks their points with `assess` during the interview, and with `reassess` in its debrief. */
+  assess: assessArgs,
+  reassess: assessArgs,
+  tick: interviewArgs.extend({
+    topic: z.string(),
+    mark: z.enum(['on', 'off']),
+    index: integerArg.optional(),
   }),
   /** The form starts from the stored design if there is one, or else from the problem's starter. */
   draw: interviewArgs.extend({
@@ -45,29 +51,32 @@ const ownActions = defineActions('mock', {
   drawing: interviewArgs,
   /** `draftHash` identifies the draft that the form opened with, if any. */
   drawn: interviewArgs.extend({ draftHash: z.string().optional() }),
-  /** `adopt` submits a translation that was read back, and `correct` withdraws it. */
+  /** `adopt` submits a translation that was read back, `correct` objects to it, and `readback` shows all of it. */
+  readback: interviewArgs.extend({ readbackId: z.string() }),
   adopt: interviewArgs.extend({ readbackId: z.string() }),
   correct: interviewArgs.extend({ readbackId: z.string() }),
   brief: interviewArgs.extend({ view: z.literal('details').optional() }),
-  /** These show in private what a card leaves out: the status with every control, the last design and the fault run. */
+  /** These show in private what a card leaves out: the status with every control, and the last design. */
   more: interviewArgs,
   verdict: interviewArgs,
-  simulation: interviewArgs,
   hint: interviewArgs,
-  next: nextStageArgs,
-  reveal: interviewArgs,
+  next: nextArgs,
   pause: interviewArgs,
   resume: interviewArgs,
   extend: interviewArgs,
   forgive: interviewArgs,
   end: interviewArgs,
-  /** A select supplies the interview as its value instead. */
+  /** Shows the debrief. A select supplies the interview as its value instead. */
   card: interviewArgs.partial(),
-  share: interviewArgs,
   reference: interviewArgs,
-  /** A select supplies the stage as its value. Without one, the first stage with anything to review is shown. */
-  review: interviewArgs,
-  confirm: interviewArgs.extend({ stage: z.enum(INTERVIEW_STAGE_IDS) }),
+  /** A select supplies the topic as its value instead. */
+  review: interviewArgs.extend({ topic: z.string().optional() }),
+  /** `option` answers the question at `index`, provided that it still has this hash. */
+  quiz: interviewArgs.extend({
+    index: integerArg.default(0),
+    questionHash: z.string().optional(),
+    option: integerArg.optional(),
+  }),
   transcript: interviewArgs,
   run: z.object({ scenarioId: z.string(), preset: z.string().optional() }),
   join: interviewArgs.extend({ role: z.enum(['interviewer', 'observer']).default('interviewer') }),
@@ -75,18 +84,16 @@ const ownActions = defineActions('mock', {
   /** `kit` opens the interviewer guide. `guide` and `advance` are its own buttons, and update it in place. */
   kit: interviewArgs,
   guide: interviewArgs.extend({ page: integerArg.default(0), tag: uniquenessTagArg }),
-  advance: nextStageArgs,
+  advance: nextArgs,
   ballot: interviewArgs,
   /** `dimensions` has one digit per rubric dimension that this person scores. */
   levels: interviewArgs.extend({ dimensions: z.string().default('') }),
   leveled: interviewArgs,
   vote: voteArgs,
   voted: voteArgs,
+  /** Posts the votes without those that are missing. */
   debrief: interviewArgs,
   rate: interviewArgs.extend({ stars: starRatingArg }),
-  self: interviewArgs,
-  selfed: interviewArgs,
-  rubric: noArgs,
   /** Works like `solo`. It is for buttons that are already in a public thread, and for those in old messages. */
   again: z.object({ problemId: z.string().optional() }),
 

@@ -1,26 +1,14 @@
-/** The agenda of an interview: its stages, their questions, and how deep they go at each level. */
+/** The agenda that every kind of interviewer follows: six timed sections, each with one or more topics. */
 
-import { MINUTE_MS } from '@quorum/util';
-import { sumBy } from 'es-toolkit/math';
+import { MINUTE_MS, requireDefined } from '@quorum/util';
+import { sortBy, sumBy } from 'es-toolkit';
 import {
-  INTERVIEW_STAGE_IDS,
   type InterviewLevel,
-  type InterviewStageId,
+  listAgendaQuestions,
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-
-export interface InterviewStage {
-  readonly title: string;
-  /** The stages add up to 45 minutes, the length of a system design interview at Amazon. */
-  readonly durationMs: number;
-  /** The stage's share of the score. The weights add up to 100. */
-  readonly scoreWeight: number;
-  /** The number of stock checks at each level. Questions about the candidate's design replace most of the later ones. */
-  readonly checkCount: Readonly<Record<InterviewLevel, number>>;
-  /** The opening question, and the same question in other words. */
-  readonly openingPrompts: readonly [string, string];
-}
+import type { InterviewState } from './interview.ts';
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   3: 'SDE II',
@@ -28,104 +16,95 @@ export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   5: 'Principal',
 };
 
-export const INTERVIEW_STAGES: Readonly<Record<InterviewStageId, InterviewStage>> = {
-  clarify: {
-    title: 'Requirements',
-    durationMs: 5 * MINUTE_MS,
-    scoreWeight: 10,
-    checkCount: { 3: 2, 4: 3, 5: 3 },
-    openingPrompts: [
-      'Before you start designing, what clarifying questions do you have about the requirements?',
-      'Ask me whatever you need to know about the users, the features or the scale.',
-    ],
-  },
-  estimate: {
-    title: 'Capacity estimation',
-    durationMs: 4 * MINUTE_MS,
-    scoreWeight: 15,
-    checkCount: { 3: 3, 4: 3, 5: 3 },
-    openingPrompts: [
-      'Let’s do some back-of-the-envelope estimation. How much traffic and storage do you expect? Walk me through the math.',
-      'Turn those figures into requests per second and bytes stored, and show each step.',
-    ],
-  },
-  api: {
-    title: 'API',
-    durationMs: 2 * MINUTE_MS,
-    scoreWeight: 5,
-    checkCount: { 3: 1, 4: 1, 5: 1 },
-    openingPrompts: [
-      'What does the API look like? Give me the main operations, with their inputs and outputs.',
-      'Which calls does a client make, what does it send, and what does it get back?',
-    ],
-  },
-  data: {
-    title: 'Data model',
-    durationMs: 4 * MINUTE_MS,
-    scoreWeight: 5,
-    checkCount: { 3: 1, 4: 1, 5: 1 },
-    openingPrompts: [
-      'What’s your data model? Describe the main entities, their keys and where you’d store them.',
-      'Which records do you store, how do you look them up, and in what kind of database?',
-    ],
-  },
-  design: {
-    title: 'High-level design',
-    durationMs: 14 * MINUTE_MS,
-    scoreWeight: 25,
-    checkCount: { 3: 2, 4: 3, 5: 3 },
-    openingPrompts: [
-      'Let’s move on to the high-level design. What are the main components, and how does a request flow through them?',
-      'Pick the most important request and follow it from the client to storage and back.',
-    ],
-  },
-  dive: {
-    title: 'Deep dive',
-    durationMs: 8 * MINUTE_MS,
-    scoreWeight: 20,
-    checkCount: { 3: 3, 4: 3, 5: 4 },
-    openingPrompts: [
-      'Let’s dive into the hardest part. What could go wrong in this design even when every machine is healthy?',
-      'Where could concurrent requests, retries or uneven load cause trouble, and what would you do about it?',
-    ],
-  },
-  failure: {
-    title: 'Failure and operations',
-    durationMs: 6 * MINUTE_MS,
-    scoreWeight: 15,
-    checkCount: { 3: 2, 4: 3, 5: 4 },
-    openingPrompts: [
-      'Suppose this is in production and you’re on call. What fails first, and how does your design handle it?',
-      'Pick a component and take it down. What do users see, how do you find out, and how do you recover?',
-    ],
-  },
-  wrap: {
-    title: 'Wrap-up',
-    durationMs: 2 * MINUTE_MS,
-    scoreWeight: 5,
-    checkCount: { 3: 1, 4: 1, 5: 2 },
-    openingPrompts: [
-      'Let’s wrap up. How would you summarize this design and its trade-offs for your team?',
-      'What did you optimize for, what did you give up, and what would you do next?',
-    ],
-  },
+/** The sections add up to 45 minutes. The `interview-method` lesson states the same times. */
+export const SECTIONS = {
+  clarify: { title: 'Requirements', minutes: 5 },
+  estimate: { title: 'Estimation', minutes: 4 },
+  api: { title: 'API', minutes: 3 },
+  design: { title: 'Design', minutes: 13 },
+  dive: { title: 'Deep dives', minutes: 13 },
+  failure: { title: 'Failure and operations', minutes: 7 },
+} as const;
+export type SectionId = keyof typeof SECTIONS;
+
+export const INTERVIEW_DURATION_MS = sumBy(Object.values(SECTIONS), ({ minutes }) => minutes * MINUTE_MS);
+
+/** One question on the agenda. The requirements and the estimates have no pushback and no strong answer. */
+export interface Topic {
+  readonly id: string;
+  readonly section: SectionId;
+  readonly question: string;
+  readonly points: readonly RubricPoint[];
+  readonly pushback?: string;
+  readonly answer?: string;
+}
+
+const OPENING_QUESTIONS = {
+  clarify: 'What would you like to know before you start?',
+  estimate: 'How much traffic and storage do you expect? Walk me through the math.',
 };
+const MAX_POINTS = 4;
+const FURTHER_DEEP_DIVE_COUNT = 2;
 
-export const INTERVIEW_DURATION_MS = sumBy(INTERVIEW_STAGE_IDS, (id) => INTERVIEW_STAGES[id].durationMs);
+/** Returns undefined if the problem has no such topic, as when the id comes from an old button. */
+export function findTopic(problem: Problem, id: string): Topic | undefined {
+  if (id !== 'clarify' && id !== 'estimate') return listAgendaQuestions(problem).find((one) => one.id === id);
+  const points = problem.rubric.points.filter(
+    ({ stage, weight }) => stage === id && weight !== 'misconception',
+  );
+  return { id, section: id, question: OPENING_QUESTIONS[id], points: points.slice(0, MAX_POINTS) };
+}
 
-export const formatStageHeading = (stage: InterviewStageId): string =>
-  `**${INTERVIEW_STAGES[stage].title}** · ${INTERVIEW_STAGES[stage].durationMs / MINUTE_MS} minutes`;
+export const getTopic = (problem: Problem, id: string): Topic =>
+  requireDefined(findTopic(problem, id), `the topic ${id}`);
 
-/** Returns the points that a candidate at this level should make in a stage, the essential ones first. */
-export const listExpectedPoints = (
-  problem: Problem,
-  stage: InterviewStageId,
-  level: InterviewLevel,
-): RubricPoint[] =>
-  problem.rubric.points
-    .filter((point) => point.stage === stage && point.level <= level && point.weight !== 'misconception')
-    .sort((a, b) => Number(b.weight === 'must') - Number(a.weight === 'must'));
+export const listTopicIds = ({ deepDives }: InterviewState): string[] => [
+  'clarify',
+  'estimate',
+  'api',
+  'design',
+  ...deepDives,
+  'failure',
+  'operations',
+];
 
-/** Returns undefined if the point has been removed from the problem since the interview began. */
-export const findRubricPoint = (problem: Problem, id: string): RubricPoint | undefined =>
-  problem.rubric.points.find((point) => point.id === id);
+export function getSectionId({ topic, deepDives }: InterviewState): SectionId {
+  if (deepDives.includes(topic)) return 'dive';
+  return topic === 'operations' ? 'failure' : (topic as SectionId);
+}
+
+/** A deep dive goes by its question. */
+export function getTopicTitle({ id, section, question }: Topic): string {
+  if (section === 'failure') return id === 'failure' ? 'Failures' : 'Operations';
+  return section === 'dive' ? question : SECTIONS[section].title;
+}
+
+/** Returns the ids of the central question and of the further deep dives that `earlier` interviews asked least often. */
+export function chooseDeepDives(problem: Problem, earlier: readonly InterviewState[]): string[] {
+  const ids = Object.keys(problem.rubric.agenda.deepDives);
+  const others = ids.slice(1).map((id) => ({
+    id,
+    askedCount: earlier.filter((one) => one.problem === problem.id && one.discussions[id]).length,
+  }));
+  return [
+    ...ids.slice(0, 1),
+    ...sortBy(others, ['askedCount'])
+      .slice(0, FURTHER_DEEP_DIVE_COUNT)
+      .map(({ id }) => id),
+  ];
+}
+
+/** Lists the gentler hint of every point before the stronger ones. */
+export const listHints = (points: readonly RubricPoint[]): string[] =>
+  [0, 1].flatMap((index) => points.flatMap(({ hints }) => hints?.[index] ?? []));
+
+export const formatPoint = ({ text, alternatives }: RubricPoint): string =>
+  alternatives.length > 0 ? `${text} Also valid: ${alternatives.join(' ')}` : text;
+
+/** Lists the numbers that a candidate should derive, the most basic first. */
+export const listEstimates = ({ rubric }: Problem) =>
+  sortBy(rubric.points, ['level']).flatMap((point) => point.estimates.map((one) => ({ ...one, point })));
+
+/** Returns the model answer's paragraph on what a level is expected to do. The paragraphs are in the levels' order. */
+export const describeExpectations = ({ modelAnswer }: Problem, level: InterviewLevel): string =>
+  modelAnswer['Expectations by level'][0]?.above.match(/^\*\*.*/gm)?.[level - 3] ?? '';

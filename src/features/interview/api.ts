@@ -20,8 +20,6 @@ export interface ProblemSummary {
   readonly peakRate: number;
   /** The number of interviews on this problem that the user has finished. */
   readonly attempts: number;
-  /** The user's best verified score, from 0 to 100. Only solo interviews have one. */
-  readonly bestScore?: number;
   /** The id of the user's unfinished interview, if it is on this problem. */
   readonly activeInterviewId?: number;
 }
@@ -55,8 +53,6 @@ export interface InterviewSummary {
   readonly startedAt: number;
   /** The current stage or, once the interview is over, its result. */
   readonly progress: string;
-  /** The verified score from 0 to 100, which only the candidate receives. */
-  readonly score?: number;
   /** The time that was left when the server responded. It is negative in overtime. A behavioral round has no clock. */
   readonly timeLeftMs?: number;
 }
@@ -78,7 +74,7 @@ export interface InterviewClock {
 }
 
 /**
- * The newest version of the candidate's working copy, which they save through `settings/save-draft`. It is scored only
+ * The newest version of the candidate's working copy, which they save through `settings/save-draft`. It is judged only
  * once they submit it.
  */
 export interface DesignDraft {
@@ -86,19 +82,12 @@ export interface DesignDraft {
   readonly whiteboard?: Whiteboard;
 }
 
-/**
- * What a verdict means in an interview. `sized` is the best result for a problem of which the judge tests only the
- * sizes. `not-judged` means that the judge couldn't decide, so the submission changes nothing.
- */
-export type SubmissionResult = 'accepted' | 'sized' | 'rejected' | 'not-judged';
-
 export interface RoomSubmission {
-  /** The candidate can pass this to `design/submission` and `design/dispute`. A dispute marks the scorecard. */
+  /** The candidate can pass this to `design/submission` and `design/dispute`. A dispute shows in the debrief. */
   readonly id: number;
   readonly text: string;
   readonly verdict: Verdict;
   readonly origin?: 'translated' | 'assistant';
-  readonly result: SubmissionResult;
   readonly isDisputed: boolean;
 }
 
@@ -130,12 +119,10 @@ export interface InterviewRoom {
   readonly starter: string;
   /** Whether the current stage accepts a design. */
   readonly acceptsDesign: boolean;
-  /** True while a design that was submitted waits for the candidate's predictions. */
-  readonly isVerdictHeld?: true;
-  /** The latest submission. A text with mistakes in it is not one. */
+  /** True while a design that was submitted waits for the candidate to answer a question about it. */
+  readonly isVerdictHeld: boolean;
+  /** The latest submission, unless its verdict is held. A text with mistakes in it is not one. */
   readonly submission?: RoomSubmission;
-  /** A sentence that says how many submissions were rejected and what the design can still earn. */
-  readonly submissionNote: string;
 }
 
 export interface BehavioralRoom {
@@ -146,22 +133,20 @@ export interface BehavioralRoom {
   readonly isOver: boolean;
 }
 
-/** What a human interviewer needs in the current stage. The candidate must never receive it. Text is Markdown. */
+/** What a human interviewer needs for one question. The candidate must never receive it. Text is Markdown. */
 export interface InterviewerKit {
-  readonly opening: string;
-  /** The points that seem to have come up, each with a question that verifies it, if it has one. */
-  readonly covered: readonly {
-    readonly text: string;
-    readonly check?: { readonly question: string; readonly answer: string };
-  }[];
-  readonly missing: readonly {
-    readonly text: string;
-    readonly isRequired: boolean;
-    readonly question: string;
-    readonly hints: readonly string[];
-  }[];
-  /** Facts, expected estimates, misconceptions, twists and behavioral questions. It may be empty. */
-  readonly notes: string;
+  readonly topic: string;
+  readonly title: string;
+  /** What to ask, in order. */
+  readonly script: readonly string[];
+  readonly points: readonly { readonly term: string; readonly text: string; readonly isHeard: boolean }[];
+  /** False until an interviewer has ticked a point, or said that they heard none. */
+  readonly isAssessed: boolean;
+  readonly canTick: boolean;
+  /** The strong answer and a hint, or the key facts or calculations. */
+  readonly notes: readonly string[];
+  /** The answers to clarifying questions. */
+  readonly facts: readonly string[];
 }
 
 type NoInput = Record<string, never>;
@@ -198,9 +183,14 @@ export type InterviewApi = {
    */
   'mock/transcribe': { input: { readonly audio: string }; output: { readonly text: string } };
   'mock/kit': { input: InterviewInput; output: InterviewerKit };
+  /** Ticks or unticks the point at `index`. Without one, it records that the interviewer heard no more than is ticked. */
+  'mock/tick': {
+    input: InterviewInput & { readonly topic: string; readonly index?: number; readonly isHeard: boolean };
+    output: InterviewerKit;
+  };
   /**
    * Submits a design to the judge, as chat's form does. `message` says where the interviewer's response went, and
-   * the room then has the verdict. A text with mistakes costs nothing, and `readFlowDesign` finds them in the browser.
+   * the room then has the verdict. A text with mistakes is only saved, and `readFlowDesign` finds them in the browser.
    */
   'mock/submit-design': {
     input: InterviewInput & { readonly text: string };

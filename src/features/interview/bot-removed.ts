@@ -3,11 +3,9 @@
  * can no longer reach them.
  */
 import type { RemovedChannelPredicate } from '../../bot/command.ts';
-import { getProblemCatalog } from '../../content/problems/index.ts';
 import { isInterviewOver } from './interview.ts';
-import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';
-import { markInterviewOver } from './transitions.ts';
+import { endInterview } from './transitions.ts';
 
 const REMOVAL_REASON = 'I was removed from the channel where it was taking place.';
 
@@ -19,13 +17,10 @@ export async function endInterviewsInRemovedChannels(
   for (const { id, channelRef } of await store.interviews.listActive()) {
     if (!isRemoved(channelRef)) continue;
     await store.threads.release(channelRef);
-    await store.interviews.applyUpdate(id, 'removed', ({ state: before, scorecard }) => {
-      if (isInterviewOver(before)) return { state: before, scorecard, lines: [] };
-      const state = markInterviewOver(before, at, 'left').interview;
-      const problem = getProblemCatalog().find(state.problem);
+    await store.interviews.applyUpdate(id, 'removed', ({ state: before }) => {
+      if (isInterviewOver(before)) return { state: before, lines: [] };
       return {
-        state,
-        scorecard: problem && scoreInterview(state, problem),
+        state: endInterview(before, 'left', at).interview,
         lines: [{ speaker: 'interviewer', text: `The interview has ended. ${REMOVAL_REASON}`, at }],
       };
     });

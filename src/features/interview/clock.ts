@@ -1,56 +1,141 @@
-/** Reacts to the passage of time by announcing time limits and ending abandoned interviews. */
+/** An interview's timer. Times named `at`, `since` and `now` are in epoch milliseconds, and nothing reads the system clock. */
 
-import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
-import { say } from './effects.ts';
-import {
-  getInterviewTimeLeft,
-  hasUnhandledBotDowntime,
-  type InterviewState,
-  isInterviewOver,
-} from './interview.ts';
-import { INTERVIEW_STAGES } from './stages.ts';
-import { type InterviewTransition, markInterviewOver } from './transitions.ts';
+import { formatCountWithNoun, InvalidInputError, MINUTE_MS } from '@quorum/util';
+import { INTERVIEW_DURATION_MS, SECTIONS, type SectionId } from './agenda.ts';
 
-/**
- * An interview counts as abandoned once it has run this far over time, or has been paused for `MAX_PAUSE_MS`.
- */
+export type EndReason = 'done' | 'ended' | 'left';
+
+/** Durations are in interview time, which excludes pauses. While it is `waiting`, people are still joining. */
+export type Clock = (
+  | { readonly status: 'waiting' | 'running' | 'paused' }
+  | { readonly status: 'over'; readonly endReason: EndReason }
+) & {
+  /** When the status last changed, and the time that had elapsed by then. */
+  readonly since: number;
+  readonly elapsedMs: number;
+  readonly sectionStartMs: number;
+  readonly sectionEndMs: number;
+  /** The length of the interview, including extensions. */
+  readonly totalMs: number;
+  /** The latest move or once-a-minute tick. A gap means that the bot was offline. */
+  readonly lastSeenAt: number;
+  /** How long the timer ran while the bot was offline, until that is refunded. */
+  readonly downtimeMs: number;
+  /** The limit that has passed and been announced. */
+  readonly announcedLimit: 'none' | 'section' | 'interview';
+};
+
+/** Each extension adds this much time to both the section and the interview. */
+const EXTENSION_MS = 5 * MINUTE_MS;
+/** A longer gap between ticks means that the bot was offline. */
+const DOWNTIME_THRESHOLD_MS = 3 * MINUTE_MS;
+/** An interview is abandoned once it has run this far over time, or has been paused for `MAX_PAUSE_MS`. */
 const OVERTIME_LIMIT_MS = 30 * MINUTE_MS;
 const MAX_PAUSE_MS = 7 * 24 * 60 * MINUTE_MS;
 
-/**
- * Advances an interview to `now`, about once a minute. There are no effects if there is nothing to announce.
- */
-export function applyInterviewTick(interview: InterviewState, now: number): InterviewTransition {
-  const ticked: InterviewState = { ...interview, lastSeenAt: now };
-  if (isInterviewOver(interview)) return { interview, effects: [] };
-  if (interview.clock.status !== 'running')
-    return now - interview.clock.since > MAX_PAUSE_MS
-      ? markInterviewOver(ticked, now, 'left')
-      : { interview: ticked, effects: [] };
-  if (hasUnhandledBotDowntime(interview, now)) {
-    const downtimeMs = now - interview.lastSeenAt;
+export const CLOSING_TEXT = 'That’s the end of the interview. Thank you for your time.';
+
+export const createClock = (status: 'waiting' | 'running', now: number): Clock => ({
+  status,
+  since: now,
+  elapsedMs: 0,
+  sectionStartMs: 0,
+  sectionEndMs: SECTIONS.clarify.minutes * MINUTE_MS,
+  totalMs: INTERVIEW_DURATION_MS,
+  lastSeenAt: now,
+  downtimeMs: 0,
+  announcedLimit: 'none',
+});
+
+export const getElapsedMs = ({ elapsedMs, status, since }: Clock, now: number): number =>
+  elapsedMs + (status === 'running' ? Math.max(0, now - since) : 0);
+
+/** A value is negative once its limit has passed. */
+export function getTimeLeft(clock: Clock, now: number) {
+  const elapsedMs = getElapsedMs(clock, now);
+  return { sectionMs: clock.sectionEndMs - elapsedMs, totalMs: clock.totalMs - elapsedMs };
+}
+
+export const setClockStatus = (clock: Clock, status: 'running' | 'paused', now: number): Clock =>
+  clock.status === status ? clock : { ...clock, status, elapsedMs: getElapsedMs(clock, now), since: now };
+
+export const stopClock = (clock: Clock, endReason: EndReason, now: number): Clock => ({
+  ...clock,
+  status: 'over',
+  endReason,
+  elapsedMs: getElapsedMs(clock, now),
+  since: now,
+});
+
+export function startSection(clock: Clock, section: SectionId, now: number): Clock {
+  const sectionStartMs = getElapsedMs(clock, now);
+  return {
+    ...clock,
+    sectionStartMs,
+    sectionEndMs: sectionStartMs + SECTIONS[section].minutes * MINUTE_MS,
+    announcedLimit: clock.announcedLimit === 'interview' ? 'interview' : 'none',
+  };
+}
+
+export const extendClock = (clock: Clock): Clock => ({
+  ...clock,
+  sectionEndMs: clock.sectionEndMs + EXTENSION_MS,
+  totalMs: clock.totalMs + EXTENSION_MS,
+  announcedLimit: 'none',
+});
+
+/** @throws InvalidInputError if no time was lost. */
+export function refundDowntime(clock: Clock, now: number): Clock {
+  const { downtimeMs, sectionStartMs, sectionEndMs, elapsedMs } = clock;
+  if (downtimeMs === 0) throw new InvalidInputError('There is no lost time to restore.');
+  // A section that began after the downtime shifts by the same amount, so that the refund does not lengthen it.
+  const shiftMs = getElapsedMs(clock, now) - downtimeMs < sectionStartMs ? downtimeMs : 0;
+  return {
+    ...clock,
+    downtimeMs: 0,
+    elapsedMs: elapsedMs - downtimeMs,
+    sectionStartMs: sectionStartMs - shiftMs,
+    sectionEndMs: sectionEndMs - shiftMs,
+    announcedLimit: 'none',
+  };
+}
+
+const wasOffline = ({ status, lastSeenAt }: Clock, now: number): boolean =>
+  status === 'running' && now - lastSeenAt > DOWNTIME_THRESHOLD_MS;
+
+/** The first move after downtime must not hide the gap from the next tick, which offers to refund the time. */
+export const recordActivity = (clock: Clock, now: number): Clock =>
+  wasOffline(clock, now) ? clock : { ...clock, lastSeenAt: now };
+
+/** Advances a clock to `now`, about once a minute. It announces downtime and time limits, and stops if abandoned. */
+export function tickClock(
+  before: Clock,
+  section: SectionId,
+  now: number,
+): { clock: Clock; announcement?: string } {
+  if (before.status === 'over') return { clock: before };
+  const clock = { ...before, lastSeenAt: now };
+  const abandoned = { clock: stopClock(clock, 'left', now), announcement: CLOSING_TEXT };
+  if (clock.status !== 'running') return now - clock.since > MAX_PAUSE_MS ? abandoned : { clock };
+  if (wasOffline(before, now)) {
+    const gapMs = now - before.lastSeenAt;
     return {
-      interview: { ...ticked, downtimeMs: downtimeMs + (interview.downtimeMs ?? 0) },
-      effects: say(
-        `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
-      ),
+      clock: { ...clock, downtimeMs: clock.downtimeMs + gapMs },
+      announcement: `I was offline for ${formatCountWithNoun(Math.round(gapMs / MINUTE_MS), 'minute')} while your timer kept running. You can get that time back.`,
     };
   }
-  const timeLeft = getInterviewTimeLeft(interview, now);
+  const { sectionMs, totalMs } = getTimeLeft(clock, now);
   // The bot's downtime is excluded, so the candidate still gets the full time to come back.
-  if (timeLeft.totalMs + (interview.downtimeMs ?? 0) < -OVERTIME_LIMIT_MS)
-    return markInterviewOver(ticked, now, 'left');
-  if (timeLeft.totalMs <= 0 && interview.announcedTimeLimit !== 'all')
+  if (totalMs + clock.downtimeMs < -OVERTIME_LIMIT_MS) return abandoned;
+  if (totalMs <= 0 && clock.announcedLimit !== 'interview')
     return {
-      interview: { ...ticked, announcedTimeLimit: 'all' },
-      effects: say('Time is up. Finish your thought and end the interview, or add five more minutes.'),
+      clock: { ...clock, announcedLimit: 'interview' },
+      announcement: 'Time is up. Finish your thought and end the interview, or add five more minutes.',
     };
-  if (timeLeft.stageMs <= 0 && timeLeft.totalMs > 0 && interview.announcedTimeLimit !== interview.stage)
+  if (sectionMs <= 0 && clock.announcedLimit === 'none')
     return {
-      interview: { ...ticked, announcedTimeLimit: interview.stage },
-      effects: say(
-        `Time is up for **${INTERVIEW_STAGES[interview.stage].title}**. Move on to the next section, or add five more minutes.`,
-      ),
+      clock: { ...clock, announcedLimit: 'section' },
+      announcement: `Time is up for **${SECTIONS[section].title}**. Finish your thought, or add five more minutes.`,
     };
-  return { interview: ticked, effects: [] };
+  return { clock };
 }

@@ -1,25 +1,21 @@
 /**
- * Mock system design interviews (`/mock`), led by the bot, a partner or a panel.
+ * Mock system design interviews (`/mock`), led by Quorum, a language model or people.
  *
  * Reading order:
- * 1. `interview.ts` is the state of a running interview, and `stages.ts` is its agenda. The problems come from
- *    `src/content/problems`.
- * 2. `reading/` finds rubric points, clarifying questions and estimates in a message.
- * 3. `state-machine.ts` applies a move, and is pure. `conversation/` chooses the reply and the next question,
- *    `transitions.ts` moves between stages, and `tick.ts` reacts to the clock. They return the effects in `effects.ts`.
- * 4. `turn.ts` applies one move, stores it and performs its effects. `timekeeper.ts` calls time,
- *    and `thread.ts` checks what the bot can hear.
- * 5. `design/` takes the candidate's design to the judge and gets the questions about it, and `fault-run.ts` injects a
- *    fault into a protocol. `submissions.ts` has the rules for what a design earns, and `retakes.ts` for what a retake asks.
- * 6. `rubric.ts` and `score.ts` turn verified results into a scorecard, which `scorecard/` draws. `scope.ts` says what it covers.
- * 7. `participants.ts` and `kit.ts` cover pairs and panels, and `card/` shows them. `access.ts` says who may do what,
- *    and `scheduling/` arranges meetings.
- * 8. `commands/` is the chat interface, and `store/` holds interviews and meetings. `commands/endpoints/` serves
- *    the web app's problem pages and interview room, as declared in `api.ts`.
- * 9. `behavioral/` is the Leadership Principles round, which has its own state machine. Start with `round.ts`.
- * 10. `interviewer/` lets a language model or an MCP assistant conduct a solo interview. Start with `actions.ts`.
+ * 1. `agenda.ts` is what every interviewer asks, and `interview.ts` is the state of an interview, with `clock.ts`.
+ * 2. `state-machine.ts` applies a person's move, and `transitions.ts` goes along the agenda. Both are pure, and return
+ *    the effects in `effects.ts`. `turn.ts` saves them, and `timekeeper.ts` calls time.
+ * 3. There are three kinds of interviewer. `conversation/` is Quorum's own turn, for which `reading/` finds clarifying
+ *    questions and estimates. `interviewer/` is a model's. `kit.ts` guides a person.
+ * 4. `design/` takes a written design to the judge, and turns a counterexample into a question.
+ * 5. `debrief/` is the private result. `participants.ts` and `votes/` are a panel's public one.
+ * 6. `card/` shows a team its interview, `access.ts` says who may do what, and `scheduling/` arranges meetings.
+ * 7. `commands/` is the chat interface, and `store/` holds interviews and meetings. `commands/endpoints/` serves
+ *    MCP and the web app, as declared in `api.ts`.
+ * 8. `behavioral/` is the Leadership Principles round, which has its own state machine. Start with `round.ts`.
  */
 
+export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './agenda.ts';
 export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
 export { listFullStories } from './behavioral/full-stories.ts';
 export {
@@ -28,8 +24,6 @@ export {
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
-export { computeScoreCoverage, loadInterviewScope } from './scope.ts';
-export { getVerifiedScore } from './score.ts';
+export { isCompletedInterview } from './interview.ts';
 export type { InterviewServices } from './services.ts';
-export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './stages.ts';
 export type { InterviewRecord } from './store/interviews.ts';

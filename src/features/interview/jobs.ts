@@ -1,33 +1,50 @@
+/** The work that leaves the main thread. `worker.ts` implements it. */
+import type { Brief, NotationError } from '@quorum/judge/notation';
+import type { Probe } from '@quorum/judge/probes';
 import type { ExpectedEstimate } from '../../content/problems/index.ts';
 import { defineRenderJob } from '../../infra/render/jobs.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { SectionId } from './agenda.ts';
+import type { Transition } from './effects.ts';
 import type { InterviewState } from './interview.ts';
 import type { EstimateAnswer } from './reading/estimates.ts';
-import type { ScorecardView } from './scorecard/view.ts';
-import type { InterviewMove } from './state-machine.ts';
-import type { InterviewTransition } from './transitions.ts';
+import type { MessageReading } from './reading/index.ts';
+import type { TextVectors } from './reading/similarity.ts';
+import type { VotesView } from './votes/view.ts';
 
-/** Renders the scorecard of a mock interview. */
-export const scorecardRenderJob = defineRenderJob<ScorecardView>('scorecard');
+type ProblemJob<Input, Output> = WorkerJobDescriptor<Readonly<Input & { problemId: string }>, Output>;
 
-/** Runs `applyInterviewMove`, which reads the estimates and choices in a candidate's messages. */
-export const applyMoveJob: WorkerJobDescriptor<
-  {
-    readonly state: InterviewState;
-    readonly problemId: string;
-    readonly move: InterviewMove;
-    readonly now: number;
-  },
-  InterviewTransition
-> = { name: 'interview-move', skipsCache: true };
+export const votesRenderJob = defineRenderJob<VotesView>('votes');
+
+/** Lists the texts whose vectors `readMessageJob` needs in order to match by meaning. */
+export const listTextsToEmbedJob: ProblemJob<{ message: string; stage: SectionId }, readonly string[]> = {
+  name: 'interview-texts',
+  skipsCache: true,
+};
+
+export const readMessageJob: ProblemJob<
+  { message: string; stage: SectionId; assumptions: string; vectors?: TextVectors },
+  MessageReading
+> = { name: 'interview-read', skipsCache: true };
+
+/** Runs `respond`. */
+export const respondJob: ProblemJob<{ state: InterviewState; now: number }, Transition> = {
+  name: 'interview-respond',
+  skipsCache: true,
+};
 
 /** Checks the figure in a candidate's words. The result is undefined if they contain none. */
-export const checkEstimateJob: WorkerJobDescriptor<
-  {
-    readonly problemId: string;
-    readonly quote: string;
-    readonly estimate: ExpectedEstimate;
-    readonly assumptions: string | undefined;
-  },
+export const checkEstimateJob: ProblemJob<
+  { quote: string; estimate: ExpectedEstimate; assumptions: string },
   EstimateAnswer | undefined
 > = { name: 'interview-estimate', skipsCache: true };
+
+/** Reads a design's text, without running any of the judge's tests. */
+export const findMistakesJob: WorkerJobDescriptor<
+  { readonly brief: Brief; readonly text: string },
+  readonly NotationError[]
+> = { name: 'interview-find-mistakes', skipsCache: true };
+
+/** Runs `probeDesign`. If time runs out, it returns the probes that are complete. */
+export const probeDesignJob: ProblemJob<{ followUp: number; text: string; seed: number }, readonly Probe[]> =
+  { name: 'interview-probe-design' };

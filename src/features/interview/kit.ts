@@ -1,46 +1,121 @@
-/** Collects the questions, answers and hints that a human interviewer needs, for chat and for the interview room. */
+/** The private guide, with which someone who has never seen the problem can lead the interview. */
 
-import type { Problem } from '../../content/problems/index.ts';
+import { capitalize } from '@quorum/util';
+import { chunk } from 'es-toolkit';
+import { fitButtonLabel } from '../../bot/links.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
+import { buildJudgeText } from '../design/index.ts';
+import { findOwnParticipant, requireInterviewProblem } from './access.ts';
+import { mockInterviewActions } from './actions.ts';
+import { formatPoint, getTopic, listEstimates, listHints, listTopicIds, SECTIONS } from './agenda.ts';
 import type { InterviewerKit } from './api.ts';
-import { listMissingPoints } from './conversation/next-question.ts';
-import type { InterviewState } from './interview.ts';
-import { INTERVIEW_STAGES, listExpectedPoints } from './stages.ts';
+import { formatList, listFactAnswers } from './conversation/facts.ts';
+import { findLatestSubmission, isVerdictHeld } from './design/task.ts';
+import { getDiscussion, isInterviewOver } from './interview.ts';
+import type { InterviewContext } from './services.ts';
+import type { InterviewRecord } from './store/interviews.ts';
+import { createNextButton, formatInterviewTimeLeft } from './views/interview.ts';
 
-/** Returns the kit for the current stage. Callers must check `interviewerKitPolicy` first. */
-export function buildInterviewerKit(state: InterviewState, problem: Problem): InterviewerKit {
-  const missingIds = listMissingPoints(state, problem).map(({ id }) => id);
-  const points = listExpectedPoints(problem, state.stage, state.level);
+/** This many facts fit in one Discord message. */
+const FACTS_PER_PAGE = 15;
+
+/** Returns the guide to a topic, by default the current one. Callers must check `interviewerKitPolicy` first. */
+export async function buildInterviewerKit(
+  record: InterviewRecord,
+  context: InterviewContext,
+  topic = record.state.topic,
+): Promise<InterviewerKit> {
+  const { state } = record;
+  const problem = requireInterviewProblem(record);
+  const { section, question, points, pushback, answer } = getTopic(problem, topic);
+  const { assessment } = getDiscussion(state, topic);
+  // The candidate's own ticks are private.
+  const heardIds = assessment?.assessor === 'peer' ? assessment.made : undefined;
+  const held = isVerdictHeld(state) && (await findLatestSubmission(record, context));
+  const ids = listTopicIds(state);
+  const keyFacts = new Set(['features', ...points.flatMap(({ facts }) => facts)]);
+  const [hint] = listHints(points);
+  const role = (await findOwnParticipant(record.id, context))?.role;
   return {
-    opening: INTERVIEW_STAGES[state.stage].openingPrompts[0],
-    covered: points
-      .filter(({ id }) => !missingIds.includes(id))
-      .map(({ text, check }) => ({
-        text,
-        ...(check && { check: { question: check.question, answer: check.correct } }),
-      })),
-    missing: points
-      .filter(({ id }) => missingIds.includes(id))
-      .map(({ text, weight, followUp, hints = [] }) => ({
-        text,
-        isRequired: weight === 'must',
-        question: followUp?.[0] ?? '',
-        hints,
-      })),
-    notes: formatNotes(state, problem),
+    topic,
+    title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title} (${ids.indexOf(topic) + 1} of ${ids.length})`,
+    script: [
+      held && `**First ask the judge’s question in the thread.** Its answer is: ${held.verdict.headline}`,
+      `**Ask:** ${question}`,
+      pushback && `**Then push back:** ${pushback}`,
+    ].flatMap((line) => line || []),
+    points: points.map((point) => ({
+      term: capitalize(point.term),
+      text: formatPoint(point),
+      isHeard: heardIds?.includes(point.id) ?? false,
+    })),
+    isAssessed: heardIds !== undefined,
+    canTick: role !== 'observer' && state.clock.status !== 'waiting' && topic in state.discussions,
+    notes: [
+      topic === 'clarify' &&
+        `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listFactAnswers(problem, [...keyFacts]))}`,
+      topic === 'estimate' &&
+        `**The math:**\n${formatList(listEstimates(problem).map(({ calculation }) => calculation))}`,
+      answer && `**A strong answer:** ${answer}`,
+      hint && `**If they’re stuck:** ${hint}`,
+    ].flatMap((note) => note || []),
+    facts: problem.factSheet.facts.map(
+      ({ id, answer }) => `**${capitalize(id.replaceAll('-', ' '))}:** ${answer}`,
+    ),
   };
 }
 
-function formatNotes({ stage }: InterviewState, { rubric, factSheet }: Problem): string {
-  const points = rubric.points.filter((point) => point.stage === stage);
+/** Builds the guide as one private message. Page 0 is the question, and the others list the facts. */
+export async function buildInterviewerGuide(
+  record: InterviewRecord,
+  context: InterviewContext,
+  { page = 0, topic = record.state.topic } = {},
+): Promise<MessageBlock[]> {
+  const { id: interviewId, state } = record;
+  const { title, script, points, notes, facts, isAssessed, canTick } = await buildInterviewerKit(
+    record,
+    context,
+    topic,
+  );
+  const createPageButton = (target: number, label: string): Button => ({
+    action: mockInterviewActions.guide.id({ interviewId, page: target }),
+    label,
+  });
+  const [shownFacts, moreFacts] = page > 0 ? chunk(facts, FACTS_PER_PAGE).slice(page - 1) : [];
+  if (shownFacts)
+    return [
+      text(formatList(shownFacts)),
+      footnote('If the answer isn’t here, ask the candidate to state an assumption.'),
+      buttons(
+        createPageButton(0, 'Back to the question'),
+        ...(moreFacts ? [createPageButton(page + 1, 'More facts')] : []),
+      ),
+    ];
+  const { tick } = mockInterviewActions;
+  const ticks = [
+    ...points.map(({ term, isHeard }, index) => ({
+      action: tick.id({ interviewId, topic, mark: isHeard ? 'off' : 'on', index }),
+      label: fitButtonLabel(`${isHeard ? '✓' : '○'} ${index + 1}. ${term}`),
+    })),
+    ...(isAssessed ? [] : [{ action: tick.id({ interviewId, topic, mark: 'off' }), label: 'None of these' }]),
+  ];
+  const canAdvance = canTick && topic === state.topic && !isInterviewOver(state);
   return [
-    ...(stage === 'clarify' ? ['**If asked**', ...factSheet.facts.map(({ answer }) => `- ${answer}`)] : []),
-    ...points.flatMap(({ estimates }) =>
-      estimates.map(({ name, calculation }) => `**Expected ${name}:** ${calculation}`),
+    heading(title),
+    ...script.map(buildJudgeText),
+    ...notes.map(text),
+    text(
+      [
+        `**${canTick ? 'Tick what you hear' : 'Listen for'}**`,
+        ...points.map((point, index) => `${index + 1}. ${point.text}`),
+      ].join('\n'),
     ),
-    ...points.flatMap(({ weight, text: belief }) =>
-      weight === 'misconception' ? `**Common misconception:** ${belief}` : [],
+    ...(canTick ? [buttons(...ticks)] : []),
+    footnote(formatInterviewTimeLeft(state, context.now())),
+    buttons(
+      ...(canAdvance ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
+      createPageButton(1, 'All facts'),
+      createPageButton(0, 'Current question'),
     ),
-    ...(stage === 'dive' ? rubric.twists.map((twist) => `**Requirement change:** ${twist}`) : []),
-    ...(stage === 'wrap' ? rubric.principles.map(({ name, question }) => `**${name}:** ${question}`) : []),
-  ].join('\n');
+  ];
 }

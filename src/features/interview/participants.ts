@@ -1,6 +1,6 @@
 /**
  * The roles and ballots in an interview conducted by people. The bot keeps time and shows each interviewer
- * what is still missing, but it asks no questions and casts no vote.
+ * what to ask, but it asks no questions and casts no vote.
  */
 
 import { getElementOrThrow } from '@quorum/util';
@@ -103,7 +103,7 @@ export function assignInterviewRoles(
 const VOTING_PERIOD_MS = 15 * 60_000;
 
 /**
- * Returns the time from which the debrief may be shown without the missing votes, in epoch milliseconds. It
+ * Returns the time from which the votes may be shown without the missing ones, in epoch milliseconds. It
  * counts from the first interviewer's vote, because that is when the deadline is announced.
  */
 export const getVotingDeadline = (participants: readonly InterviewParticipant[]): number =>

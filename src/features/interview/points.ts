@@ -1,6 +1,6 @@
 /**
  * Decides what an interview earns. The bot can't hear a voice call, and friends grade each other, so points follow the
- * time spent and never what a score or a vote says.
+ * time spent and never what an assessment or a vote says.
  */
 
 import { MINUTE_MS } from '@quorum/util';
@@ -9,9 +9,10 @@ import { canSender } from '../../bot/assistant-policy.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { INTERVIEW_POINTS, recordAchievement, recordPractice } from '../practice/index.ts';
 import type { BehavioralRoundInput } from './behavioral/state-machine.ts';
-import { type InterviewState, isPractice } from './interview.ts';
+import { recordDeepDiveResults } from './debrief/results.ts';
+import { type InterviewState, isTeamInterview } from './interview.ts';
 import type { InterviewParticipant } from './participants.ts';
-import type { InterviewContext } from './services.ts';
+import type { InterviewContext, InterviewServices } from './services.ts';
 import type { InterviewMove } from './state-machine.ts';
 import type { BehavioralRound } from './store/behavioral-rounds.ts';
 import type { InterviewRecord, InterviewRepository } from './store/interviews.ts';
@@ -23,25 +24,19 @@ const { perMinute, minMinutes, maxMinutes } = INTERVIEW_POINTS;
 const SOLO_MINUTES = { message: 3, design: 10 };
 /** How many of the latest interviews and answers are searched for a repeat or an overlap. */
 const HISTORY_LENGTH = 200;
-const WORK_MOVES: readonly InterviewMove['type'][] = [
-  'answer',
-  'partial-answer',
-  'interviewer-message',
-  'enter-design',
-];
+const WORK_MOVES: readonly InterviewMove['type'][] = ['message', 'interviewer-message', 'enter-design'];
 
 /** Returns the minutes that count, which are 0 for an interview that is unfinished or too short. */
-function countActiveMinutes({
-  clock,
-  stageStartMs,
-  format,
-  messageCount,
-  submissions,
-}: InterviewState): number {
+function countActiveMinutes(interview: InterviewState): number {
+  const {
+    clock,
+    messageCount,
+    design: { submissions },
+  } = interview;
   if (clock.status !== 'over') return 0;
   // The start of its last section is the last sign that anyone was in an abandoned interview.
-  const elapsedMs = clock.endReason === 'left' ? stageStartMs : clock.elapsedMs;
-  const vouched = format
+  const elapsedMs = clock.endReason === 'left' ? clock.sectionStartMs : clock.elapsedMs;
+  const vouched = isTeamInterview(interview)
     ? maxMinutes
     : messageCount * SOLO_MINUTES.message + submissions.length * SOLO_MINUTES.design;
   const minutes = Math.min(Math.floor(elapsedMs / MINUTE_MS), vouched, maxMinutes);
@@ -79,14 +74,15 @@ function listEarners(
   participants: readonly InterviewParticipant[],
 ): number[] {
   const voters = participants.flatMap((one) => (one.ballot && one.role !== 'observer' ? one.learner : []));
-  return state.format && voters.length === 0 ? [] : [learner, ...voters];
+  return isTeamInterview(state) && voters.length === 0 ? [] : [learner, ...voters];
 }
 
 /** Lists those who have already been through this problem with this candidate. Solo and team interviews count apart. */
 async function listRepeaters({ id, learner, state }: InterviewRecord, store: Store): Promise<number[]> {
   const repeaters: number[] = [];
   for (const other of await store.interviews.listByLearner(learner, HISTORY_LENGTH)) {
-    const isSame = other.state.problem === state.problem && !other.state.format === !state.format;
+    const isSame =
+      other.state.problem === state.problem && isTeamInterview(other.state) === isTeamInterview(state);
     if (other.id === id || !isSame || countActiveMinutes(other.state) === 0) continue;
     repeaters.push(...listEarners(other, await store.interviews.listParticipants(other.id)));
   }
@@ -114,9 +110,9 @@ async function countUnpaidMinutes(
 export async function creditIfOver(record: InterviewRecord, store: Store): Promise<void> {
   const { state, channelRef } = record;
   const minutes = countActiveMinutes(state);
-  if (state.clock.status !== 'over' || minutes === 0 || isPractice(state)) return;
+  if (state.clock.status !== 'over' || minutes === 0 || state.interviewer.kind === 'assistant') return;
   // An abandoned interview can be closed days later, on a day when nobody practiced.
-  const at = state.clock.endReason === 'left' ? record.at + state.stageStartMs : state.clock.since;
+  const at = state.clock.endReason === 'left' ? record.at + state.clock.sectionStartMs : state.clock.since;
   const repeaters = await listRepeaters(record, store);
   const participants = await store.interviews.listParticipants(record.id);
   const earners = listEarners(record, participants);
@@ -142,20 +138,23 @@ export async function creditInterviewMove(
   if (WORK_MOVES.includes(type)) {
     await recordPractice(context, now());
     // An award of nothing takes the place of the one that the member would get at the end.
-    if (!canSender('compete', context) && !isPractice(record.state))
+    if (!canSender('compete', context) && record.state.interviewer.kind !== 'assistant')
       await award(record, learner, 0, now(), store);
   }
   await creditIfOver(record, store);
+  await recordDeepDiveResults(record, context);
 }
 
 /** Applies an update that no member made, and credits the interview in the same transaction if that ended it. */
 export const applyUpdateAndCredit = (
-  store: Store,
+  services: InterviewServices,
   ...update: Parameters<InterviewRepository['applyUpdate']>
 ) =>
-  store.transaction(async () => {
-    const result = await store.interviews.applyUpdate(...update);
-    if (result) await creditIfOver(result.record, store);
+  services.store.transaction(async () => {
+    const result = await services.store.interviews.applyUpdate(...update);
+    if (!result) return undefined;
+    await creditIfOver(result.record, services.store);
+    await recordDeepDiveResults(result.record, services);
     return result;
   });
 

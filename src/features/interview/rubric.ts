@@ -1,20 +1,16 @@
 /**
- * The published interview rubric. It has five dimensions with levels from 1 to 4, and level 0 means that too
- * little was said.
+ * The competencies on a ballot, each with levels from 1 to 4. Level 0 means that nobody rated it.
  */
 
 import { getElementOrThrow } from '@quorum/util';
-import type { InterviewStageId } from '../../content/problems/index.ts';
 
 export type RubricLevel = 0 | 1 | 2 | 3 | 4;
 
 export interface RubricDimension {
   readonly name: string;
-  /** The stages that count toward this dimension. */
-  readonly stages: readonly InterviewStageId[];
   /** Descriptions of levels 1 to 4. */
   readonly anchors: readonly [string, string, string, string];
-  /** Descriptions of at most 40 characters, for the scorecard image. */
+  /** Descriptions of at most 40 characters, for the image of the votes. */
   readonly shortAnchors: readonly [string, string, string, string];
 }
 
@@ -23,7 +19,6 @@ export const RUBRIC_LEVEL_NAMES = ['Not assessed', 'Weak', 'Mixed', 'Solid', 'St
 export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
   {
     name: 'Requirements',
-    stages: ['clarify'],
     anchors: [
       'Started designing without clarifying the users or the scale.',
       'Asked useful questions but missed the requirements that drive the design.',
@@ -39,7 +34,6 @@ export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
   },
   {
     name: 'Estimation',
-    stages: ['estimate'],
     anchors: [
       'Made no estimates, or none that informed the design.',
       'Estimated the load but ignored the peak or the implications for the design.',
@@ -55,7 +49,6 @@ export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
   },
   {
     name: 'Design',
-    stages: ['api', 'data', 'design'],
     anchors: [
       'Listed technologies without explaining how a request flows through the system.',
       'Proposed a generic architecture that does not address the core challenge.',
@@ -71,7 +64,6 @@ export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
   },
   {
     name: 'Depth',
-    stages: ['dive', 'wrap'],
     anchors: [
       'Did not address race conditions or other edge cases.',
       'Identified the problem but proposed an incomplete solution.',
@@ -87,7 +79,6 @@ export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
   },
   {
     name: 'Failure and operations',
-    stages: ['failure'],
     anchors: [
       'Assumed that the cloud provider or a restart would handle failures.',
       'Added redundancy but did not explain what happens during a failover.',
@@ -102,30 +93,6 @@ export const RUBRIC_DIMENSIONS: readonly RubricDimension[] = [
     ],
   },
 ];
-
-/** Each pair is the minimum share of a dimension's credit and the level that it earns. */
-export const DIMENSION_RATING_THRESHOLDS: readonly [number, RubricLevel][] = [
-  [0.85, 4],
-  [0.6, 3],
-  [0.3, 2],
-  [0, 1],
-];
-/** The share of a check's credit that remains after 0 to 3 hints. */
-export const CREDIT_BY_HINT_COUNT = [1, 0.75, 0.5, 0.25] as const;
-/** With four options, this deduction for a wrong answer makes guessing worth nothing on average. */
-export const WRONG_ANSWER_PENALTY = 1 / 3;
-/** The candidate's design counts as much as this many checks. */
-export const DESIGN_WEIGHT = 2;
-/** Each rejected submission costs this share of a design's credit, but a repaired design keeps at least the minimum. */
-export const REJECTION_PENALTY = 0.2;
-export const MIN_REPAIRED_CREDIT = 0.4;
-/** Returns the share (0 to 1) of the credit that a design earns by passing after this many rejections. */
-export const getDesignCredit = (rejections = 0): number =>
-  Math.max(MIN_REPAIRED_CREDIT, 1 - REJECTION_PENALTY * rejections);
-/** Points that a person or a language model vouches for can close at most this share of the gap to 100. */
-export const MAX_UNVERIFIED_SHARE = 0.5;
-/** A language model's finding that a point was contradicted deducts this much from its version of the score. */
-export const CONTRADICTION_PENALTY = 3;
 
 export const formatRubricDimensionNames = (dimensions: readonly number[]): string =>
   dimensions.map((i) => getElementOrThrow(RUBRIC_DIMENSIONS, i).name).join(', ');

@@ -1,4 +1,3 @@
-import type { Verdict } from '@quorum/judge/verdict';
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { TimezoneStore } from '../../bot/timezone-prompt.ts';
@@ -20,7 +19,7 @@ import type { DesignRepository, DesignServices, DesignSubmissionRepository } fro
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
-import type { InterviewRepository, TranscriptLine } from './store/interviews.ts';
+import type { InterviewRepository } from './store/interviews.ts';
 import type { MeetingRepository } from './store/meetings.ts';
 import type { PartnerRepository } from './store/partners.ts';
 
@@ -65,8 +64,4 @@ export interface InterviewServices {
 }
 
 /** What this feature's handlers receive: the request and the services. */
-export type InterviewContext = RequestContext &
-  InterviewServices & {
-    /** What will be saved together with the move that is being computed, and so can't be read from the store yet. */
-    readonly unsaved?: { readonly lines: readonly TranscriptLine[]; readonly verdict?: Verdict };
-  };
+export type InterviewContext = RequestContext & InterviewServices;

@@ -5,15 +5,16 @@ import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { reply, text } from '../../chat/index.ts';
 import { getProblemCatalog } from '../../content/problems/index.ts';
+import { getSectionId } from './agenda.ts';
 import { createInterviewCardSource } from './card/interview-card.ts';
 import { syncCard } from './card/live-card.ts';
-import { isInterviewOver } from './interview.ts';
+import { tickClock } from './clock.ts';
+import { say } from './effects.ts';
+import { isInterviewOver, isTeamInterview } from './interview.ts';
 import { applyUpdateAndCredit } from './points.ts';
-import { scoreInterview } from './score.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
 import { type InterviewRecord, toReplyLines } from './store/interviews.ts';
-import { applyInterviewTick } from './tick.ts';
 import { buildInterviewControls, buildInterviewEndBlocks, buildTimeAlertButtons } from './views/interview.ts';
 
 export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
@@ -36,21 +37,16 @@ async function tickInterview(
 ): Promise<void> {
   const { store, outbox, now } = services;
   const at = now();
-  const updated = await applyUpdateAndCredit(store, id, `minute ${at}`, ({ state }) => {
-    const { interview, effects } = applyInterviewTick(state, at);
-    const problem = getProblemCatalog().find(state.problem);
-    return {
-      state: interview,
-      ...(isInterviewOver(interview) && problem && { scorecard: scoreInterview(interview, problem) }),
-      lines: toReplyLines(effects, at),
-    };
+  const updated = await applyUpdateAndCredit(services, id, `minute ${at}`, ({ state }) => {
+    const { clock, announcement = '' } = tickClock(state.clock, getSectionId(state), at);
+    return { state: { ...state, clock }, lines: toReplyLines(say(announcement), at) };
   });
   const replyText = updated?.lines[0]?.text;
   if (!updated) return;
   const { record } = updated;
   if (isInterviewOver(record.state)) await store.threads.release(channelRef);
   const platformOutbox = outbox(channelRef.platform);
-  if (record.state.format) {
+  if (isTeamInterview(record.state)) {
     if (replyText === undefined && record.state.clock.status !== 'running') return;
     // This also repairs a card after a failed post, and gives one to an interview that an earlier version started.
     const unposted = await syncCard(createInterviewCardSource(id, services), services);
@@ -61,7 +57,7 @@ async function tickInterview(
   }
   if (replyText === undefined) return;
   const announcement = isInterviewOver(record.state)
-    ? reply(...buildInterviewEndBlocks(record, replyText))
+    ? reply(text(replyText), ...buildInterviewEndBlocks(id))
     : reply(text(replyText), buildTimeAlertButtons(record));
   await platformOutbox?.post(channelRef, announcement).catch(async (error: unknown) => {
     const blockedReason = await platformOutbox.checkCanPost(channelRef);
@@ -107,12 +103,12 @@ async function pauseUnreachableInterview(
     user,
     reply(
       text(
-        `I can no longer use the thread for your *${problem.title}* interview. ${reason} The interview is paused.${state.format ? '' : ' Reply here or press Resume to pick up where you left off.'}`,
+        `I can no longer use the thread for your *${problem.title}* interview. ${reason} The interview is paused.${isTeamInterview(state) ? '' : ' Reply here or press Resume to pick up where you left off.'}`,
       ),
       buildInterviewControls(paused.record, problem),
     ),
   );
-  if (!posted || state.format) return;
+  if (!posted || isTeamInterview(state)) return;
   await store.threads.assign(posted.channelRef, { command: 'mock', subject: String(id), learner, at });
   await store.interviews.setChannel(id, posted.channelRef);
 }

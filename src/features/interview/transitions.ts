@@ -1,220 +1,166 @@
-/** Moves an interview to its next stage or its end, and words what the interviewer says at that point. */
+/** Moves an interview along its agenda, and words what is being asked. */
 
-import { INTERVIEW_STAGE_IDS, type InterviewStageId, type Problem } from '../../content/problems/index.ts';
-import { chooseNextQuestion, listMissingPoints } from './conversation/next-question.ts';
-import { formatOpenQuestion, getPrincipleQuestion, openQuestion } from './conversation/questions.ts';
-import { type InterviewEffect, say } from './effects.ts';
-import { getInterviewElapsedMs, type InterviewState, type OpenInterviewQuestion } from './interview.ts';
-import { INTERVIEW_STAGES } from './stages.ts';
-import { getBriefStage, hasDesignTask, hasPassedDesign } from './submissions.ts';
+import { getElementOrThrow } from '@quorum/util';
+import type { Problem } from '../../content/problems/index.ts';
+import { listJudgedProblemIds } from '../../content/problems/judged.ts';
+import { getSectionId, getTopic, listEstimates, listTopicIds, SECTIONS } from './agenda.ts';
+import { CLOSING_TEXT, type EndReason, getTimeLeft, startSection, stopClock } from './clock.ts';
+import { formatGivens } from './conversation/facts.ts';
+import { prependEffects, say, type Transition } from './effects.ts';
+import {
+  getDiscussion,
+  type InterviewState,
+  isInterviewOver,
+  isTeamInterview,
+  type Step,
+  setAwaiting,
+  updateDiscussion,
+} from './interview.ts';
 
-export interface InterviewTransition {
-  readonly interview: InterviewState;
-  /** What the caller should say, show and do, in order. */
-  readonly effects: readonly InterviewEffect[];
-}
+/** The central question and one more deep dive are asked however long they take. */
+const MIN_DEEP_DIVES = 2;
 
-/** Applies a second step to the result of a first one, and joins their effects. */
-export function continueWith(
-  first: InterviewTransition,
-  getNext: (interview: InterviewState) => InterviewTransition,
-): InterviewTransition {
-  const { interview, effects } = getNext(first.interview);
-  return { interview, effects: [...first.effects, ...effects] };
-}
+const DESIGN_OFFER =
+  '*Words are enough. If you’d like the judge to test your design, you can also write it down, now or later.*';
 
-/** Opens a question and words it. */
-export function askQuestion(
-  before: InterviewState,
-  problem: Problem,
-  question: OpenInterviewQuestion,
-): InterviewTransition {
-  const interview = openQuestion(before, question);
-  // Without this, a right answer to a stock check could be taken for approval of the candidate's own idea.
-  const isFirstCheck = question.kind === 'check' && before.openQuestion?.kind !== 'check';
-  const leadIn = isFirstCheck ? 'Here is a general question, apart from your own design.\n' : '';
-  return { interview, effects: say(`${leadIn}${formatOpenQuestion(interview, problem)}`) };
-}
+export const hasDesignTask = ({ id }: Problem): boolean => listJudgedProblemIds().includes(id);
 
-/** Ends the predictions, and has the design judged. */
-export const releaseVerdict = (interview: InterviewState): InterviewTransition => ({
-  interview: { ...openQuestion(interview, { kind: 'design' }), isVerdictHeld: undefined },
-  effects: [...say('Now let’s see what the judge says.'), { type: 'judge-design' }],
-});
+/** The judge's brief lists our requirements and operations, so it waits until the candidate has proposed theirs. */
+export const isBriefRevealed = ({ topic }: InterviewState, problem: Problem): boolean =>
+  hasDesignTask(problem) && !['clarify', 'estimate', 'api'].includes(topic);
 
-/**
- * Leaves the current stage. Deferred questions come before the wrap-up, and after it the bot asks one
- * behavioral question and ends the interview.
- */
-export function advanceStage(interview: InterviewState, problem: Problem, now: number): InterviewTransition {
-  if (isFaultRunHidden(interview))
-    return continueWith(revealFaultRun(interview), (state) => advanceStage(state, problem, now));
-  const stage = interview.isRevisiting
-    ? 'wrap'
-    : INTERVIEW_STAGE_IDS[INTERVIEW_STAGE_IDS.indexOf(interview.stage) + 1];
-  if (stage === undefined)
-    return interview.format || interview.behavioralAnswer
-      ? markInterviewOver(interview, now, 'done')
-      : askBehavioralQuestion(interview, problem);
-
-  const [deferred, ...stillDeferred] = interview.deferred;
-  if (stage === 'wrap' && deferred) {
-    const reopened = startStage(interview, deferred.stage, now);
-    const revisited: InterviewState = {
-      // The question gets a new number, so that the previous question's buttons cannot answer it.
-      ...(deferred.openQuestion ? openQuestion(reopened, deferred.openQuestion) : reopened),
-      deferred: stillDeferred,
-      isRevisiting: true,
-    };
-    return {
-      interview: revisited,
-      effects: say(`Let’s come back to a question from earlier.\n${formatOpenQuestion(revisited, problem)}`),
-    };
+/** Returns what Quorum is asking, in Markdown. */
+export function formatPrompt({ topic: id, step, design }: InterviewState, problem: Problem): string {
+  if (design.awaiting.kind === 'prediction') return design.awaiting.question;
+  const { question, pushback = question } = getTopic(problem, id);
+  switch (step.kind) {
+    case 'upgraded':
+    case 'question':
+      return id === 'design' && design.submissions.length > 0
+        ? 'Talk me through it. Why this design and these keys, and what did you consider instead?'
+        : question;
+    case 'pushback':
+      return pushback;
+    case 'self-assessment':
+      return 'Tick the points that you made, or send their numbers, and we’ll go on.';
+    case 'estimate':
+      return getElementOrThrow(listEstimates(problem), step.index).question;
+    case 'which-number':
+      return step.options.length > 1
+        ? `Which is your answer: ${step.options.join(' or ')}?`
+        : `Is your answer ${step.options[0]}? If not, give me one number.`;
   }
-
-  const entered = startStage(interview, stage, now);
-  if (stage === 'estimate' && hasEstimatedBefore(entered) && !chooseNextQuestion(entered, problem)) {
-    const reason = interview.history
-      ? 'You’ve seen all my estimates for this problem, so I’m scoring you without them.'
-      : 'You’ve already done the estimates that I would ask for.';
-    const effects = say(...formatGivens(interview, problem), reason);
-    return continueWith({ interview: entered, effects }, (state) => advanceStage(state, problem, now));
-  }
-  const introduction: InterviewEffect[] = [{ type: 'start-stage', stage }];
-  if (stage === 'estimate') introduction.push(...say(...formatGivens(interview, problem)));
-  if (stage === getBriefStage(interview) && hasDesignTask(problem))
-    introduction.push(...say('Here is what the judge will require of the design.'), {
-      type: 'show-design-brief',
-    });
-  if (stage === 'dive' && interview.isDesignLed && !interview.probes && !hasPassedDesign(interview))
-    introduction.push(
-      ...say(
-        'Much of the credit for this section and the next is for predicting what your design does, so submit one that runs when you can.',
-      ),
-    );
-  return continueWith(
-    { interview: entered, effects: introduction },
-    (state) => (stage === 'failure' && startFaultRun(state, problem)) || openStage(state, problem),
-  );
 }
 
-const startStage = (interview: InterviewState, stage: InterviewStageId, now: number): InterviewState => ({
-  ...interview,
-  stage,
-  stageStartMs: getInterviewElapsedMs(interview, now),
-  stageDurationMs: INTERVIEW_STAGES[stage].durationMs,
-  openQuestion: undefined,
-  reminderCount: undefined,
-  isRevisiting: undefined,
-});
-
-/** Checks whether the candidate of a solo interview has given their estimates, now or in an earlier attempt. */
-const hasEstimatedBefore = ({ format, history, checks }: InterviewState): boolean =>
-  !format && (history !== undefined || checks.some(({ kind }) => kind === 'estimate'));
-
-/** A stage opens with a request for prose only if that can earn something, or if it has nothing else to ask. */
-function openStage(interview: InterviewState, problem: Problem): InterviewTransition {
-  const { stage, format, isDesignLed, isVerdictHeld, conductor } = interview;
-  if (format) return { interview, effects: [] };
-  // A language model can discuss prose, so it gets the open questions of the later stages.
-  const designStages = conductor ? ['data', 'design'] : ['data', 'design', 'dive', 'failure'];
-  const skipsProse =
-    stage === 'estimate'
-      ? hasEstimatedBefore(interview)
-      : isVerdictHeld || (isDesignLed && designStages.includes(stage));
-  const question = skipsProse && chooseNextQuestion(interview, problem);
-  return question
-    ? askQuestion(interview, problem, question)
-    : { interview, effects: say(formatOpenQuestion(interview, problem)) };
+export function ask(before: InterviewState, problem: Problem, step: Step): Transition {
+  const interview = { ...before, step };
+  return { interview, effects: say(formatPrompt(interview, problem)) };
 }
 
-/** Lists the requirements and the figures that the candidate needs and has not been told. */
-export function formatGivens(clarified: InterviewState, problem: Problem): string[] {
-  const { facts, figures } = problem.factSheet;
-  const { format, statedFacts = [] } = clarified;
-  // A point's facts mostly say the same in other words, so one of them is enough.
-  const unaskedIds = format
-    ? []
-    : listMissingPoints(clarified, problem)
-        .filter((point) => !point.facts.some((id) => statedFacts.includes(id)))
-        .flatMap((point) => point.facts[0] ?? []);
-  const listAnswers = (ids: readonly string[]) =>
-    facts.filter(({ id }) => ids.includes(id)).map(({ answer }) => answer);
-  const requirements = listAnswers(unaskedIds);
-  const told = [...listAnswers(statedFacts), ...requirements].join('\n').toLowerCase();
-  const newFigures = Object.values(figures).flatMap(({ text }) =>
-    told.includes(text.toLowerCase()) ? [] : text,
-  );
-  const formatList = (title: string, items: readonly string[]) =>
-    items.length === 0 ? [] : [[title, ...items.map((item) => `- ${item}`)].join('\n')];
-  return [
-    ...formatList('You’ll also need these requirements:', requirements),
-    ...formatList(
-      `Here are the figures to work with${newFigures.length < Object.keys(figures).length ? ', besides those above' : ''}:`,
-      newFigures,
-    ),
-  ];
-}
-
-/**
- * Asks the candidate to predict the effect of a fault on a protocol. Returns undefined if the problem has none, the
- * learner has seen it, or their own design gives something to ask about.
- */
-function startFaultRun(interview: InterviewState, problem: Problem): InterviewTransition | undefined {
-  const { probes, history } = interview;
-  if (problem.protocols.length === 0 || probes || history?.seenKeys.includes('prediction')) return undefined;
-  return {
-    interview: { ...openQuestion(interview, { kind: 'prediction' }), faultRun: { isRevealed: false } },
-    effects: [
-      ...say(
-        'Here is a run of a protocol that systems like this one depend on. Now I’m going to inject a fault.',
-      ),
-      { type: 'show-fault-run', stopAtFault: true },
-    ],
-  };
-}
-
-/** Checks whether the rest of the simulation has yet to be shown. */
-export const isFaultRunHidden = ({ faultRun }: InterviewState): boolean => faultRun?.isRevealed === false;
-
-export const revealFaultRun = (interview: InterviewState): InterviewTransition => ({
+export const endInterview = (interview: InterviewState, reason: EndReason, now: number): Transition => ({
   interview: {
-    ...interview,
-    openQuestion: undefined,
-    reminderCount: undefined,
-    faultRun: { isRevealed: true },
+    ...setAwaiting(interview, { kind: 'nothing' }),
+    clock: stopClock(interview.clock, reason, now),
   },
-  effects: [...say('Here is what happened.'), { type: 'show-fault-run', stopAtFault: false }],
+  effects: say(CLOSING_TEXT),
 });
 
-function askBehavioralQuestion(interview: InterviewState, problem: Problem): InterviewTransition {
-  const { name, question } = getPrincipleQuestion(interview.seed, problem);
+/** Returns undefined after the last topic. */
+export function findNextTopicId(interview: InterviewState, now: number): string | undefined {
+  const { topic, deepDives, clock } = interview;
+  if (deepDives.indexOf(topic) + 1 >= MIN_DEEP_DIVES && getTimeLeft(clock, now).sectionMs <= 0)
+    return 'failure';
+  const ids = listTopicIds(interview);
+  return ids[ids.indexOf(topic) + 1];
+}
+
+/** Opens the next topic without asking its question, or ends the interview. The effects introduce a new section. */
+export function openNextTopic(before: InterviewState, problem: Problem, now: number): Transition {
+  const topic = findNextTopicId(before, now);
+  if (topic === undefined) return endInterview(before, 'done', now);
+  const interview = updateDiscussion({ ...before, topic, step: { kind: 'question' } }, {});
+  const section = getSectionId(interview);
+  if (section === getSectionId(before)) return { interview, effects: [] };
   return {
-    interview: {
-      ...openQuestion(interview, { kind: 'principle' }),
-      behavioralAnswer: { principle: name, question },
-    },
+    interview: { ...interview, clock: startSection(interview.clock, section, now) },
     effects: say(
-      `Let’s finish with a behavioral question. ${question}\n*This question is about ${name} and is not scored. Describe the situation, what you did and the measurable result.*`,
+      `**${SECTIONS[section].title}**`,
+      ...(section === 'estimate' ? formatGivens(interview, problem) : []),
     ),
   };
 }
 
-export function markInterviewOver(
+/** Opens the next topic, and asks its question unless people are there to ask it. */
+export function askNextTopic(before: InterviewState, problem: Problem, now: number): Transition {
+  const opened = openNextTopic(before, problem, now);
+  const { interview, effects } = opened;
+  if (isInterviewOver(interview)) return opened;
+  if (isTeamInterview(interview))
+    return { interview, effects: effects.length > 0 ? effects : say('Next question.') };
+  const offer = interview.topic === 'design' && hasDesignTask(problem) ? DESIGN_OFFER : '';
+  return { interview, effects: [...effects, ...say(formatPrompt(interview, problem), offer)] };
+}
+
+export const startSelfAssessment = (interview: InterviewState): Transition => ({
+  interview: { ...interview, step: { kind: 'self-assessment' } },
+  effects: [...say('Let’s compare notes.'), { type: 'show-comparison', topic: interview.topic }],
+});
+
+/** Records which of a topic's points were made. The others are missed if the level expects them. */
+export function recordTicks(
   interview: InterviewState,
-  now: number,
-  reason: 'done' | 'ended' | 'left',
-): InterviewTransition {
+  problem: Problem,
+  topic: string,
+  assessor: 'candidate' | 'peer',
+  tickedIds: readonly string[],
+): InterviewState {
+  const { points } = getTopic(problem, topic);
+  const made = points.flatMap(({ id }) => (tickedIds.includes(id) ? id : []));
+  const missed = points.flatMap(({ id, level }) =>
+    level <= interview.level && !made.includes(id) ? id : [],
+  );
+  return updateDiscussion(interview, { assessment: { assessor, made, missed } }, topic);
+}
+
+/** Shows the trace that was held back for the candidate's prediction, if there is one. */
+export function revealTrace(interview: InterviewState): Transition {
+  const latest = interview.design.submissions.at(-1);
+  if (!latest || interview.design.awaiting.kind !== 'prediction') return { interview, effects: [] };
   return {
-    interview: {
-      ...interview,
-      clock: {
-        status: 'over',
-        elapsedMs: getInterviewElapsedMs(interview, now),
-        since: now,
-        endReason: reason,
-      },
-    },
-    effects: say('That’s the end of the interview. Thank you for your time.'),
+    interview: setAwaiting(interview, { kind: 'nothing' }),
+    effects: [...say('Here is what the judge found.'), { type: 'show-verdict', submissionId: latest.id }],
   };
+}
+
+export function revealTraceAndResume(before: InterviewState, problem: Problem): Transition {
+  const { interview, effects } = revealTrace(before);
+  const resumption =
+    interview.interviewer.kind === 'quorum'
+      ? say(
+          'You can repair it and submit again at any time. Meanwhile, let’s go on.',
+          formatPrompt(interview, problem),
+        )
+      : say('How would you repair it?');
+  return { interview, effects: [...effects, ...resumption] };
+}
+
+/** Leaves what is being asked. A candidate who has answered Quorum still gets to see the strong answer. */
+export function moveOn(interview: InterviewState, problem: Problem, now: number): Transition {
+  const { step, design, interviewer, topic } = interview;
+  if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
+  const canCompare =
+    interviewer.kind === 'quorum' && getTopic(problem, topic).answer && getDiscussion(interview).answer;
+  return canCompare && step.kind !== 'self-assessment'
+    ? startSelfAssessment(interview)
+    : askNextTopic(interview, problem, now);
+}
+
+/** A candidate who has no answer at all gets the strong one, and has missed its points. */
+export function concede(interview: InterviewState, problem: Problem, now: number): Transition {
+  const { topic } = interview;
+  if (getDiscussion(interview).answer !== '') return startSelfAssessment(interview);
+  return prependEffects(
+    say(`That’s fine. A strong answer would be:\n> ${getTopic(problem, topic).answer}`),
+    askNextTopic(recordTicks(interview, problem, topic, 'candidate', []), problem, now),
+  );
 }

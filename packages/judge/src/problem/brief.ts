@@ -247,7 +247,7 @@ const SECTION_TITLES = {
   normally: 'When nothing fails',
   timing: 'Time',
   load: 'Peak load, failures and budget',
-  notJudged: 'Out of scope',
+  notJudged: 'Not tested',
 };
 type SectionId = keyof typeof SECTION_TITLES;
 type SectionItems = Record<SectionId, readonly string[]>;

@@ -16,7 +16,7 @@ import { scheduleTables } from '../../daily/store/schedules.ts';
 import { certificateTables } from '../../exam/store/certificates.ts';
 import { examTables, selectExamHolds } from '../../exam/store/exams.ts';
 import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
-import { interviewTables, omitAnswerKeys } from '../../interview/store/interviews.ts';
+import { interviewTables } from '../../interview/store/interviews.ts';
 import { meetingTables } from '../../interview/store/meetings.ts';
 import { sessionTables } from '../../practice/store/sessions.ts';
 import { leaderboardTables } from '../../practice/store/standings.ts';
@@ -39,7 +39,6 @@ export async function exportLearnerData(
   const data: RowsByTable = { learners: await database.read((db) => selectLearner(db, { id })) };
   for (const [name, table] of Object.entries(allTables(database)))
     if (!specialTables.includes(table)) data[name] ??= await readOwnedRows(database, table, id);
-  data.interviews = data.interviews?.map(omitAnswerKeys) ?? [];
   // A reply's effects repeat its text.
   data.transcriptLines =
     data.transcriptLines?.map((row) => omit(row as { effects: unknown }, ['effects'])) ?? [];

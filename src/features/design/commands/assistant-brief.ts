@@ -36,11 +36,11 @@ export const assistantBriefEndpoint: Endpoint<DesignServices> = {
   assistantTool: {
     name: 'design_brief',
     description:
-      'Start here to practice a system design or have one checked. Returns a problem’s requirements, a starter, the rules for design_translate and the whole notation. Without a problem, it lists them, or in a scored interview returns only the rules and the notation. If the user asks for a hint or the answer, pass /design submit and the problem to the command tool.',
+      'Start here to practice a system design or have one checked. Returns a problem’s requirements, a starter, the rules for design_translate and the whole notation. Without a problem, it lists them, or in an interview returns only the rules and the notation. If the user asks for a hint or the answer, pass /design submit and the problem to the command tool.',
   },
   async run({ problem }: z.infer<typeof input>, context) {
     // An interview reveals its own requirements when it is time.
-    if (!problem && (await context.store.interviews.isInScoredInterview(context.learner.id)))
+    if (!problem && (await context.store.interviews.findActive(context.learner.id)))
       return { blocks: buildTranslatorGuide() };
     if (!problem) return { blocks: listReadableBlocks(await buildProblemListReply(context)) };
     const target = await requireUnlockedTarget(parseTargetName(problem), context);

@@ -9,17 +9,13 @@ import type { ResolvedTarget, TargetRequest } from './targets.ts';
  * Resolves a problem for a stress test. It is refused for every problem while the learner is being scored, because a
  * design can be adapted to another problem to learn the same answers.
  *
- * @throws UserError during a scored interview or an exam, and whatever `requireUnlockedTarget` throws.
+ * @throws UserError during an exam, and whatever `requireUnlockedTarget` throws.
  */
 export async function requireStressTarget(
   request: TargetRequest,
   context: DesignContext,
 ): Promise<ResolvedTarget> {
   const { store, learner, now } = context;
-  if (await store.interviews.isInScoredInterview(learner.id))
-    throw new UserError(
-      'The stress test is unavailable during a scored interview. It comes back once you finish, or end the interview from `/mock history`.',
-    );
   if (await store.exams.isTakingExam(learner.id, now()))
     throw new UserError(
       'The stress test is unavailable during an exam. It comes back once you finish, or a day after you started.',

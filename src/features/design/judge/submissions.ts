@@ -63,14 +63,7 @@ export async function requireUnlockedTarget(
   context: JudgeContext,
 ): Promise<ResolvedTarget> {
   const target = await requireTarget(request, context);
-  if (target.own) {
-    // A copy of the interview's problem would give verdicts that the interview doesn't count.
-    if (await context.store.interviews.isInScoredInterview(context.learner.id))
-      throw new UserError(
-        'Problems that users wrote are unavailable during a scored interview. They come back once you finish, or end the interview from `/mock history`.',
-      );
-    return target;
-  }
+  if (target.own) return target;
   await assertNotInterviewedOn(target.problem, context);
   if (
     target.followUp > 0 &&
@@ -82,7 +75,7 @@ export async function requireUnlockedTarget(
   return target;
 }
 
-/** @throws UserError if the learner is being interviewed on the problem, whose brief and answers would give them an edge. */
+/** @throws UserError if the learner is being interviewed on the problem, whose brief and answers would spoil it. */
 export async function assertNotInterviewedOn(
   problemId: string,
   { store, learner }: Pick<JudgeContext, 'store' | 'learner'>,

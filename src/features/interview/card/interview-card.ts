@@ -1,6 +1,5 @@
 /** Derives the card and the invitation of a pair or panel interview from its state. */
 
-import { formatVerdictTitle } from '@quorum/judge/report';
 import { formatCountWithNoun, joinWithAnd, MINUTE_MS } from '@quorum/util';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
@@ -14,11 +13,15 @@ import {
   markChatOnly,
   text,
 } from '../../../chat/index.ts';
-import { getProblemCatalog, INTERVIEW_STAGE_IDS, type Problem } from '../../../content/problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { getSectionId, INTERVIEW_DURATION_MS, LEVEL_NAMES, listTopicIds, SECTIONS } from '../agenda.ts';
+import { getTimeLeft } from '../clock.ts';
+import { formatGivens } from '../conversation/facts.ts';
+import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../design/task.ts';
 import { loadInterviewDisplayNames } from '../display-names.ts';
-import { getInterviewTimeLeft, type InterviewState } from '../interview.ts';
+import { getCardPosts, type InterviewState, setCardPosts } from '../interview.ts';
 import {
   getVotingDeadline,
   INTERVIEWER_COUNT_LIMITS,
@@ -27,10 +30,8 @@ import {
 } from '../participants.ts';
 import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewServices } from '../services.ts';
-import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { canEnterDesign } from '../submissions.ts';
-import { formatGivens, isFaultRunHidden } from '../transitions.ts';
+import { isBriefRevealed } from '../transitions.ts';
 import {
   createAnswerButton,
   createButtonFactory,
@@ -82,18 +83,18 @@ export const createInterviewCardSource = (id: number, services: StoreServices): 
       channelRef: record.channelRef,
       card: await build(team, services),
       invitation: buildInvitation(team),
-      posts: record.state.cardPosts ?? {},
+      posts: getCardPosts(record.state),
     };
   },
   save: (cardPosts) =>
     services.store.interviews.applyUpdate(id, 'card', ({ state }) => ({
-      state: { ...state, cardPosts },
+      state: setCardPosts(state, cardPosts),
       lines: [],
     })),
 });
 
 export const buildTeamOpening = (
-  { level }: InterviewState,
+  level: InterviewState['level'],
   problem: Problem,
   limit: ListeningLimit | undefined,
 ): MessageBlock[] => [
@@ -122,7 +123,8 @@ export function describePeople({ candidate, interviewers, observers }: TeamInter
   return `${roles} ${observers.length > MAX_NAMED_OBSERVERS ? `${observers.length} people are` : formatSubject(observers)} observing.`;
 }
 
-const getLimits = ({ format = 'pair' }: InterviewState) => INTERVIEWER_COUNT_LIMITS[format];
+const getLimits = ({ interviewer }: InterviewState) =>
+  INTERVIEWER_COUNT_LIMITS[interviewer.kind === 'panel' ? 'panel' : 'pair'];
 
 /** Returns a phrase such as `needs 1 more interviewer`, or undefined once the interview can start. */
 export function describeVacancies({ state, interviewers }: TeamInterview): string | undefined {
@@ -136,7 +138,7 @@ export function listJoinButtons({ id, state, interviewers }: TeamInterview): But
   if (state.clock.status === 'over') return [];
   const hasSeat =
     interviewers.length < getLimits(state).max &&
-    (state.clock.status === 'waiting' || state.format === 'pair');
+    (state.clock.status === 'waiting' || state.interviewer.kind === 'pair');
   return (hasSeat ? (['interviewer', 'observer'] as const) : (['observer'] as const)).map((role) => ({
     action: mockInterviewActions.join.id({ interviewId: id, role }),
     label: `Join as ${role}`,
@@ -159,19 +161,18 @@ function buildInvitation(team: TeamInterview): MessageBlock[] {
   ];
 }
 
-const isTimeUp = ({ announcedTimeLimit, stage }: InterviewState): boolean =>
-  announcedTimeLimit === stage || announcedTimeLimit === 'all';
+const isTimeUp = ({ clock }: InterviewState): boolean => clock.announcedLimit !== 'none';
 
 /** Lists everything that can be done now, the most useful first, so that the card can show the first few. */
 export function listTeamControls(team: TeamInterview): Button[] {
   const { id, state, problem, interviewers } = team;
   const create = createButtonFactory(id);
   const end = create('end', 'End interview');
-  const verdict = state.submissions.length > 0 && create('verdict', 'Design and verdict');
-  const simulation = state.faultRun && create('simulation', 'Simulation');
+  const verdict =
+    state.design.submissions.length > 0 && !isVerdictHeld(state) && create('verdict', 'Design and verdict');
   const extend = create('extend', 'Add 5 minutes');
   const guide = create('kit', 'Interviewer guide');
-  const canDesign = canEnterDesign(state, problem);
+  const canDesign = isBriefRevealed(state, problem);
   const pendingCount = listPendingVoters(interviewers).length;
   const controls = {
     waiting: [
@@ -182,30 +183,24 @@ export function listTeamControls(team: TeamInterview): Button[] {
     ],
     paused: [create('resume', 'Resume'), guide, end],
     running: [
-      state.stage === INTERVIEW_STAGE_IDS.at(-1)
-        ? { ...createNextButton(id, state), label: 'Finish' }
-        : createNextButton(id, state),
+      createNextButton(team),
       guide,
       isTimeUp(state) && extend,
-      state.downtimeMs !== undefined && create('forgive', 'Restore lost time'),
-      state.announcedTimeLimit === 'all' && end,
-      state.submissions.at(-1)?.stage === state.stage && verdict,
-      state.stage === 'failure' && simulation,
-      isFaultRunHidden(state) && create('reveal', 'Show result'),
+      state.clock.downtimeMs > 0 && create('forgive', 'Restore lost time'),
+      state.clock.announcedLimit === 'interview' && end,
+      state.design.submissions.at(-1)?.topic === state.topic && verdict,
       canDesign && createDesignButton(team, problem),
       canDesign && create('brief', 'Design brief'),
       create('pause', 'Pause'),
-      state.stage !== INTERVIEW_STAGE_IDS.at(-1) && end,
+      state.topic !== 'operations' && end,
       extend,
       createAnswerButton(team, problem),
       verdict,
-      simulation,
     ],
     over: [
       pendingCount > 0 && create('ballot', 'Score candidate'),
-      pendingCount > 0 && pendingCount < interviewers.length && create('debrief', 'Show debrief now'),
-      create('card', 'My scorecard'),
-      create('share', 'Share scorecard'),
+      pendingCount > 0 && pendingCount < interviewers.length && create('debrief', 'Show the votes now'),
+      create('card', 'My debrief'),
     ],
   }[state.clock.status];
   return [...new Set(controls.flatMap((button) => button || []))].map((button, i) =>
@@ -232,10 +227,11 @@ async function buildLobbyCard(team: TeamInterview, services: StoreServices): Pro
 }
 
 function describeTime(state: InterviewState): string {
-  const { clock, announcedTimeLimit } = state;
+  const { clock } = state;
   if (clock.status === 'paused') return 'The interview is paused.';
-  if (isTimeUp(state)) return announcedTimeLimit === 'all' ? 'Time is up.' : 'Time is up for this section.';
-  return `This section ends ${formatTimeTag(clock.since + getInterviewTimeLeft(state, clock.since).stageMs)}.`;
+  if (isTimeUp(state))
+    return clock.announcedLimit === 'interview' ? 'Time is up.' : 'Time is up for this section.';
+  return `This section ends ${formatTimeTag(clock.since + getTimeLeft(clock, clock.since).sectionMs)}.`;
 }
 
 /** Says nothing about an ordinary interviewer who covers every dimension. */
@@ -249,31 +245,38 @@ function describeRole(one: InterviewParticipant): string | false {
 }
 
 async function buildSectionCard(team: TeamInterview, services: StoreServices): Promise<Card> {
-  const { state, problem, learner, candidate, interviewers, observers, channelRef } = team;
-  const { stage, submissions, downtimeMs } = state;
-  const isFirst = stage === INTERVIEW_STAGE_IDS[0] && !isTimeUp(state);
+  const { state, problem, candidate, interviewers, observers, channelRef } = team;
+  const {
+    topic,
+    clock,
+    design: { submissions, awaiting },
+  } = state;
+  const { downtimeMs } = clock;
+  const section = getSectionId(state);
+  const isFirst = section === 'clarify' && !isTimeUp(state);
   const latest = submissions.at(-1);
-  const { verdict } =
-    (latest?.stage === stage && (await services.store.designSubmissions.get(learner, latest.id))) || {};
+  const isNews = latest && getSectionId({ ...state, topic: latest.topic }) === section;
+  const { verdict } = (isNews && (await findLatestSubmission(team, services))) || {};
+  const topicIds = listTopicIds(state);
   const notes = [
     ...(isFirst ? interviewers.map(describeRole) : []),
-    stage === 'design' && !latest && canEnterDesign(state, problem) && 'Writing the design down is optional.',
-    stage === 'failure' &&
-      state.faultRun &&
-      (isFaultRunHidden(state)
-        ? 'Open the simulation, and predict what its fault does.'
-        : 'The simulation now shows what happened.'),
-    downtimeMs !== undefined &&
+    section === 'design' &&
+      !latest &&
+      isBriefRevealed(state, problem) &&
+      'Writing the design down is optional.',
+    downtimeMs > 0 &&
       `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while the timer ran.`,
   ].flatMap((note) => note || []);
   const content = [
-    ...(stage === 'estimate' ? formatGivens(state, problem).map(text) : []),
-    ...(verdict ? [buildJudgeText(`${formatVerdictTitle(verdict)}. ${verdict.headline}`)] : []),
+    ...(section === 'estimate' ? formatGivens(state, problem).map(text) : []),
+    ...(verdict
+      ? [buildJudgeText(awaiting.kind === 'prediction' ? awaiting.question : summarizeVerdict(verdict))]
+      : []),
   ];
   return {
-    section: `${stage} ${submissions.length}`,
-    alert: isTimeUp(state) ? state.announcedTimeLimit : downtimeMs?.toString(),
-    summary: [text(`**${INTERVIEW_STAGES[stage].title}**`), ...(isTimeUp(state) ? [] : content)],
+    section: `${section} ${submissions.length}${isVerdictHeld(state) ? ' held' : ''}`,
+    alert: isTimeUp(state) ? clock.announcedLimit : downtimeMs > 0 ? String(downtimeMs) : undefined,
+    summary: [text(`**${SECTIONS[section].title}**`), ...(isTimeUp(state) ? [] : content)],
     status: [
       ...(await buildMentionBlocks(
         isFirst ? [candidate, ...interviewers, ...observers] : isTimeUp(state) ? interviewers : [],
@@ -281,7 +284,11 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
         services,
       )),
       ...(notes.length > 0 ? [text(notes.join(' '))] : []),
-      markChatOnly(text(`${describePeople(team)} ${describeTime(state)}`)),
+      markChatOnly(
+        text(
+          `${describePeople(team)} This is question ${topicIds.indexOf(topic) + 1} of ${topicIds.length}. ${describeTime(state)}`,
+        ),
+      ),
       { ...buildControls(team), role: 'interview-controls' },
     ],
   };
@@ -291,7 +298,7 @@ function buildClosingCard(team: TeamInterview): Card {
   const pending = listPendingVoters(team.interviewers);
   const hasVotes = pending.length < team.interviewers.length;
   const note = hasVotes
-    ? `From ${formatTimeTag(getVotingDeadline(team.interviewers))}, anyone who has voted can show the debrief.`
+    ? `From ${formatTimeTag(getVotingDeadline(team.interviewers))}, anyone who has voted can show the votes.`
     : 'Scores stay hidden until then, and leaderboard points come with the votes.';
   return {
     section: 'over',

@@ -10,8 +10,8 @@ import { creditIfOver } from '../points.ts';
 import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewContext } from '../services.ts';
 import { buildBallotQuoteTemplate, buildRubricRatingFormFields, parseBallotQuotes } from '../views/levels.ts';
-import { acknowledgeBallotAndPostStatus } from './debrief.ts';
 import { requireOwnParticipant } from './participants.ts';
+import { acknowledgeBallotAndPostStatus } from './votes.ts';
 
 const ALREADY_VOTED_MESSAGE =
   'You have already submitted your scores. They can’t be changed, because others may have seen them.';
@@ -27,7 +27,7 @@ export async function showBallotIntro(
   if (participant.ballot) throw new UserError(ALREADY_VOTED_MESSAGE);
   return privateReply(
     text(
-      `You are scoring **${formatRubricDimensionNames(participant.dimensions)}**. The other interviewers can’t see your scores before the debrief, which posts your vote and comments under your name. The candidate also gets them in their data export.`,
+      `You are scoring **${formatRubricDimensionNames(participant.dimensions)}**. The other interviewers can’t see your scores until the votes are posted, with your comments under your name. The candidate also gets them in their data export.`,
     ),
     buttons({
       action: mockInterviewActions.levels.id({

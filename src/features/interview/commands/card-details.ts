@@ -1,9 +1,18 @@
 /** Shows in private what the card of a pair or panel interview keeps behind its buttons. */
 
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { createBrowserButtons } from '../../../bot/links.ts';
-import { buttons, footnote, type MessageBlock, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { findOwnParticipant, loadInterview } from '../access.ts';
+import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
+import {
+  buttons,
+  code,
+  footnote,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
+import { buildVerdictBlocks, ORIGIN_LABELS } from '../../design/index.ts';
+import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import {
   describePeople,
@@ -11,14 +20,10 @@ import {
   listTeamControls,
   loadTeamInterview,
 } from '../card/interview-card.ts';
-import { buildJudgedDesignBlocks } from '../design/task.ts';
-import { showFaultRun } from '../fault-run.ts';
+import { findLatestSubmission, isVerdictHeld } from '../design/task.ts';
 import { isInterviewOver } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { describeSubmissions } from '../submissions.ts';
-import { isFaultRunHidden } from '../transitions.ts';
-import { requireInterviewProblem } from '../turn.ts';
 import {
   buildInterviewRatingPrompt,
   createButtonFactory,
@@ -29,8 +34,8 @@ import {
 const OFFERED_ACTIONS = {
   candidate: /^mock:(?!join|kit|ballot)/,
   interviewer: /^mock:(?!join|answer|draw|card)/,
-  observer: /^mock:(kit|brief|verdict|simulation|ballot|review|reference|transcript|again):/,
-  onlooker: /^mock:(join|brief|verdict|simulation|reference|again):/,
+  observer: /^mock:(kit|brief|verdict|ballot|reference|transcript|again):/,
+  onlooker: /^mock:(join|brief|verdict|reference|again):/,
 };
 
 /** Builds the status of a team's interview, with every control that the requester can use. */
@@ -45,12 +50,11 @@ export async function buildTeamStatusBlocks(
   const create = createButtonFactory(id);
   const controls = isInterviewOver(state)
     ? [
-        create('card', 'My scorecard'),
+        create('card', 'My debrief'),
         ...(participant?.ballot ? [] : [create('ballot', 'Score candidate')]),
-        create('review', 'Review answers'),
         create('reference', 'Model answer'),
         create('transcript', 'Transcript'),
-        ...(state.submissions.length > 0 ? [create('verdict', 'Design and verdict')] : []),
+        ...(state.design.submissions.length > 0 ? [create('verdict', 'Design and verdict')] : []),
         {
           action: mockInterviewActions.again.id({ problemId: state.problem }),
           label: 'Retry in a public thread',
@@ -76,28 +80,17 @@ export async function showLatestVerdict(
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { learner, state } = await loadInterview(args.interviewId, context);
-  const latest = state.format && state.submissions.at(-1);
-  const submission = latest && (await context.store.designSubmissions.get(learner, latest.id));
-  if (!submission) throw new UserError('There is no submitted design to show.');
-  return privateReply(
-    ...(await buildJudgedDesignBlocks(submission, context)),
-    footnote(describeSubmissions(state)),
-  );
-}
-
-export async function showTeamSimulation(
-  { args }: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
-  const { state } = record;
-  if (!state.format || !state.faultRun) throw new UserError('There is no simulation to show.');
-  const { blocks } = await showFaultRun(
-    record,
-    requireInterviewProblem(record),
-    isFaultRunHidden(state),
-    context,
+  if (isVerdictHeld(record.state))
+    throw new UserError('The verdict comes after the question about the design.');
+  const submission = await findLatestSubmission(record, context);
+  if (!submission) throw new UserError('There is no submitted design to show.');
+  const { id, text: designText, verdict, origin } = submission;
+  const dispute = { action: crossFeatureActions.judge.dispute.id({ submissionId: id }), label: 'Dispute' };
+  return privateReply(
+    code(designText),
+    ...(await buildVerdictBlocks(verdict, context)),
+    ...(origin ? [footnote(ORIGIN_LABELS[origin])] : []),
+    ...(record.learner === context.learner.id ? [buttons(dispute)] : []),
   );
-  return privateReply(...blocks);
 }

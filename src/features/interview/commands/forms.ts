@@ -1,41 +1,48 @@
-import { createFollowUpStarter, extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
+import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { buttons, type ChatUser, code, type Form, privateReply, type Reply } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
-import { createDesignRunConfig, getCachedDesign, saveDesign } from '../../design/index.ts';
+import {
+  buildBriefBlocks,
+  buildBriefSummaryBlocks,
+  buildFullReadbackBlocks,
+  createDesignRunConfig,
+  getCachedDesign,
+  saveDesign,
+} from '../../design/index.ts';
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatOpenQuestion } from '../conversation/questions.ts';
+import { findTopic, listEstimates, SECTIONS } from '../agenda.ts';
 import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
-import {
-  buildDesignTaskBlocks,
-  buildTaskSummaryBlocks,
-  type DesignTask,
-  findRevealedTask,
-  getLoadedTask,
-  getTaskId,
-} from '../design/task.ts';
+import { getLoadedTask, NOTATION_BUTTON, requireRevealedTask } from '../design/task.ts';
 import type { InterviewContext } from '../services.ts';
-import { INTERVIEW_STAGES } from '../stages.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH, requireInterviewProblem } from '../turn.ts';
-import { decodeQuestionSubject } from '../views/interview.ts';
+import { CLOSED_READBACK_MESSAGE } from '../state-machine.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
 import { playMove } from './moves.ts';
 
 /** The form repeats the question, because it covers the chat. */
 export function buildInterviewAnswerForm({
-  args: { interviewId, problemId, subject },
+  args: { interviewId, problemId, position },
 }: ActionInteraction<MockInterviewActionArgs<'answer'>>): Form {
   const problem = getProblemCatalog().find(problemId);
-  const question = decodeQuestionSubject(subject, problem);
+  const [topicId = '', ...step] = position.split('.');
+  const topic = problem && findTopic(problem, topicId);
+  const questions = new Map([
+    ['', topic?.question],
+    ['pushback', topic?.pushback],
+    ...(problem ? listEstimates(problem) : []).map(
+      ({ question }, index) => [String(index), question] as const,
+    ),
+  ]);
   return {
     action: mockInterviewActions.said.id({ interviewId }),
-    title: INTERVIEW_STAGES[question.stage].title,
-    about: problem && formatOpenQuestion(question, problem),
+    title: topic ? SECTIONS[topic.section].title : 'Mock interview',
+    about: questions.get(step.join('.')),
     fields: [
       {
         kind: 'paragraph',
@@ -51,7 +58,7 @@ export function buildInterviewAnswerForm({
 
 /**
  * Builds the design form, prefilled with the user's draft from the room, the cached design or the problem's starter.
- * A follow-up adds an empty flow for each new operation. Returns undefined if what it needs is not in memory.
+ * Returns undefined if what it needs is not in memory.
  */
 export function buildInterviewDesignForm(
   {
@@ -61,10 +68,9 @@ export function buildInterviewDesignForm(
   user: ChatUser,
 ): Form | undefined {
   const draft = getFormDraft(user, getInterviewDraftName(interviewId));
-  const task = getLoadedTask(problemId);
-  const designText = draft?.text ?? (designId === '-' ? task?.starter : getCachedDesign(designId)?.text);
-  if (designText === undefined || (problemId && !task)) return undefined;
-  const value = task ? createFollowUpStarter(task.brief, designText) : designText;
+  const value =
+    draft?.text ?? (designId === '-' ? getLoadedTask(problemId)?.starter : getCachedDesign(designId)?.text);
+  if (value === undefined) return undefined;
   return {
     action: mockInterviewActions.drawn.id({
       interviewId,
@@ -77,7 +83,7 @@ export function buildInterviewDesignForm(
         kind: 'paragraph',
         name: 'text',
         label: 'Components, tables and flows',
-        hint: 'Indent each flow’s statements below its “on” line.',
+        hint: 'Indent each flow’s statements below its “on” line. More has the design brief.',
         required: true,
         maxLength: MAX_DESIGN_LENGTH,
         value,
@@ -88,7 +94,7 @@ export function buildInterviewDesignForm(
         label: 'Action',
         options: [
           { value: 'submit', label: 'Submit to the judge' },
-          { value: 'check', label: 'Only check the text for mistakes (free)' },
+          { value: 'check', label: 'Only check the text for mistakes' },
         ],
         value: ['submit'],
         required: true,
@@ -113,9 +119,9 @@ export async function confirmReadback(
   { args: { interviewId, readbackId } }: ActionInteraction<MockInterviewActionArgs<'adopt'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { readback, design = '' } = (await loadInterview(interviewId, context)).state;
+  const { awaiting, latest } = (await loadInterview(interviewId, context)).state.design;
   // If an earlier attempt at this request entered the design, the readback is gone. Otherwise the move checks its id.
-  const text = readback?.design ?? design;
+  const text = awaiting.kind === 'confirmation' ? awaiting.text : (latest?.text ?? '');
   const response = await playMove(
     interviewId,
     { type: 'enter-design', text, shouldSubmit: true, readbackId },
@@ -134,16 +140,13 @@ export async function showAndCacheInterviewDesign(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interaction.args.interviewId, context);
-  const fallback = record.state.design ?? (await requireRevealedTask(record)).starter;
+  const fallback = record.state.design.latest?.text ?? (await requireRevealedTask(record)).starter;
   const { text: designText } = await loadDesignDraft(record, fallback, context);
   await refreshFormDraft(record.learner, getInterviewDraftName(record.id), context);
-  const problem = requireInterviewProblem(record);
-  const task = await findRevealedTask(record.state, problem);
   const editAction = mockInterviewActions.draw.id({
     interviewId: record.id,
     unused: '-',
     designId: await saveDesign(createDesignRunConfig(designText), context),
-    problemId: task?.brief.original && getTaskId(record.state, problem),
   });
   return privateReply(
     code(designText),
@@ -156,15 +159,25 @@ export async function showDesignBrief(
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
-  const task = await requireRevealedTask(record);
+  const { brief, starter } = await requireRevealedTask(record);
+  const details = {
+    action: mockInterviewActions.brief.id({ interviewId: record.id, view: 'details' }),
+    label: 'Details',
+  };
   return privateReply(
-    ...(args.view ? buildDesignTaskBlocks(task) : buildTaskSummaryBlocks(task, record.id, context)),
+    ...(args.view || PLATFORM_TRAITS[context.channelRef.platform].isReadByModel
+      ? [...buildBriefBlocks(brief), code(starter), buttons(NOTATION_BUTTON)]
+      : [...buildBriefSummaryBlocks(brief), buttons(details, NOTATION_BUTTON)]),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
 }
 
-async function requireRevealedTask(record: InterviewRecord): Promise<DesignTask> {
-  const task = await findRevealedTask(record.state, requireInterviewProblem(record));
-  if (task) return task;
-  throw new UserError('There is no brief at this point of the interview, so describe your design in words.');
+export async function showFullReadback(
+  { args }: ActionInteraction<MockInterviewActionArgs<'readback'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { awaiting } = (await loadInterview(args.interviewId, context)).state.design;
+  if (awaiting.kind !== 'confirmation' || awaiting.id !== args.readbackId)
+    throw new UserError(CLOSED_READBACK_MESSAGE);
+  return privateReply(...buildFullReadbackBlocks(awaiting.review, context.channelRef.platform));
 }

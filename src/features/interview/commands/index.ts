@@ -3,25 +3,26 @@ import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
-import { privateReply, type Reply, reply } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
+  debriefOwnerPolicy,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
   interviewerKitPolicy,
   interviewRaterPolicy,
-  interviewReviewerPolicy,
   interviewRoomPolicy,
+  interviewTickPolicy,
   interviewTimerControlPolicy,
   joinInterviewPolicy,
   loadInterview,
   referenceAnswerPolicy,
-  scorecardOwnerPolicy,
+  requireActiveInterview,
   transcriptAccessPolicy,
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { LEVEL_NAMES } from '../agenda.ts';
 import {
   behavioralHandlers,
   completePrinciple,
@@ -33,20 +34,16 @@ import {
 import { parseThreadSubject } from '../behavioral/round.ts';
 import { handleBehavioralThreadMessage } from '../behavioral/turn.ts';
 import { endInterviewsInRemovedChannels } from '../bot-removed.ts';
+import { runRecommendedScenario } from '../debrief/next-step.ts';
+import { showQuiz } from '../debrief/quiz.ts';
 import { meetingHandlers } from '../scheduling/commands/index.ts';
 import { showPracticePartnerStatus } from '../scheduling/commands/pair.ts';
 import { showTeamSchedulePrompt } from '../scheduling/commands/schedule.ts';
 import { matchPartnersAndAdvanceMeetings } from '../scheduling/tick.ts';
 import type { InterviewServices } from '../services.ts';
-import { LEVEL_NAMES } from '../stages.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import { tickActiveInterviews } from '../timekeeper.ts';
-import {
-  handleInterviewThreadMessage,
-  MAX_INTERVIEW_ANSWER_LENGTH,
-  requireActiveInterview,
-} from '../turn.ts';
-import { buildRubricBlocks } from '../views/rubric.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
 import {
   buildBallotRubricScoresForm,
   buildHireVoteForm,
@@ -54,12 +51,17 @@ import {
   handleHireVote,
   showBallotIntro,
 } from './ballots.ts';
-import { showLatestVerdict, showTeamSimulation } from './card-details.ts';
-import { debriefWithoutRemainingVotes } from './debrief.ts';
+import { showLatestVerdict } from './card-details.ts';
+import {
+  assessFromDebrief,
+  exportInterviewTranscript,
+  saveInterviewStarRating,
+  showDebrief,
+  showTopicReview,
+} from './debrief.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
-import { buildSelfAssessmentForm, saveInterviewSelfAssessment, saveInterviewStarRating } from './feedback.ts';
 import {
   buildInterviewAnswerForm,
   buildInterviewDesignForm,
@@ -67,6 +69,7 @@ import {
   handleInterviewDesignForm,
   showAndCacheInterviewDesign,
   showDesignBrief,
+  showFullReadback,
 } from './forms.ts';
 import {
   showInterviewModelAnswer,
@@ -74,21 +77,18 @@ import {
   showModelAnswerSection,
   showProblemList,
 } from './model-answer.ts';
-import { endCurrentInterview, leaveStage, playMove } from './moves.ts';
-import { runRecommendedScenario } from './next-steps.ts';
-import { handleJoinInterview, showInterviewerGuide, startTeamInterview } from './participants.ts';
-import { confirmPoints, showStageReview } from './review.ts';
-import { buildScorecardBlocks, exportInterviewTranscript } from './scorecard.ts';
+import {
+  endCurrentInterview,
+  handleInterviewThreadMessage,
+  leaveQuestion,
+  pickNumber,
+  playAnswer,
+  playMove,
+} from './moves.ts';
+import { handleJoinInterview, showInterviewerGuide, startTeamInterview, tickPoint } from './participants.ts';
 import { requireProblem, startInterview } from './start.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
-
-/** A button that steers the conversation enters the transcript as the sentence that it stands for. */
-const BUTTON_MESSAGES: Readonly<Record<string, string>> = {
-  unsure: 'I’m not sure.',
-  skip: 'Let’s skip this one.',
-  rephrase: 'Can you rephrase that?',
-  defer: 'Can we come back to that?',
-};
+import { postVotesEarly } from './votes.ts';
 
 const defineProblemOption = (description: string) =>
   z
@@ -99,7 +99,7 @@ const defineProblemOption = (description: string) =>
     .meta({ hasAutocomplete: true, takesFollowingWords: true });
 
 /**
- * `/mock`. `start.ts` begins an interview, `moves.ts` handles each move, and `scorecard.ts` shows the
+ * `/mock`. `start.ts` begins an interview, `moves.ts` handles each move, and `debrief.ts` shows the
  * result.
  */
 const mockCommand: Command<InterviewServices> = defineCommandGroup({
@@ -187,13 +187,13 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         showInterviewStatus(await requireActiveInterview(context), context),
     }),
     end: defineSubcommand({
-      summary: 'End your interview and get your scorecard',
+      summary: 'End your interview and get your debrief',
       policy: allowAll,
       input: z.object({}),
       run: (_input, context) => endCurrentInterview(context),
     }),
     history: defineSubcommand({
-      summary: 'Show your past interviews and scorecards',
+      summary: 'Show your past interviews and debriefs',
       private: true,
       policy: allowAll,
       input: z.object({}),
@@ -246,22 +246,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       maxFieldLength: MAX_INTERVIEW_ANSWER_LENGTH,
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
-      run: (interaction, context) =>
-        playMove(
-          interaction.args.interviewId,
-          { type: 'answer', message: String(interaction.fields.words ?? '') },
-          context,
-        ),
+      run: ({ args, fields }, context) => playAnswer(args.interviewId, String(fields.words ?? ''), context),
     },
-    choose: {
+    pick: { policy: interviewAnswerPolicy, ackMode: 'reply', run: pickNumber },
+    assess: {
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
-      run: ({ args: { interviewId, questionNumber, option } }, context) =>
-        playMove(
-          interviewId,
-          { type: 'answer', message: BUTTON_MESSAGES[option] ?? option, questionNumber },
-          context,
-        ),
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        playMove(interviewId, { type: 'assess', topic, indexes: selectedValues.map(Number) }, context),
     },
     draw: {
       policy: interviewCandidatePolicy,
@@ -281,8 +273,9 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       policy: interviewAnswerPolicy,
       ackMode: 'reply',
       run: ({ args: { interviewId, readbackId } }, context) =>
-        playMove(interviewId, { type: 'translate', prompt: CORRECTION_PROMPT, readbackId }, context),
+        playMove(interviewId, { type: 'correct', prompt: CORRECTION_PROMPT, readbackId }, context),
     },
+    readback: { policy: interviewCandidatePolicy, ackMode: 'private', run: showFullReadback },
     brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
     more: {
       policy: interviewRoomPolicy,
@@ -291,38 +284,27 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         showInterviewStatus(await loadInterview(args.interviewId, context), context),
     },
     verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
-    simulation: { policy: interviewRoomPolicy, ackMode: 'private', run: showTeamSimulation },
     hint: createMoveHandler('hint'),
-    next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveStage },
-    reveal: createMoveHandler('reveal'),
+    next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveQuestion },
     pause: createMoveHandler('pause'),
     resume: createMoveHandler('resume'),
     extend: createMoveHandler('extend'),
     forgive: createMoveHandler('forgive'),
     end: createMoveHandler('end'),
-    card: {
-      policy: scorecardOwnerPolicy,
-      ackMode: 'private',
-      run: async (interaction, context) =>
-        privateReply(...(await buildScorecardBlocks(interaction, context))),
-    },
-    share: {
-      policy: scorecardOwnerPolicy,
-      ackMode: 'reply',
-      run: async (interaction, context): Promise<Reply> =>
-        reply(...(await buildScorecardBlocks(interaction, context, true))),
-    },
+    card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
-    review: { policy: interviewReviewerPolicy, ackMode: 'private', run: showStageReview },
-    confirm: { policy: interviewReviewerPolicy, ackMode: 'private', run: confirmPoints },
+    review: { policy: interviewCandidatePolicy, ackMode: 'private', run: showTopicReview },
+    reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
+    quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
     begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startTeamInterview },
     kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerGuide },
     guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerGuide },
-    advance: { policy: interviewTimerControlPolicy, ackMode: 'update', run: leaveStage },
+    tick: { policy: interviewTickPolicy, ackMode: 'update', run: tickPoint },
+    advance: { policy: interviewTimerControlPolicy, ackMode: 'update', run: leaveQuestion },
     /**
      * A ballot takes three steps (introduction, levels and vote), because a form can have only five fields.
      */
@@ -336,16 +318,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     leveled: { policy: interviewRaterPolicy, ackMode: 'private', run: continueBallotToHireVote },
     vote: { policy: interviewRaterPolicy, ackMode: 'form', form: buildHireVoteForm, run: showBallotIntro },
     voted: { policy: interviewRaterPolicy, ackMode: 'private', run: handleHireVote },
-    debrief: { policy: interviewRaterPolicy, ackMode: 'reply', run: debriefWithoutRemainingVotes },
+    debrief: { policy: interviewRaterPolicy, ackMode: 'reply', run: postVotesEarly },
     rate: { policy: interviewCandidatePolicy, ackMode: 'private', run: saveInterviewStarRating },
-    self: {
-      policy: interviewCandidatePolicy,
-      ackMode: 'form',
-      form: buildSelfAssessmentForm,
-      run: saveInterviewSelfAssessment,
-    },
-    selfed: { policy: interviewCandidatePolicy, ackMode: 'private', run: saveInterviewSelfAssessment },
-    rubric: { policy: allowAll, ackMode: 'private', run: () => privateReply(...buildRubricBlocks()) },
     again: {
       policy: allowAll,
       ackMode: 'reply',

@@ -22,12 +22,11 @@ import {
 } from '../../../content/problems/index.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { presentListedDesign } from '../../design/index.ts';
-import { loadInterview } from '../access.ts';
+import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { LEVEL_NAMES } from '../agenda.ts';
 import type { InterviewContext } from '../services.ts';
-import { LEVEL_NAMES } from '../stages.ts';
-import { hasDesignTask } from '../submissions.ts';
-import { requireInterviewProblem } from '../turn.ts';
+import { hasDesignTask } from '../transitions.ts';
 import { requireProblem } from './start.ts';
 
 /** These sections describe the problem and not its solution. */

@@ -1,66 +1,162 @@
-/** Handles a move from a button, form or command, and shows its result to everyone who takes part. */
+/** Handles a move from a button, form, command or message, and shows its result to everyone who takes part. */
 
+import { formatThousands, truncateAtWord } from '@quorum/util';
 import { canReadChannel } from '../../../bot/access.ts';
-import type { ActionInteraction } from '../../../bot/command.ts';
+import { type ActionInteraction, type ThreadMessage, UserError } from '../../../bot/command.ts';
+import { refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, type ChannelRef, type Reply, text } from '../../../chat/index.ts';
-import { findOwnParticipant, loadInterview } from '../access.ts';
-import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import {
+  buttons,
+  type ChannelRef,
+  EMPTY_REPLY,
+  footnote,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  reply,
+  text,
+} from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { formatBlockquote } from '../../practice/index.ts';
+import {
+  findOwnParticipant,
+  interviewTimerControlPolicy,
+  loadInterview,
+  requireActiveInterview,
+  requireInterviewProblem,
+} from '../access.ts';
+import type { MockInterviewActionArgs } from '../actions.ts';
 import { endBehavioralRound } from '../behavioral/commands.ts';
-import { isInterviewOver } from '../interview.ts';
+import { createInterviewCardSource } from '../card/interview-card.ts';
+import { syncCard } from '../card/live-card.ts';
+import { findRevealedTask } from '../design/task.ts';
+import { getPosition, isInterviewOver, isTeamInterview } from '../interview.ts';
+import { buildInterviewerGuide } from '../kit.ts';
 import { advanceMeetingAfterInterview } from '../scheduling/commands/session.ts';
 import type { InterviewContext } from '../services.ts';
+import type { InterviewControlAction } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { shareMoveInThread } from '../thread.ts';
+import { shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
 import {
-  handleInterviewMove,
-  listLinesOfEarlierAttempt,
-  type RequestedInterviewMove,
-  requireActiveInterview,
+  MAX_INTERVIEW_ANSWER_LENGTH,
+  type RequestedMove,
+  saveMove,
+  type TurnResult,
+  takeMessage,
 } from '../turn.ts';
-import { buildInterviewerGuide } from './participants.ts';
+import { showEffects } from '../views/effects.ts';
+import {
+  buildInterviewEndBlocks,
+  buildInterviewStatusBlocks,
+  createButtonFactory,
+  createDesignButton,
+} from '../views/interview.ts';
 
-/** Applies a move. If it ends the first interview of a pair's meeting, the reply also offers to swap roles. */
-export async function playMove(
-  id: number,
-  move: RequestedInterviewMove,
-  context: InterviewContext,
-): Promise<Reply> {
-  const result = await handleInterviewMove(id, move, context);
-  const response = {
-    ...result,
-    blocks: [...result.blocks, ...(await advanceMeetingAfterInterview(id, context))],
-  };
-  const record = await loadInterview(id, context);
-  // A design can come from a private copy of the form's button, but its result continues the interview.
-  const isPrivateDesign = move.type === 'enter-design' && context.chatEvent.private;
-  if (!record.state.format && !(isPrivateDesign && (await isStillInChannel(record.channelRef, context))))
-    return response;
-  const needsGuide = !isInterviewOver(record.state) && (await findOwnParticipant(id, context));
-  const guide = needsGuide ? buildInterviewerGuide(record, context.now()) : [];
-  return shareMoveInThread(record, response, context, guide);
+/** At most this many characters of a form answer are repeated in the thread. */
+const MAX_ECHO_LENGTH = 600;
+const STALE_BUTTON_TEXT = 'We’ve already moved on from that question.';
+
+/** Shows the result of a move. The card shows it to a team, unless it is only about the candidate's unsubmitted text. */
+async function presentTurn(result: TurnResult, context: InterviewContext, isDraft = false): Promise<Reply> {
+  const { record, effects } = result;
+  const { id, learner, state } = record;
+  const problem = requireInterviewProblem(record);
+  // The design form opens from memory.
+  if (await findRevealedTask(state, problem))
+    await refreshFormDraft(learner, getInterviewDraftName(id), context);
+  if (isTeamInterview(state)) {
+    const unposted = await syncCard(createInterviewCardSource(id, context), context);
+    return isDraft || effects.some(({ type }) => type === 'show-mistakes')
+      ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))
+      : reply(...unposted, ...(await advanceMeetingAfterInterview(id, context)));
+  }
+  if (effects.length === 0) return EMPTY_REPLY;
+  return reply(
+    ...(await showEffects(result, context)),
+    ...(isInterviewOver(state)
+      ? buildInterviewEndBlocks(id)
+      : buildInterviewStatusBlocks(record, problem, context.now())),
+  );
 }
 
-export const leaveStage = (
-  { args: { interviewId, stage } }: ActionInteraction<MockInterviewActionArgs<'next'>>,
+/** Applies a move from a button, form or command. An interviewer who moves on gets the next question in private. */
+export async function playMove(id: number, move: RequestedMove, context: InterviewContext): Promise<Reply> {
+  const result = await saveMove(id, move, context);
+  const { record, effects } = result;
+  const needsGuide =
+    isTeamInterview(record.state) &&
+    !isInterviewOver(record.state) &&
+    (await findOwnParticipant(id, context));
+  const guide = needsGuide ? await buildInterviewerGuide(record, context) : [];
+  if (effects.length === 0)
+    return privateReply(text(move.type === 'assess' ? 'Your ticks are saved.' : STALE_BUTTON_TEXT), ...guide);
+  const response = await presentTurn(result, context, move.type === 'enter-design' && !move.shouldSubmit);
+  const opensQuestion = move.type === 'begin' || move.type === 'next';
+  if (needsGuide && opensQuestion && response.blocks.length === 0) return privateReply(...guide);
+  return shareResponse(record, response, context, guide);
+}
+
+export const leaveQuestion = (
+  { args: { interviewId, position } }: ActionInteraction<MockInterviewActionArgs<'next'>>,
   context: InterviewContext,
-): Promise<Reply> => playMove(interviewId, { type: 'next', stage }, context);
+): Promise<Reply> => playMove(interviewId, { type: 'next', position }, context);
+
+/** Takes an answer from a form or a button. Only the sender saw it, so the reply repeats it. */
+export async function playAnswer(id: number, message: string, context: InterviewContext): Promise<Reply> {
+  const result = await takeMessage(id, message, context);
+  const response = await presentTurn(result, context);
+  const echo = text(formatBlockquote(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
+  return shareResponse(result.record, { ...response, blocks: [echo, ...response.blocks] }, context, []);
+}
+
+/** A move can come from a private copy of the controls, but its result continues the interview in its thread. */
+async function shareResponse(
+  record: InterviewRecord,
+  response: Reply,
+  context: InterviewContext,
+  guide: readonly MessageBlock[],
+): Promise<Reply> {
+  const isShared =
+    isTeamInterview(record.state) ||
+    (context.chatEvent.private && (await isStillInChannel(record.channelRef, context)));
+  return isShared ? shareMoveInThread(record, response, context, guide) : response;
+}
 
 /** A candidate who has left the channel can finish a solo interview, but must not have their text posted there. */
 const isStillInChannel = async (channelRef: ChannelRef, context: InterviewContext): Promise<boolean> =>
-  channelRef.isDirect === true || canReadChannel(channelRef, context).catch(() => false);
+  !channelRef.isBotAbsent &&
+  !PLATFORM_TRAITS[channelRef.platform].isReadByModel &&
+  (channelRef.isDirect === true || canReadChannel(channelRef, context).catch(() => false));
+
+/** Answers "Which is your answer?" with the number on the button. */
+export async function pickNumber(
+  { args: { interviewId, position, index } }: ActionInteraction<MockInterviewActionArgs<'pick'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { state } = await loadInterview(interviewId, context);
+  const [saved] = await context.store.interviews.listLinesOfEvent(interviewId, context.eventKey);
+  const isOpen = state.step.kind === 'which-number' && getPosition(state) === position;
+  const option = saved?.text ?? (isOpen && 'options' in state.step ? state.step.options[index] : undefined);
+  if (option === undefined) throw new UserError(STALE_BUTTON_TEXT);
+  return playAnswer(interviewId, option, context);
+}
+
+const wasSavedBefore = async (
+  { id }: InterviewRecord,
+  { store, eventKey }: InterviewContext,
+): Promise<boolean> => (await store.interviews.listLinesOfEvent(id, eventKey)).length > 0;
 
 /** Handles `/mock end`, which refers to either a system design interview or a behavioral round. */
 export async function endCurrentInterview(context: InterviewContext): Promise<Reply> {
   const [latest] = await context.store.interviews.listByLearner(context.learner.id, 1);
   // An earlier attempt has ended this interview, so the request must not go on to end a behavioral round as well.
-  if (latest && (await listLinesOfEarlierAttempt(latest.id, context)).length > 0)
-    return endInterview(latest, context);
-  return (await endBehavioralRound(context)) ?? endInterview(await requireActiveInterview(context), context);
+  if (latest && (await wasSavedBefore(latest, context))) return endByCommand(latest, context);
+  return (await endBehavioralRound(context)) ?? endByCommand(await requireActiveInterview(context), context);
 }
 
 /** The command can be typed outside the interview's thread, where the full closing message would intrude. */
-async function endInterview({ id }: InterviewRecord, context: InterviewContext): Promise<Reply> {
+async function endByCommand({ id }: InterviewRecord, context: InterviewContext): Promise<Reply> {
   const response = await playMove(id, { type: 'end' }, context);
   if (response.private || response.blocks.length === 0 || context.channelRef.thread !== undefined)
     return response;
@@ -68,7 +164,100 @@ async function endInterview({ id }: InterviewRecord, context: InterviewContext):
     ...response,
     summary: [
       text(`**${escapeDisplayName(disambiguateName(context.learner))}** ended their mock interview.`),
-      buttons({ action: mockInterviewActions.card.id({ interviewId: id }), label: 'My scorecard' }),
+      buttons(createButtonFactory(id)('card', 'My debrief')),
     ],
   };
+}
+
+/** Handles a message in an interview's thread. Others may chat there, but the bot answers only the candidate. */
+export async function handleInterviewThreadMessage(
+  message: ThreadMessage,
+  context: InterviewContext,
+): Promise<Reply | undefined> {
+  const { store, learner, chatEvent } = context;
+  const record = await store.interviews.get(Number(message.threadSubject));
+  if (!record || record.state.clock.status === 'waiting') return undefined;
+  // After a crash, the message that ended the interview needs its reply again. Any later one is left to other handlers.
+  if (isInterviewOver(record.state) && !(await wasSavedBefore(record, context))) {
+    await store.threads.release(chatEvent.channelRef);
+    return undefined;
+  }
+  const isTeam = isTeamInterview(record.state);
+  if (record.learner !== learner.id && !(isTeam && (await findOwnParticipant(record.id, context))))
+    return undefined;
+  if (!message.ignoredContent) return handleParticipantText(record, message, context);
+  // People read each other's messages, so a team loses nothing when the bot can't.
+  const notice = isTeam ? [] : await reportUnreadContent(record, message.ignoredContent, context);
+  const response = message.text === '' ? EMPTY_REPLY : await handleParticipantText(record, message, context);
+  return { ...response, blocks: [...notice, ...response.blocks] };
+}
+
+const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
+  attachment:
+    'I can’t read attachments, so that one isn’t in your transcript. Describe it in a message, or paste its text.',
+  text: UNREAD_TEXT_NOTICE,
+  edit: 'I don’t read edits, so your transcript keeps what you first sent. Send the correction as a new message.',
+};
+
+/** If the platform withholds every message, the candidate is told once for each question. */
+async function reportUnreadContent(
+  { id, state }: InterviewRecord,
+  content: keyof typeof UNREAD_NOTICES,
+  { store, chatEvent, now }: InterviewContext,
+): Promise<MessageBlock[]> {
+  const notice = UNREAD_NOTICES[content];
+  if (content !== 'text') return [text(notice)];
+  const event = `unread ${getPosition(state)}`;
+  const wasTold = (await store.interviews.listLinesOfEvent(id, event)).length > 0;
+  await store.interviews.applyUpdate(id, event, (stored) => ({
+    state: stored.state,
+    lines: [{ speaker: 'interviewer', text: notice, at: now() }],
+  }));
+  return wasTold && !chatEvent.crashedAttemptCount ? [] : [text(notice)];
+}
+
+/** A message that is one of these words acts as a command, because some platforms have no slash commands in threads. */
+const TYPED_COMMANDS = new Map<string, InterviewControlAction>([
+  ['hint', 'hint'],
+  ['next', 'next'],
+  ['pause', 'pause'],
+  ['resume', 'resume'],
+  ['continue', 'resume'],
+  ['end', 'end'],
+  ['stop', 'end'],
+]);
+/** A request such as "Can I get a hint?" means the same as the command. */
+const HINT_REQUEST =
+  /^(?:(?:can|could|may) (?:i|you) (?:get|have|give me)|give me|i need) (?:a|another) hint(?:,? please)?\??$/;
+
+async function handleParticipantText(
+  { id, learner: candidate, state }: InterviewRecord,
+  { text: message, isMention }: ThreadMessage,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { learner, now, store } = context;
+  if (message.length > MAX_INTERVIEW_ANSWER_LENGTH)
+    throw new UserError(
+      `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
+    );
+  const typed = message.trim().toLowerCase().replace(/[.!]$/, '');
+  const type =
+    state.interviewer.kind === 'quorum' && HINT_REQUEST.test(typed) ? 'hint' : TYPED_COMMANDS.get(typed);
+  if (type) {
+    await interviewTimerControlPolicy.check({ args: { interviewId: id } }, context);
+    return presentTurn(await saveMove(id, { type }, context), context);
+  }
+  const result = await (learner.id === candidate
+    ? takeMessage(id, message, context, { waitsForMore: true })
+    : saveMove(id, { type: 'interviewer-message' }, context, [
+        { speaker: 'interviewer', text: message, at: now(), learner: learner.id },
+      ]));
+  // A message resumes a paused interview, which its card has to show.
+  if (result.effects.length > 0 || state.clock.status === 'paused') return presentTurn(result, context);
+  if (!isMention || !isTeamInterview(state)) return EMPTY_REPLY;
+  // When people conduct the interview the bot stays silent, except to acknowledge a mention in someone's first message.
+  const ownLines = (await store.interviews.getTranscript(id)).filter((line) => line.learner === learner.id);
+  return ownLines.filter(({ speaker }) => speaker === ownLines.at(-1)?.speaker).length === 1
+    ? privateReply(footnote('Got it. Everything you send me here is added to the transcript.'))
+    : EMPTY_REPLY;
 }

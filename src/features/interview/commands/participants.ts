@@ -3,27 +3,19 @@
  * candidate cannot see. In a panel, the interviewers divide the rubric dimensions among themselves.
  */
 
-import { getElementOrThrow, truncateAtWord } from '@quorum/util';
-import { clamp } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { privateReply, type Reply } from '../../../chat/index.ts';
 import {
-  type Button,
-  buttons,
-  footnote,
-  heading,
-  type MessageBlock,
-  privateReply,
-  type Reply,
-  text,
-} from '../../../chat/index.ts';
-import { createInterviewNotFoundError, findOwnParticipant, loadInterview } from '../access.ts';
+  createInterviewNotFoundError,
+  findOwnParticipant,
+  loadInterview,
+  requireInterviewProblem,
+} from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import { mockInterviewActions } from '../actions.ts';
-import type { InterviewerKit } from '../api.ts';
 import { createInterviewCardSource, describeVacancies, loadTeamInterview } from '../card/interview-card.ts';
 import { confirmJoin } from '../card/invitation.ts';
-import { isInterviewOver } from '../interview.ts';
-import { buildInterviewerKit } from '../kit.ts';
+import { getFormat, isInterviewOver } from '../interview.ts';
+import { buildInterviewerGuide } from '../kit.ts';
 import {
   assignInterviewRoles,
   INTERVIEWER_COUNT_LIMITS,
@@ -31,26 +23,22 @@ import {
   type RoleAssignment,
 } from '../participants.ts';
 import type { InterviewContext } from '../services.ts';
-import { INTERVIEW_STAGES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { shareMoveInThread } from '../thread.ts';
-import { handleInterviewMove, requireInterviewProblem } from '../turn.ts';
-import { formatInterviewTimeLeft } from '../views/interview.ts';
+import { saveMove } from '../turn.ts';
+import { playMove } from './moves.ts';
 
 /** Role rotation considers this many of each person's past interviews. */
 const ROLE_HISTORY_LENGTH = 20;
 const MAX_OBSERVERS = 20;
-/** This leaves room for the heading and footnotes in one plain Discord message, which holds 2,000 characters. */
-const MAX_GUIDE_PAGE_LENGTH = 1600;
 
 export async function handleJoinInterview(
   interaction: ActionInteraction<MockInterviewActionArgs<'join'>>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(interaction.args.interviewId, context);
-  const { format } = record.state;
+  const format = getFormat(record.state);
   const { role } = interaction.args;
-  if (!format) throw new UserError('This is a solo interview, so others can’t join.');
+  if (format === 'solo') throw new UserError('This is a solo interview, so others can’t join.');
 
   if (isInterviewOver(record.state)) throw new UserError('This interview is over.');
   if (role === 'interviewer' && format === 'panel' && record.state.clock.status !== 'waiting')
@@ -118,12 +106,7 @@ export async function startTeamInterview(
       assignInterviewRoles(team.interviewers, record.id, pastAssignments),
     );
   }
-  return shareMoveInThread(
-    record,
-    await handleInterviewMove(record.id, { type: 'begin' }, context),
-    context,
-    [],
-  );
+  return playMove(record.id, { type: 'begin' }, context);
 }
 
 export async function requireOwnParticipant(
@@ -135,70 +118,24 @@ export async function requireOwnParticipant(
   return participant;
 }
 
-/** Privately shows the questions, answers and hints for the current stage. */
+/** Privately shows the current question and its points, or a page of facts. */
 export async function showInterviewerGuide(
   { args }: ActionInteraction<InterviewIdArgs & { readonly page?: number }>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadInterview(args.interviewId, context);
-  return privateReply(...buildInterviewerGuide(record, context.now(), args.page));
+  return privateReply(...(await buildInterviewerGuide(record, context, { page: args.page })));
 }
 
-/** Builds one page of the guide. A page past the end shows the last one, because covered points take less room. */
-export function buildInterviewerGuide(
-  record: InterviewRecord,
-  now: number,
-  requestedPage = 0,
-): MessageBlock[] {
-  const interviewId = record.id;
-  const pages = paginateKit(buildInterviewerKit(record.state, requireInterviewProblem(record)));
-  const page = clamp(requestedPage, 0, pages.length - 1);
-  const createPageButton = (target: number, tag: string, label: string): Button => ({
-    action: mockInterviewActions.guide.id({ interviewId, page: target, tag }),
-    label,
-  });
-  const position = pages.length > 1 ? ` (${page + 1} of ${pages.length})` : '';
-  return [
-    heading(`Interviewer guide: ${INTERVIEW_STAGES[record.state.stage].title}${position}`),
-    text(getElementOrThrow(pages, page)),
-    footnote(
-      `${formatInterviewTimeLeft(record.state, now)} · ✓ marks the points that seem to have come up. I can’t tell whether they were right, and I may have missed others.`,
-    ),
-    buttons(
-      { ...createPageButton(page, 'refresh', 'Refresh guide'), style: 'primary' },
-      ...(page > 0 ? [createPageButton(page - 1, 'back', '◀ Back')] : []),
-      ...(page < pages.length - 1 ? [createPageButton(page + 1, 'more', 'More ▶')] : []),
-      { action: mockInterviewActions.reference.id({ interviewId }), label: 'Model answer' },
-      {
-        action: mockInterviewActions.advance.id({ interviewId, stage: record.state.stage }),
-        label: 'Next section',
-      },
-    ),
-  ];
-}
-
-/** Packs the points and then the notes into pages, without splitting a point. */
-function paginateKit({ opening, covered, missing, notes }: InterviewerKit): string[] {
-  const entries = [
-    ...covered.map(
-      ({ text: point, check }) =>
-        `✓ ${point}${check ? `\n  Verify: ${check.question} (${check.answer})` : ''}`,
-    ),
-    ...missing.map(
-      ({ text: point, isRequired, question, hints }) =>
-        `○ ${isRequired ? '**Required:** ' : ''}${point}\n  Ask: ${question}\n  Hint: ${hints.join(' Next hint: ')}`,
-    ),
-    // A list stays with its title, so that no page ends with a title alone.
-    ...notes.split(/(?<!\*\*)\n/).filter((line) => line !== ''),
-  ];
-  const pages: string[] = [];
-  let current = `Ask: *${opening}*`;
-  for (const entry of entries) {
-    if (current.length + entry.length < MAX_GUIDE_PAGE_LENGTH) current += `\n${entry}`;
-    else {
-      pages.push(current);
-      current = truncateAtWord(entry, MAX_GUIDE_PAGE_LENGTH);
-    }
-  }
-  return [...pages, current];
+/** The guide stays on its own question, so that an interviewer can finish ticking after someone else has moved on. */
+export async function tickPoint(
+  { args: { interviewId, topic, index, mark } }: ActionInteraction<MockInterviewActionArgs<'tick'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { record } = await saveMove(
+    interviewId,
+    { type: 'tick', topic, index, isHeard: mark === 'on' },
+    context,
+  );
+  return privateReply(...(await buildInterviewerGuide(record, context, { topic })));
 }

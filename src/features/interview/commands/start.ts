@@ -15,15 +15,19 @@ import {
 } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { getProblemCatalog, INTERVIEW_LEVELS, loadRubric } from '../../../content/problems/index.ts';
+import { requireInterviewProblem } from '../access.ts';
+import { chooseDeepDives, getTopic, INTERVIEW_DURATION_MS, LEVEL_NAMES } from '../agenda.ts';
 import { buildTeamOpening, createInterviewCardSource } from '../card/interview-card.ts';
 import { buildInvitationReply, resolveNamedPeople } from '../card/invitation.ts';
-import { createInterviewState, type InterviewState } from '../interview.ts';
+import {
+  createInterviewState,
+  type Interviewer,
+  type InterviewState,
+  isTeamInterview,
+} from '../interview.ts';
 import { INTERVIEW_FORMATS, INTERVIEWER_COUNT_LIMITS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';
-import { planSoloInterview, requiresNewDesign } from '../retakes.ts';
-import { formatScope, loadProblemScope } from '../scope.ts';
 import type { InterviewContext } from '../services.ts';
-import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../stages.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import {
   assertThreadIsFree,
@@ -33,13 +37,11 @@ import {
   findListeningLimit,
   formatHowToAnswer,
 } from '../thread.ts';
-import { requireInterviewProblem } from '../turn.ts';
+import { formatPrompt } from '../transitions.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
 import { buildTeamStatusBlocks } from './card-details.ts';
 import { seatInterviewers } from './participants.ts';
 
-/** Seeds are small because the Answer button carries one. */
-const SEED_COUNT = 10_000;
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
 const MAX_REMEMBERED_INTERVIEWS = 500;
 
@@ -52,7 +54,7 @@ export interface StartInterviewOptions {
   /** The scheduled meeting that this interview is part of. */
   readonly meetingId?: number;
   /** True if an MCP assistant conducts the interview. */
-  readonly isPractice?: boolean;
+  readonly isLedByAssistant?: boolean;
 }
 
 export async function startInterview(
@@ -77,14 +79,13 @@ export async function startInterview(
   if (!record) return buildAlreadyRunningReply(context);
   // A repeated request gets the interview of its first attempt, which may have drawn another problem.
   const problem = requireInterviewProblem(record);
-  await loadRubric(problem);
   warmUpMatching(problem, context);
   const thread = {
     title: problem.title,
     subject: String(record.id),
     saveChannel: (opened: ChannelRef) => store.interviews.setChannel(record.id, opened),
   };
-  if (record.state.format)
+  if (isTeamInterview(record.state))
     return buildInvitationReply(createInterviewCardSource(record.id, context), thread, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) => [
     ...buildOpeningBlocks(record, problem, openingLimit, context),
@@ -112,68 +113,64 @@ async function createInterview(
   const { store, learner, channelRef, eventKey } = context;
   const now = context.now();
   const format = parseHumanFormat(options);
-  const earlier = format ? [] : await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
-  const plan = format
-    ? {}
-    : await planSoloInterview(
-        problem,
-        earlier.map(({ state }) => state),
-      );
-  const state = createInterviewState({ ...chooseInterviewSetup(problem, options, context), ...plan }, now);
-  const scope = await loadProblemScope(problem.id, state.isFollowUpTask);
+  const state = await planInterview(problem, options, context);
   return store.transaction(async () => {
     const record = await store.interviews.create(
       {
         learner: learner.id,
         channelRef,
-        state: {
-          ...state,
-          scope,
-          ...chooseConductor(options, context),
-          ...(options.listeningLimit && !options.listeningLimit.receivesMentions && { unreadStages: [] }),
-          ...(format && { cardPosts: { opening: buildTeamOpening(state, problem, options.listeningLimit) } }),
-        },
+        state,
         at: now,
       },
       eventKey,
       [
         {
           speaker: 'interviewer',
-          text: format ? problem.prompt : `${problem.prompt}\n\n${OPENING_QUESTION}`,
+          text: format ? problem.prompt : `${problem.prompt}\n\n${formatPrompt(state, problem)}`,
           at: now,
         },
       ],
     );
     // The next request in this thread can be handled before `onOpened` is called. An assistant relays messages itself.
-    if (record && !options.isPractice) await claimThread(record, context);
+    if (record && !options.isLedByAssistant) await claimThread(record, context);
     if (record && format) await seatInterviewers(record.id, options.interviewers, context);
     return record;
   });
 }
 
-const OPENING_QUESTION = INTERVIEW_STAGES.clarify.openingPrompts[0];
-
-/** Without a target level, the interview is held at the level at which the problem is usually asked. */
-export const chooseInterviewSetup = (
+/** Creates an interview's first state. Without a target level, it is held at the one at which the problem is usually asked. */
+export async function planInterview(
   problem: Problem,
-  options: StartInterviewOptions,
-  { random }: Pick<InterviewContext, 'random'>,
-) => ({
-  problem: problem.id,
-  level: INTERVIEW_LEVELS.find((level) => level === options.level) ?? problem.level,
-  seed: Math.floor(random() * SEED_COUNT),
-  format: parseHumanFormat(options),
-});
-
-/** People who conduct an interview are its judges, and have not agreed to have it sent to a model. */
-function chooseConductor(
-  options: StartInterviewOptions,
-  { interviewerModel }: InterviewContext,
-): Pick<InterviewState, 'conductor' | 'modelReview'> {
-  const createReview = (model: string) => ({ model, judgments: [], failures: 0 });
-  if (options.isPractice) return { conductor: 'assistant', modelReview: createReview('your assistant') };
-  if (!interviewerModel || parseHumanFormat(options)) return {};
-  return { conductor: 'model', modelReview: createReview(interviewerModel.name) };
+  options: StartInterviewOptions & { readonly listeningLimit: ListeningLimit | undefined },
+  context: Pick<InterviewContext, 'store' | 'now' | 'interviewerModel'> & {
+    readonly learner: { readonly id: number };
+  },
+): Promise<InterviewState> {
+  const { store, learner, now, interviewerModel } = context;
+  await loadRubric(problem);
+  const earlier = await store.interviews.listByLearner(learner.id, MAX_REMEMBERED_INTERVIEWS);
+  const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? problem.level;
+  const format = parseHumanFormat(options);
+  function chooseInterviewer(): Interviewer {
+    // People who conduct an interview have not agreed to have it sent to a model.
+    if (format)
+      return {
+        kind: format,
+        cardPosts: { opening: buildTeamOpening(level, problem, options.listeningLimit) },
+      };
+    if (options.isLedByAssistant) return { kind: 'assistant' };
+    return interviewerModel
+      ? { kind: 'model', name: interviewerModel.name, hasFailed: false }
+      : { kind: 'quorum' };
+  }
+  const deepDives = chooseDeepDives(
+    problem,
+    earlier.map(({ state }) => state),
+  );
+  return createInterviewState(
+    { problem: problem.id, level, interviewer: chooseInterviewer(), deepDives },
+    now(),
+  );
 }
 
 function buildOpeningBlocks(
@@ -188,41 +185,16 @@ function buildOpeningBlocks(
   return [
     markChatOnly(heading(problem.title)),
     text(problem.prompt),
-    text(formatScope(record.state.scope)),
-    ...(requiresNewDesign(record.state) ? [text(NEW_DESIGN_NOTE)] : []),
-    text(OPENING_QUESTION),
+    text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
-      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes and has eight sections. ${describeSoloMode(record.state)}${privacyNote}`,
+      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes.${record.state.interviewer.kind === 'quorum' ? ' I can’t judge prose, so after each question you’ll compare your answer with a strong one.' : ''}${privacyNote}`,
     ),
-    ...(interviewerModel && record.state.conductor === 'model'
-      ? [text(`${interviewerModel.notice} Your scorecard shows its assessment apart from the score.`)]
-      : []),
+    ...(interviewerModel && record.state.interviewer.kind === 'model' ? [text(interviewerModel.notice)] : []),
     markChatOnly(footnote(formatInterviewTimeLeft(record.state, now()))),
     buildInterviewControls(record, problem),
   ];
 }
-
-/** Says what the bot can and can't assess, so that the rest of the interview doesn't have to. */
-function describeSoloMode({ isDesignLed, history, isFollowUpTask, conductor }: InterviewState): string {
-  return [
-    ...(conductor
-      ? []
-      : [
-          'I can’t judge prose or how well you communicate, so I won’t agree or disagree with what you write.',
-        ]),
-    `I score what I can verify: your clarifying questions, your estimates, ${isDesignLed ? 'the design that you enter, your predictions about it, ' : ''}and a few general multiple-choice questions.`,
-    'A wrong choice costs more than “not sure.”',
-    ...(history
-      ? [
-          `You’ve had this problem before, so I won’t score the requirements or a question that you’ve seen, and I’ll change a figure in each estimate${isFollowUpTask ? ' and a requirement of the design' : ''}.`,
-        ]
-      : []),
-  ].join(' ');
-}
-
-const NEW_DESIGN_NOTE =
-  'From the third attempt on, only a new design earns credit. A copy of an earlier solution or a listed answer earns nothing, even with other names or sizes.';
 
 /**
  * Returns undefined for a solo interview, and when the first argument is really a problem, as in `/mock start
@@ -244,9 +216,12 @@ async function buildAlreadyRunningReply(context: InterviewContext): Promise<Repl
     text(
       `You already have an interview in progress: *${problem.title}*. Continue it, or end it before starting another.`,
     ),
-    ...(active.state.format
+    ...(isTeamInterview(active.state)
       ? await buildTeamStatusBlocks(active, context)
-      : [footnote(formatInterviewTimeLeft(active.state, now())), buildInterviewControls(active, problem)]),
+      : [
+          footnote(formatInterviewTimeLeft(active.state, now())),
+          buildInterviewControls(active, problem, { showsAll: true }),
+        ]),
   );
 }
 

@@ -1,15 +1,15 @@
 import { buildBrowserBlocks, createStartInterviewButton } from '../../../bot/links.ts';
 import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
-import { formatOpenQuestion } from '../conversation/questions.ts';
+import { describeOutcome } from '../debrief/view.ts';
 import { getProblemTitle } from '../display-names.ts';
-import { isInterviewOver } from '../interview.ts';
-import { formatScore } from '../scorecard/view.ts';
+import { isInterviewOver, isTeamInterview } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import { assertCanMove } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { requireInterviewProblem } from '../turn.ts';
+import { formatPrompt } from '../transitions.ts';
 import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
 import { buildTeamStatusBlocks } from './card-details.ts';
 
@@ -20,13 +20,13 @@ export async function showInterviewStatus(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<Reply> {
-  if (record.state.format) return privateReply(...(await buildTeamStatusBlocks(record, context)));
+  if (isTeamInterview(record.state)) return privateReply(...(await buildTeamStatusBlocks(record, context)));
   assertCanMove(record.state, 'end');
   const problem = requireInterviewProblem(record);
   return privateReply(
     text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`),
-    text(formatOpenQuestion(record.state, problem)),
-    ...buildInterviewStatusBlocks(record, problem, context.now()),
+    ...(record.state.interviewer.kind === 'quorum' ? [text(formatPrompt(record.state, problem))] : []),
+    ...buildInterviewStatusBlocks(record, problem, context.now(), { showsAll: true }),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
 }
@@ -43,32 +43,30 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
         createStartInterviewButton(mockInterviewActions.solo.id(), 'Start an interview', context.channelRef),
       ),
     );
-  const scored = records.flatMap(({ id, state, scorecard }) =>
-    scorecard === undefined ? [] : [{ id, state, card: scorecard }],
-  );
+  const finished = records.filter(({ state }) => isInterviewOver(state));
   return privateReply(
     text(
       records
         .slice(0, MAX_HISTORY_LINES)
         .map(
-          ({ at, state, scorecard }) =>
-            `${formatTimeTag(at)} **${getProblemTitle(state.problem)}** ${scorecard ? formatScore(scorecard) : 'in progress'}`,
+          (record) =>
+            `${formatTimeTag(record.at)} **${getProblemTitle(record.state.problem)}** ${describeOutcome(record)}`,
         )
         .join('\n'),
     ),
     ...records
       .filter(({ state }) => !isInterviewOver(state))
       .map(({ id }) => buttons(createButtonFactory(id)('more', 'Continue or end interview'))),
-    ...(scored.length > 0
+    ...(finished.length > 0
       ? [
           {
             kind: 'select' as const,
             action: mockInterviewActions.card.id(),
-            placeholder: 'Open a scorecard',
-            options: scored.map(({ id, state, card }) => ({
-              value: String(id),
-              label: getProblemTitle(state.problem),
-              description: formatScore(card),
+            placeholder: 'Open a debrief',
+            options: finished.map((record) => ({
+              value: String(record.id),
+              label: getProblemTitle(record.state.problem),
+              description: describeOutcome(record),
             })),
           },
         ]

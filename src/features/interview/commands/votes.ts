@@ -29,13 +29,14 @@ import {
 } from '../participants.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { listCandidateMessages } from '../store/interviews.ts';
 import { postInInterviewThread } from '../thread.ts';
 import { describeQuotedMessages } from '../views/levels.ts';
-import { renderScorecardImage } from '../views/scorecard-image.ts';
+import { renderVotesImage } from '../votes/image.ts';
 import { requireOwnParticipant } from './participants.ts';
 
 /**
- * Confirms a ballot to its rater, updates the card, and posts the debrief if this was the last one.
+ * Confirms a ballot to its rater, updates the card, and posts the votes if this was the last one.
  */
 export async function acknowledgeBallotAndPostStatus(
   record: InterviewRecord,
@@ -51,11 +52,11 @@ export async function acknowledgeBallotAndPostStatus(
   const pending = listPendingVoters(await context.store.interviews.listParticipants(record.id));
   const unposted = await syncCard(createInterviewCardSource(record.id, context), context);
   if (pending.length > 0) return privateReply(text('Your scores were submitted.'), ...unposted);
-  const blocks = await buildDebriefBlocks(record, context);
+  const blocks = await buildVotesBlocks(record, context);
   return (await postInInterviewThread(record, { blocks, dedupeKey: `mock-${record.id}-0` }, context))
     ? privateReply(
         text(
-          'Your scores were submitted. Everyone has finished scoring, so the debrief is now in the interview thread.',
+          'Your scores were submitted. Everyone has finished scoring, so the votes are now in the interview thread.',
         ),
       )
     : privateReply(
@@ -67,12 +68,12 @@ export async function acknowledgeBallotAndPostStatus(
 }
 
 /**
- * Posts the debrief without the missing votes. Anyone who has not voted becomes an observer, because a vote cast
+ * Posts the votes without the missing ones. Anyone who has not voted becomes an observer, because a vote cast
  * after seeing the others is no longer independent.
  *
  * @throws UserError if the requester has not voted, or if the others still have time to.
  */
-export async function debriefWithoutRemainingVotes(
+export async function postVotesEarly(
   interaction: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
@@ -82,12 +83,12 @@ export async function debriefWithoutRemainingVotes(
     throw new UserError('Submit your own scores first, so that the other scores don’t influence you.');
   const { participants } = await loadInterviewDisplayNames(record, context);
   const pending = listPendingVoters(participants);
-  // The debrief has already been posted, unless this request was interrupted before it could do so.
+  // The votes have already been posted, unless this request was interrupted before it could do so.
   const cardSource = createInterviewCardSource(record.id, context);
   if (pending.length === 0) {
     await syncCard(cardSource, context);
     return {
-      blocks: await buildDebriefBlocks(record, context),
+      blocks: await buildVotesBlocks(record, context),
       private: !context.chatEvent.crashedAttemptCount,
     };
   }
@@ -95,7 +96,7 @@ export async function debriefWithoutRemainingVotes(
   const deadline = getVotingDeadline(participants);
   if (context.now() < deadline)
     throw new UserError(
-      `${names} can still vote until ${formatTimeTag(deadline)}. After that, you can show the debrief without them.`,
+      `${names} can still vote until ${formatTimeTag(deadline)}. After that, you can show the votes without them.`,
     );
   await context.store.interviews.saveAssignments(
     record.id,
@@ -103,22 +104,17 @@ export async function debriefWithoutRemainingVotes(
   );
   await syncCard(cardSource, context);
   return reply(
-    ...(await buildDebriefBlocks(record, context)),
+    ...(await buildVotesBlocks(record, context)),
     footnote(`This result doesn’t include ${names}, who didn’t vote in time.`),
   );
 }
 
-/** The debrief is public, so it contains only the votes and nothing from the candidate's private scorecard. */
-async function buildDebriefBlocks(
-  record: InterviewRecord,
-  context: InterviewContext,
-): Promise<MessageBlock[]> {
+/** The votes are public, so they contain nothing from the candidate's private debrief. */
+async function buildVotesBlocks(record: InterviewRecord, context: InterviewContext): Promise<MessageBlock[]> {
   const { id, state } = record;
   const { candidate, participants } = await loadInterviewDisplayNames(record, context);
   const title = getProblemTitle(state.problem);
-  const candidateMessages = (await context.store.interviews.getTranscript(id)).flatMap(({ speaker, text }) =>
-    speaker === 'candidate' ? text : [],
-  );
+  const candidateMessages = listCandidateMessages(await context.store.interviews.getTranscript(id));
   const quotes = participants.flatMap(({ name, role, ballot }) =>
     ballot
       ? [
@@ -127,8 +123,8 @@ async function buildDebriefBlocks(
       : [],
   );
   return [
-    heading(formatHireDecision(summarizeBallots(participants))),
-    await renderScorecardImage({ candidate, title, participants }, context),
+    heading(`The votes: ${formatHireDecision(summarizeBallots(participants))}`),
+    await renderVotesImage({ candidate, title, participants }, context),
     text(quotes.join('\n')),
     buttons({ action: mockInterviewActions.transcript.id({ interviewId: id }), label: 'Transcript' }),
   ];

@@ -18,13 +18,12 @@ const COMPLETE_MESSAGE_WORDS = 25;
  * the reply was already sent.
  */
 export function getRemainingReplyDelayMs(
-  { pendingMessages: pending, openQuestion }: InterviewState,
+  { pending, step }: InterviewState,
   messageKey: string,
   now: number,
 ): number | undefined {
   if (pending?.lastEventKey !== messageKey) return undefined;
-  // A lone letter is a complete answer to a multiple-choice question.
-  if (openQuestion && /^\W*[a-e]\W*$/i.test(pending.text)) return 0;
+  if (step.kind === 'self-assessment') return 0;
   const lastLine = pending.text.slice(pending.text.lastIndexOf('\n') + 1);
   const looksComplete =
     /[.!?…)]["”*_]*$/.test(lastLine) || lastLine.split(/\s+/).length >= COMPLETE_MESSAGE_WORDS;

@@ -1,43 +1,103 @@
-/** Builds the buttons that lead from a scorecard to a lesson, a simulation or a question. */
+/** Chooses the one thing to practice after an interview. */
 
 import { createRunConfig } from '@quorum/sim';
+import { capitalize } from '@quorum/util';
+import { orderBy } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
-import { crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
-import { type Button, buttons, type MessageBlock, type Reply, text } from '../../../chat/index.ts';
-import type { LearningResourceRef } from '../../../content/problems/index.ts';
+import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
+import type { Button, Reply } from '../../../chat/index.ts';
+import type { LearningResourceRef, Problem, RubricPoint } from '../../../content/problems/index.ts';
 import { getCurriculum } from '../../course/index.ts';
+import type { DesignSubmission } from '../../design/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import type { Scorecard } from '../score.ts';
+import { getDiscussion, getModelReview, isCompletedInterview } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { hasDesignTask } from '../transitions.ts';
+import { listAskedTopics, listAssessedTopics } from './results.ts';
 
-/** Gives advice with links to resources, and mentions any questions added to the candidate's reviews. */
-export function buildNextStepBlocks(
-  { nextSteps }: Scorecard,
-  context: Pick<InterviewContext, 'scenarios' | 'learning'>,
-): MessageBlock[] {
-  if (nextSteps.length === 0) return [];
-  const resourceButtons = nextSteps.flatMap(({ lesson }, i) => {
-    const button = lesson && createResourceButton(lesson, context);
-    if (!button) return [];
-    const label = `${i + 1}. ${button.label}`;
-    return [{ ...button, label: fitButtonLabel(label, label.replace(/:.*/, '')) }];
+interface NextStep {
+  readonly advice: string;
+  readonly button: Button;
+}
+
+/** Addresses the largest gap. A bug that the judge found comes before anyone's opinion, and the central question before the others. */
+export function chooseNextStep(
+  record: InterviewRecord,
+  problem: Problem,
+  lastSubmission: DesignSubmission | undefined,
+  context: InterviewContext,
+): NextStep {
+  const { id: interviewId, state } = record;
+  const problemButton = {
+    action: crossFeatureActions.judge.brief.id({ problemId: problem.id }),
+    label: 'Open the problem',
+  };
+  const createReviewButton = (topic: string) => ({
+    action: mockInterviewActions.review.id({ interviewId, topic }),
+    label: 'Compare answers',
   });
-  const reviewSteps = nextSteps.filter(
-    ({ question }) => question !== undefined && context.learning.isKnownQuestion(question),
+  const findResource = ({ learn }: RubricPoint) =>
+    learn.flatMap((link) => createResourceButton(link, context) ?? [])[0];
+  const modelAdvice = getModelReview(state)?.nextStep;
+  if (lastSubmission?.verdict.verdict === 'rejected')
+    return {
+      advice: `Repair your design until the judge accepts it. ${modelAdvice ?? ''}`.trim(),
+      button: problemButton,
+    };
+
+  const gaps = listAssessedTopics(state, problem).flatMap(({ topic, missed }) =>
+    missed.map((point) => ({ topic, point, missedCount: missed.length })),
   );
-  const reviewNote = 'Related questions have been added to your `/review` queue.';
-  return [
-    text(
-      [
-        '**Next steps**',
-        ...nextSteps.map(({ point }, i) => `${i + 1}. ${point}`),
-        ...(reviewSteps.length > 0 ? [`\n${reviewNote}`] : []),
-      ].join('\n'),
+  const [gap] = orderBy(
+    gaps,
+    [({ point }) => point.weight === 'must', ({ topic }) => topic.id === state.deepDives[0], 'missedCount'],
+    ['desc'],
+  );
+  // A model's advice may be about anything, so no lesson is linked to it.
+  if (modelAdvice)
+    return { advice: modelAdvice, button: gap ? createReviewButton(gap.topic.id) : problemButton };
+  if (gap)
+    return {
+      advice: `${capitalize(gap.point.term)}. ${gap.point.advice}`,
+      button: findResource(gap.point) ?? createReviewButton(gap.topic.id),
+    };
+
+  const unassessed = listAskedTopics(state, problem).find(
+    ({ id, answer }) => answer && !getDiscussion(state, id).assessment,
+  );
+  if (unassessed)
+    return {
+      advice:
+        'Some questions weren’t assessed. Read their strong answers, and tick the points that you made.',
+      button: createReviewButton(unassessed.id),
+    };
+  if (state.estimates.some(({ outcome }) => outcome === 'wrong' || outcome === 'skipped'))
+    return {
+      advice: 'Work through the estimates again, with the unit at every step.',
+      button: {
+        action: crossFeatureActions.learn.open.id({ lessonId: 'estimation' }),
+        label: 'Lesson: Estimation',
+      },
+    };
+  const isCompleted = isCompletedInterview(record);
+  if (isCompleted && !lastSubmission && hasDesignTask(problem))
+    return {
+      advice: 'Write this design down, and see whether it survives the judge’s races, crashes and load.',
+      button: problemButton,
+    };
+  return {
+    advice: isCompleted
+      ? 'Try a problem that you haven’t seen.'
+      : 'Take this interview again, through to its deep dives.',
+    button: createStartInterviewButton(
+      mockInterviewActions.solo.id(isCompleted ? {} : { problemId: problem.id }),
+      'Start an interview',
+      context.channelRef,
     ),
-    ...(resourceButtons.length > 0 ? [buttons(...resourceButtons)] : []),
-  ];
+  };
 }
 
 /** Returns undefined if the resource no longer exists. */
@@ -58,7 +118,7 @@ function createResourceButton(
     return (
       lesson && {
         action: crossFeatureActions.learn.open.id({ lessonId: lesson.id }),
-        label: `Lesson: ${lesson.title}`,
+        label: fitButtonLabel(`Lesson: ${lesson.title}`, 'Read the lesson'),
       }
     );
   }
@@ -67,7 +127,7 @@ function createResourceButton(
   return (
     presetDefinition && {
       action: mockInterviewActions.run.id({ scenarioId: scenario, preset }),
-      label: `Simulation: ${presetDefinition.title}`,
+      label: 'Watch the simulation',
     }
   );
 }

@@ -14,9 +14,9 @@ export async function loadDesignDraft(
   { store, learner: viewer }: InterviewContext,
 ): Promise<DesignDraft> {
   // The draft can still be saved after the interview, and what it says then is private.
-  if (isInterviewOver(state) && viewer.id !== learner) return { text: state.design ?? starter };
+  if (isInterviewOver(state) && viewer.id !== learner) return { text: state.design.latest?.text ?? starter };
   const [newest] = await store.drafts.listVersions(learner, getInterviewDraftName(id));
-  const text = newest?.text ?? legacyDraft?.text ?? state.design ?? starter;
+  const text = newest?.text ?? legacyDraft?.text ?? state.design.latest?.text ?? starter;
   // A draft can be far longer than a design, and everyone in the room downloads this every second.
   return { text: text.slice(0, MAX_DESIGN_TEXT_LENGTH), whiteboard: newest?.whiteboard };
 }

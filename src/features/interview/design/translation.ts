@@ -3,10 +3,9 @@ import { InvalidInputError } from '@quorum/util';
 import { hashDraftText } from '../../../bot/form-drafts.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { formatTranslationQuestions, type ReviewedTranslation } from '../../design/index.ts';
-import type { InterviewState } from '../interview.ts';
-import type { InterviewMove } from '../state-machine.ts';
-import type { TranscriptLine } from '../store/interviews.ts';
-import { assertCanEnterDesign, getDesignTaskKey } from '../submissions.ts';
+import { type InterviewState, isTeamInterview } from '../interview.ts';
+import { assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
+import { listCandidateMessages, type TranscriptLine } from '../store/interviews.ts';
 import { loadDesignTask } from './task.ts';
 
 /** @throws InvalidInputError if the interview takes no translation now. */
@@ -15,21 +14,22 @@ export async function loadTranslationSource(
   problem: Problem,
   transcript: readonly TranscriptLine[],
 ) {
-  if (interview.format) throw new InvalidInputError('A design can be translated only in a solo interview.');
+  if (isTeamInterview(interview))
+    throw new InvalidInputError('A design can be translated only in a solo interview.');
   assertCanEnterDesign(interview, problem);
+  const { latest, submissions, awaiting } = interview.design;
   return {
-    brief: (await loadDesignTask(interview, problem)).brief,
-    messages: transcript.flatMap(({ speaker, text }) => (speaker === 'candidate' ? text : [])),
-    previousDesign: interview.design,
-    judgedMessageCount: interview.submissions.length > 0 ? interview.designMessageCount : undefined,
-    isDataModel: interview.stage === 'data',
+    brief: (await loadDesignTask(problem)).brief,
+    messages: listCandidateMessages(transcript),
+    previousDesign: latest?.text,
+    shownDesign: awaiting.kind === 'confirmation' ? awaiting.text : undefined,
+    judgedMessageCount: submissions.length > 0 ? latest?.messageCount : undefined,
   };
 }
 
 /** Until every decision has a quote, the move carries only the questions, so the translator's guess is never stored. */
 export const createTranslationMove = (
   { design, review }: ReviewedTranslation,
-  interview: InterviewState,
   eventKey: string,
 ): Extract<InterviewMove, { type: 'translate' }> =>
   review.kind === 'questions'
@@ -37,10 +37,5 @@ export const createTranslationMove = (
     : {
         type: 'translate',
         prompt: 'Let me read that back to you.',
-        readback: {
-          id: hashDraftText(`${eventKey} ${design}`),
-          taskKey: getDesignTaskKey(interview),
-          design,
-          review,
-        },
+        readback: { id: hashDraftText(`${eventKey} ${design}`), text: design, review },
       };

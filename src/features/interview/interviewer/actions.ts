@@ -1,44 +1,32 @@
 /**
- * The interviewer API: what a language model may ask of the referee. The operator's model calls these as tools
- * (`model-turn.ts`), and an MCP assistant calls them through one tool (`commands/endpoints/assistant.ts`). The model is untrusted, so no
- * action takes a result from it: each looks something up, has code verify something, or asks the state machine to go on.
+ * What a language model may ask of Quorum. The operator's model calls these as tools (`reply.ts`), and an MCP assistant
+ * calls them through one tool (`commands/endpoints/assistant.ts`). The model is untrusted, so it can't skip a topic or
+ * state a result, and its opinions are stored as its own.
  */
 
-import { formatVerdict } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import { getOpenCheck } from '../conversation/grade-answer.ts';
+import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
+import { getTopic, listEstimates, listTopicIds } from '../agenda.ts';
+import { getAssumptions, recordEstimates } from '../conversation/estimates.ts';
+import { cleanQuote } from '../conversation/facts.ts';
 import { countWords } from '../conversation/intents.ts';
-import { chooseNextQuestion } from '../conversation/next-question.ts';
-import { cleanQuote } from '../conversation/record-message.ts';
-import { askNextQuestion } from '../conversation/respond.ts';
 import type { InterviewEffect } from '../effects.ts';
-import {
-  asksForDesign,
-  getInterviewTimeLeft,
-  type InterviewState,
-  isPointChecked,
-  isPractice,
-} from '../interview.ts';
+import { getDiscussion, type InterviewState, isInterviewOver, updateDiscussion } from '../interview.ts';
 import { checkEstimateJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
-import { findRubricPoint } from '../stages.ts';
-import { applyInterviewMove } from '../state-machine.ts';
-import type { TranscriptLine } from '../store/interviews.ts';
-import { assertCanEnterDesign, describeSubmissions, hasDesignTask } from '../submissions.ts';
-import type { InterviewTransition } from '../transitions.ts';
-import { formatBrief, formatFacts, formatSectionGuide } from './brief.ts';
+import { openNextTopic } from '../transitions.ts';
+import { containsQuote } from './quotes.ts';
 
-/** A working copy of an interview. Actions change it, and their caller saves it. */
-export interface RefereeSession {
+/** A copy of an interview. Actions change it, and their caller saves it. */
+export interface WorkingCopy {
   interview: InterviewState;
-  /** What Quorum itself has to tell the candidate, such as a check's question. */
-  announcement?: readonly InterviewEffect[];
-  /** Set once the operator's model has asked for a translation, which ends its turn. */
-  needsTranslation?: true;
+  /** What Quorum itself has to tell the candidate, such as the figures for the estimates. */
+  effects: readonly InterviewEffect[];
   readonly problem: Problem;
-  readonly transcript: readonly TranscriptLine[];
+  /** The candidate's messages. */
+  readonly messages: readonly string[];
 }
 
 export interface InterviewerAction<Input = unknown> {
@@ -48,250 +36,149 @@ export interface InterviewerAction<Input = unknown> {
    * @returns Text for the model.
    * @throws InvalidInputError if the action is not possible, in words that tell the model what to do instead.
    */
-  run(input: Input, session: RefereeSession, context: InterviewContext): string | Promise<string>;
+  run(input: Input, copy: WorkingCopy, context: InterviewContext): string | Promise<string>;
 }
 
-const MAX_FACTS_PER_CALL = 8;
-const MIN_QUOTE_WORDS = 4;
-/** A model that cites the same words for more points than this is not judging them. */
+const MIN_QUOTE_WORDS = 3;
+/** A model that cites the same words for more points than this is not assessing them. */
 const MAX_POINTS_PER_QUOTE = 3;
 
-const noInput = z.object({});
-const idSchema = z.string().max(100);
-const quoteSchema = z.string().trim().min(1).max(500).describe('The candidate’s words, copied exactly');
+const quoteSchema = z
+  .string()
+  .trim()
+  .max(300)
+  .describe('A short run of the candidate’s words, copied exactly');
 
-const getBrief = {
-  description: 'Get the problem, its facts and the current section’s topics.',
-  input: noInput,
-  run: (_input, { interview, problem }) => formatBrief(interview, problem),
+const nextQuestion = {
+  description: 'Go on to the next topic of the agenda. After the last one, this ends the interview.',
+  input: z.object({}),
+  run(_input, copy, { now }) {
+    const { interview: before, problem } = copy;
+    if (isInterviewOver(before)) throw new InvalidInputError('The interview is over.');
+    if (getDiscussion(before).answer === '' || before.design.awaiting.kind === 'prediction')
+      throw new InvalidInputError('The candidate hasn’t answered the current question. Ask it first.');
+    const { interview, effects } = openNextTopic(before, problem, now());
+    copy.interview = interview;
+    copy.effects = [...copy.effects, ...effects];
+    return isInterviewOver(interview)
+      ? 'That was the last topic, so ask nothing more. The debrief comes next.'
+      : `Now ask: ${getTopic(problem, interview.topic).question}`;
+  },
 } satisfies InterviewerAction;
 
-const factInput = z.object({
-  facts: z.array(idSchema).min(1).max(MAX_FACTS_PER_CALL).describe('Fact ids from the brief'),
-});
-
-export const lookUpFact = {
-  description: 'Get the requirements that answer the candidate’s questions.',
-  input: factInput,
-  run({ facts: ids }, session) {
-    const { interview, problem } = session;
-    const { facts } = problem.factSheet;
-    const answers = ids.map((id) => {
-      const fact = facts.find((one) => one.id === id);
-      if (fact) return `${id}: ${fact.answer}`;
-      throw createUnknownIdError(
-        'fact',
-        facts.map((one) => one.id),
-      );
-    });
-    // Quorum lists the facts that were not stated when the estimates begin.
-    session.interview = {
-      ...interview,
-      statedFacts: [...new Set([...(interview.statedFacts ?? []), ...ids])],
-    };
-    return answers.join('\n');
-  },
-} satisfies InterviewerAction<z.infer<typeof factInput>>;
-
 const estimateInput = z.object({
-  estimate: idSchema.describe('The name of an estimate in the brief'),
+  estimate: z.string().max(100).describe('The name of an estimate in the brief'),
   quote: quoteSchema,
 });
 
-const ESTIMATE_OUTCOMES = { right: 'right', wrong: 'wrong', undetermined: 'neither close nor far off' };
-
 const checkEstimate = {
-  description: 'Check a figure that the candidate has worked out. This doesn’t affect the score.',
+  description: 'Have Quorum check a figure that the candidate worked out, for the debrief.',
   input: estimateInput,
-  async run({ estimate: name, quote }, { interview, problem, transcript }, { workers }) {
-    const estimates = problem.rubric.points.flatMap((point) =>
-      point.estimates.map((estimate) => ({ point, estimate })),
-    );
-    const found = estimates.find(({ estimate }) => estimate.name === name);
-    if (!found)
-      throw createUnknownIdError(
-        'estimate',
-        estimates.map(({ estimate }) => estimate.name),
+  async run({ estimate: name, quote }, copy, { workers }) {
+    const { problem, messages } = copy;
+    const estimates = listEstimates(problem);
+    const estimate = estimates.find((one) => one.name === name);
+    if (!estimate)
+      throw new InvalidInputError(
+        `Unknown estimate. Use one of these: ${estimates.map((one) => one.name).join(', ')}.`,
       );
-    locateQuote(quote, transcript);
-    const { estimate, point } = found;
+    if (!containsQuote(messages, quote))
+      throw new InvalidInputError('No message of the candidate has those words. Copy them exactly.');
+    const assumptions = getAssumptions(copy.interview);
     const answer = await workers.run(checkEstimateJob, {
       problemId: problem.id,
       quote,
       estimate,
-      assumptions: interview.assumptions,
+      assumptions,
     });
-    if (!answer) return 'Those words have no figure for this estimate. Ask for one number with its unit.';
-    if (answer.needsConfirmation)
-      return `Ask which figure is meant: ${answer.options.map(({ text }) => text).join(' or ')}.`;
-    const verdict = answer.options
-      .map(({ text, outcome }) => `${text} is ${ESTIMATE_OUTCOMES[outcome]}.`)
-      .join(' ');
-    // The calculation is the answer to a question that may still be asked and scored.
-    const isSettled =
-      isPractice(interview) || (point.estimates.length === 1 && isPointChecked(interview, point.id));
-    return isSettled ? `${verdict} ${estimate.calculation}` : verdict;
+    const [only, ...others] = answer?.options ?? [];
+    if (!only || others.length > 0) return 'Quote just the one figure for this estimate, with its unit.';
+    copy.interview = recordEstimates(copy.interview, [{ name, outcome: only.outcome }]);
+    return `${only.text} is ${only.outcome === 'undetermined' ? 'neither close nor far off' : only.outcome}.`;
   },
 } satisfies InterviewerAction<z.infer<typeof estimateInput>>;
 
-const judgeDesign = {
-  description:
-    'Get the judge’s verdict on the design that the candidate submitted last, with the steps that break it.',
-  input: noInput,
-  async run(_input, { interview, problem }, { store, learner, unsaved }) {
-    if (!hasDesignTask(problem))
-      return 'The judge doesn’t have this problem, so discuss the design in words.';
-    if (interview.isVerdictHeld)
-      return 'The candidate has submitted a design. The verdict comes after their last prediction.';
-    const latest = interview.submissions.at(-1);
-    const verdict =
-      unsaved?.verdict ?? (latest && (await store.designSubmissions.get(learner.id, latest.id))?.verdict);
-    return verdict
-      ? `${formatVerdict(verdict)}\n\n${describeSubmissions(interview)}`
-      : 'The candidate hasn’t submitted a design. They can from the high-level design section on.';
-  },
-} satisfies InterviewerAction;
-
-const prepareForCheck = (interview: InterviewState): InterviewState => ({
-  ...interview,
-  openQuestion: undefined,
-});
-
-const hasCheckLeft = ({ interview, problem }: RefereeSession): boolean =>
-  chooseNextQuestion(prepareForCheck(interview), problem) !== undefined;
-
-const drawCheck = {
-  description:
-    'Have Quorum ask the section’s next graded question that the candidate hasn’t seen: an estimate, a prediction about their design, a multiple-choice check or a design task.',
-  input: noInput,
-  run(_input, session, { now }) {
-    assertCanAnnounce(session);
-    if (!hasCheckLeft(session)) return 'This section has no checks left. Keep probing, or use move_on.';
-    return announce(session, askNextQuestion(prepareForCheck(session.interview), session.problem, now()));
-  },
-} satisfies InterviewerAction;
-
-const moveOn = {
-  description:
-    'Start the next section. After the last one, this asks a behavioral question and then ends the interview.',
-  input: noInput,
-  run(_input, session, { now }) {
-    assertCanAnnounce(session);
-    const { interview: before, problem } = session;
-    // A design or a check that is skipped earns nothing, so the model may not skip one while there is time for it.
-    const mustFinish = !isPractice(before) && getInterviewTimeLeft(before, now()).stageMs > 0;
-    if (mustFinish && asksForDesign(before.openQuestion))
-      throw new InvalidInputError(
-        'The candidate still has time to work on their design. They can leave it by pressing Next section.',
-      );
-    if (mustFinish && hasCheckLeft(session))
-      throw new InvalidInputError(
-        'This section still has a check that counts toward the score. Use draw_check. The candidate can skip it by pressing Next section.',
-      );
-    // Running out of questions is not the same as skipping the rest, and the score tells the two apart.
-    const transition = hasCheckLeft(session)
-      ? applyInterviewMove(before, problem, { type: 'next' }, now())
-      : askNextQuestion(prepareForCheck(before), problem, now());
-    const instruction = announce(session, transition);
-    const { interview } = session;
-    return [
-      ...(before.stage === 'clarify' ? [formatFacts(interview, problem)] : []),
-      ...(before.stage === interview.stage ? [] : [formatSectionGuide(interview, problem)]),
-      instruction,
-    ].join('\n\n');
-  },
-} satisfies InterviewerAction;
-
-/** Only the operator's model has this action, because an assistant writes its own translations. */
-export const translateDesign = {
-  description:
-    'Have the candidate’s words written down for the judge. Use this as soon as they have described their tables, their design or a change to it, answered Quorum’s questions about it, or corrected a readback, and before you challenge any of it. It ends your turn.',
-  input: noInput,
-  run(_input, session) {
-    assertCanAnnounce(session);
-    assertCanEnterDesign(session.interview, session.problem);
-    session.needsTranslation = true;
-    return 'Quorum will reply to the candidate.';
-  },
-} satisfies InterviewerAction;
-
-function assertCanAnnounce({ interview, problem, announcement, needsTranslation }: RefereeSession): void {
-  if (announcement !== undefined || needsTranslation || getOpenCheck(interview, problem))
-    throw new InvalidInputError(
-      'The candidate has to answer the last question first. They may say “not sure.”',
-    );
-}
-
-/** In a scored interview, the model is not shown the question, so it can't give the answer away in the same turn. */
-function announce(session: RefereeSession, { interview, effects }: InterviewTransition): string {
-  session.interview = interview;
-  session.announcement = effects;
-  return isPractice(interview)
-    ? 'Show the candidate the text below. Keep figures, briefs and checks unchanged, but you may tie a section’s opening question to what they said.'
-    : 'Quorum will ask its question right after your message. Respond briefly to what the candidate said, and ask nothing yourself.';
-}
-
-const assessmentInput = z.object({
-  topic: idSchema.describe('A topic id from the brief'),
-  verdict: z.enum(['made', 'contradicted']).describe('A misconception is made if the candidate asserts it'),
-  quote: quoteSchema,
-});
-
-export const recordAssessment = {
-  description: `Record that the candidate made a topic’s point, or said something false about it. The quote needs at least ${MIN_QUOTE_WORDS} words, and can support at most ${MAX_POINTS_PER_QUOTE} topics. The scorecard shows this apart from the verified score.`,
-  input: assessmentInput,
-  run({ topic, verdict, quote }, session) {
-    const { interview, problem, transcript } = session;
-    const { modelReview } = interview;
-    if (!modelReview) throw new InvalidInputError('No language model conducts this interview.');
-    if (!findRubricPoint(problem, topic))
-      throw new InvalidInputError('Unknown topic. Use an id from the brief.');
-    if (countWords(quote) < MIN_QUOTE_WORDS)
-      throw new InvalidInputError(`Quote at least ${MIN_QUOTE_WORDS} words.`);
-    const judgment = {
-      point: topic,
-      verdict,
-      messageNumber: locateQuote(quote, transcript),
-      quote: cleanQuote(quote),
-    };
-    // A candidate may correct themselves, so the latest judgment of a point stands.
-    const others = modelReview.judgments.filter(({ point }) => point !== topic);
-    if (others.filter((other) => overlaps(other.quote, judgment.quote)).length >= MAX_POINTS_PER_QUOTE)
-      throw new InvalidInputError(`The same words can support at most ${MAX_POINTS_PER_QUOTE} topics.`);
-    session.interview = { ...interview, modelReview: { ...modelReview, judgments: [...others, judgment] } };
-    return 'Recorded.';
-  },
-} satisfies InterviewerAction<z.infer<typeof assessmentInput>>;
-
 export const INTERVIEWER_ACTIONS: Readonly<Record<string, InterviewerAction>> = {
-  get_brief: getBrief,
-  look_up_fact: lookUpFact,
+  next_question: nextQuestion,
   check_estimate: checkEstimate,
-  judge_design: judgeDesign,
-  draw_check: drawCheck,
-  record_judgment: recordAssessment,
-  move_on: moveOn,
 };
 
-const createUnknownIdError = (noun: string, accepted: readonly string[]) =>
-  new InvalidInputError(`Unknown ${noun}. Use one of these: ${accepted.join(', ')}.`);
+const debriefInput = z.object({
+  summary: z
+    .string()
+    .trim()
+    .min(1)
+    .max(700)
+    .describe(
+      'Three or four frank sentences to the candidate: whether this meets the level’s bar and why, their best moment, and what they got to only with your help. Give no score.',
+    ),
+  points: z
+    .array(z.object({ id: z.string().max(100), isMade: z.boolean(), quote: quoteSchema.optional() }))
+    .max(50)
+    .describe(
+      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative at any time, without being told. Leave out any that your questions gave them no reason to make.',
+    ),
+  errors: z
+    .array(z.object({ quote: quoteSchema, correction: z.string().trim().min(1).max(350) }))
+    .max(5)
+    .describe(
+      'Their false claims and design bugs, the most serious first. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
+    ),
+  nextStep: z
+    .string()
+    .trim()
+    .min(1)
+    .max(400)
+    .describe('One concrete exercise for their largest gap. Never advise what they already did.'),
+});
 
-/** Models often change whitespace, case and the style of quotation marks when they copy text. */
-const normalize = (text: string): string =>
-  text.toLowerCase().replace(/[‘’]/g, "'").replace(/[“”]/g, '"').replace(/\s+/g, ' ').trim();
-
-const overlaps = (a: string, b: string): boolean =>
-  normalize(a).includes(normalize(b)) || normalize(b).includes(normalize(a));
-
-/**
- * Returns the number of the candidate's latest message that contains a quote, starting at 1.
- * @throws InvalidInputError if none does.
- */
-function locateQuote(quote: string, transcript: readonly TranscriptLine[]): number {
-  const index = transcript
-    .filter(({ speaker }) => speaker === 'candidate')
-    .findLastIndex(({ text }) => normalize(text).includes(normalize(quote)));
-  if (index < 0)
-    throw new InvalidInputError('No recorded message of the candidate has those words. Copy them exactly.');
-  return index + 1;
-}
+export const writeDebrief = {
+  description: 'Save your assessment for the candidate’s private debrief. Quorum checks every quote.',
+  input: debriefInput,
+  run({ summary, points, errors, nextStep }, copy) {
+    const { problem, messages } = copy;
+    let { interview } = copy;
+    const { interviewer, level } = interview;
+    if (interviewer.kind !== 'model' && interviewer.kind !== 'assistant')
+      throw new InvalidInputError('No language model conducts this interview.');
+    const madePoints = points.filter(({ isMade }) => isMade);
+    const refused = [...madePoints, ...errors].filter(
+      ({ quote = '' }) =>
+        countWords(quote) < MIN_QUOTE_WORDS ||
+        !containsQuote(messages, quote) ||
+        madePoints.filter((other) => other.quote === quote).length > MAX_POINTS_PER_QUOTE,
+    );
+    if (refused.length > 0)
+      throw new InvalidInputError(
+        `A quote is at least ${MIN_QUOTE_WORDS} consecutive words of the candidate’s, and supports at most ${MAX_POINTS_PER_QUOTE} points. Fix or leave out these, and send everything again: ${JSON.stringify(refused)}`,
+      );
+    for (const topic of listTopicIds(interview)) {
+      const { answer, assessment } = getDiscussion(interview, topic);
+      if (answer === '' || assessment) continue;
+      const rated = getTopic(problem, topic).points.flatMap((point) => {
+        const rating = points.find(({ id }) => id === point.id);
+        return rating && (rating.isMade || point.level <= level) ? rating : [];
+      });
+      if (rated.length === 0) continue;
+      const quotes = Object.fromEntries(
+        rated.flatMap(({ id, isMade, quote = '' }) => (isMade ? [[id, cleanQuote(quote)]] : [])),
+      );
+      const missed = rated.flatMap(({ id, isMade }) => (isMade ? [] : id));
+      interview = updateDiscussion(
+        interview,
+        { assessment: { assessor: 'model', made: Object.keys(quotes), missed, quotes } },
+        topic,
+      );
+    }
+    const review = {
+      summary: sanitizeTurnText(summary),
+      errors: errors.map(({ quote, correction }) => ({
+        quote: cleanQuote(quote),
+        correction: sanitizeTurnText(correction),
+      })),
+      nextStep: sanitizeTurnText(nextStep),
+    };
+    copy.interview = { ...interview, interviewer: { ...interviewer, review } };
+    return 'Saved.';
+  },
+} satisfies InterviewerAction<z.infer<typeof debriefInput>>;

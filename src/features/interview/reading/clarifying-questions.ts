@@ -3,10 +3,9 @@
  * `npm run -s eval -- questions`.
  */
 
-import type { Problem } from '../../../content/problems/index.ts';
+import type { InterviewStageId, Problem } from '../../../content/problems/index.ts';
 import { tokenizeWords } from '../../../content/questions/index.ts';
 import { type FactRequest, findFactRequests } from './fact-requests.ts';
-import type { MatchingContext } from './rubric-matcher.ts';
 import {
   type Comparison,
   computeScore,
@@ -14,6 +13,10 @@ import {
   listExamples,
   type TextVectors,
 } from './similarity.ts';
+
+interface MatchingContext {
+  readonly stage: InterviewStageId;
+}
 
 export interface ClarifyingQuestion {
   readonly quote: string;

@@ -71,19 +71,14 @@ export const containsQuestion = (message: string): boolean =>
     ({ text }) => !CONFIRMATION.test(text) && (isWordedAsQuestion(text) || INDIRECT_QUESTION.test(text)),
   );
 
-const NOTATION = /\b(?:your|the|this|that|what|which|design) notation\b|\byour (?:syntax|dsl|format)\b/i;
-/** These words are about the notation only while the candidate is being asked to write in it. */
-const HOW_TO_WRITE =
-  /\b(?:notation|syntax|format(?! of)|an example|(?:use|write|in|plain) sql|(?:how|where) (?:to|\w+ i) (?:write|enter|type|declare|express|submit))\b/i;
+const HOW_TO_WRITE = /\b(?:notation|syntax|write (?:it|this|that|the design|my design) down)\b/i;
 const NEEDS_HELP =
   /\b(?:never (?:used|seen)|(?:don['’]?t|not) (?:know|understand|sure|familiar)|help|(?:show|give) me)\b/i;
 
 /** Checks whether a message asks how to write a design down. */
-export const containsNotationQuestion = (message: string, isDesignRequested: boolean): boolean =>
+export const containsNotationQuestion = (message: string): boolean =>
   splitSentences(message).some(
-    ({ text }) =>
-      (NOTATION.test(text) || (isDesignRequested && HOW_TO_WRITE.test(text))) &&
-      (isWordedAsQuestion(text) || NEEDS_HELP.test(text)),
+    ({ text }) => HOW_TO_WRITE.test(text) && (isWordedAsQuestion(text) || NEEDS_HELP.test(text)),
   );
 
 function toRequest(quote: string): FactRequest | [] {

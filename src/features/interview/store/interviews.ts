@@ -1,7 +1,6 @@
-/** Storage for mock interviews, including their state, transcript and final scorecard. */
+/** Storage for mock interviews, including their state and transcript. */
 
 import { and, desc, eq, inArray, isNull, lt, max, sql } from 'drizzle-orm';
-import { omit } from 'es-toolkit';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import {
@@ -27,7 +26,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { formatReplyText, type InterviewEffect } from '../effects.ts';
-import { type InterviewState, isInterviewOver, isPractice } from '../interview.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../interview.ts';
 import type {
   InterviewerBallot,
   InterviewParticipant,
@@ -35,11 +34,11 @@ import type {
   RoleAssignment,
   RubricLevelsByDimension,
 } from '../participants.ts';
-import type { Scorecard } from '../score.ts';
 import {
+  type OldScorecard,
   upgradeBallot,
+  upgradeEffects,
   upgradeInterviewState,
-  upgradeReplyText,
   upgradeScorecard,
 } from './legacy-interviews.ts';
 
@@ -50,9 +49,8 @@ export interface InterviewRecord {
   /** The channel in which the interview takes place, or its thread once that exists. */
   readonly channelRef: ChannelRef;
   readonly state: InterviewState;
-  /** Present once the interview is over. */
-  readonly scorecard?: Scorecard;
-  /** The candidate's self-assessment, which does not affect the score. */
+  /** Only interviews that ended in version 1 have these two. */
+  readonly scorecard?: OldScorecard;
   readonly selfAssessment?: RubricLevelsByDimension;
   /** The room's design, if an earlier version saved it here instead of with the candidate's other drafts. */
   readonly draft?: { readonly text: string };
@@ -78,14 +76,16 @@ export interface TranscriptLine {
 export const toReplyLines = (effects: readonly InterviewEffect[], at: number): TranscriptLine[] =>
   effects.length === 0 ? [] : [{ speaker: 'interviewer', text: formatReplyText(effects), effects, at }];
 
-/** Returns the effects of the bot's reply, given its lines. */
+/** Returns the effects of the bot's reply, given the lines of one event. */
 export const listReplyEffects = (lines: readonly TranscriptLine[]): InterviewEffect[] =>
-  lines.flatMap(({ text, effects }) => effects ?? upgradeReplyText(text));
+  lines.flatMap(({ effects }) => effects ?? []);
+
+export const listCandidateMessages = (lines: readonly TranscriptLine[]): string[] =>
+  lines.flatMap(({ speaker, text }) => (speaker === 'candidate' ? text : []));
 
 /** The result of a move. It must depend only on the stored state, so that the transaction can be retried. */
 interface InterviewUpdate {
   readonly state: InterviewState;
-  readonly scorecard?: Scorecard;
   /** The lines to append to the transcript. */
   readonly lines: readonly TranscriptLine[];
 }
@@ -101,12 +101,11 @@ export const interviewTables = defineTables((schema) => {
       learner: defineLearnerForeignKey(schema).notNull(),
       channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
       state: json<InterviewState>({ upgrade: upgradeInterviewState }).notNull(),
-      scorecard: json<Scorecard>({ name: 'card', upgrade: upgradeScorecard }),
+      scorecard: json<OldScorecard>({ name: 'card', upgrade: upgradeScorecard }),
       /** This is derived from `state` and indexed, because a job looks for running interviews every minute. */
       isOver: flag('over'),
-      /** The candidate's self-assessment, with one level per scoring dimension. */
+      /** Only earlier versions wrote these two and the scorecard. */
       selfAssessment: json<RubricLevelsByDimension>({ name: 'self' }),
-      /** Only earlier versions wrote this. */
       draft: json<{ readonly text: string }>(),
       at: integer().notNull(),
     },
@@ -128,7 +127,7 @@ export const interviewTables = defineTables((schema) => {
       learner: defineLearnerForeignKey(schema).notNull(),
       speaker: text('by').$type<'candidate' | 'interviewer'>().notNull(),
       text: text('words').notNull(),
-      effects: json<readonly InterviewEffect[]>(),
+      effects: json<readonly InterviewEffect[]>({ upgrade: upgradeEffects }),
       /** The key of the event that contained this line, or that this line answers. */
       event: text().notNull(),
       at: integer().notNull(),
@@ -162,14 +161,10 @@ type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
 /** Earlier versions advised a team's candidate on every point that the bot had not read. */
 const toInterview = ({ isOver: _over, ...row }: InterviewRow): InterviewRecord =>
   omitNulls(
-    row.state.format && row.scorecard ? { ...row, scorecard: { ...row.scorecard, nextSteps: [] } } : row,
+    isTeamInterview(row.state) && row.scorecard
+      ? { ...row, scorecard: { ...row.scorecard, nextSteps: [] } }
+      : row,
   );
-
-/** Leaves out of an exported interview the answers to the questions that its candidate may still be asked. */
-export function omitAnswerKeys(row: object): object {
-  const { state, isOver } = row as InterviewRow;
-  return isOver ? row : { ...row, state: omit(state, ['probes', 'faultRun']) };
-}
 
 export type InterviewRepository = ReturnType<typeof createInterviewRepository>;
 
@@ -327,27 +322,19 @@ export function createInterviewRepository(database: Database) {
         if (!row) return undefined;
         const interview = toInterview(row);
         if (existingLines.length > 0) return { record: interview, lines: existingLines.map(omitNulls) };
-        const { state, scorecard, lines } = decide(interview);
-        const changes = { state, ...(scorecard && { scorecard }) };
-        await update(tx, id, { ...changes, isOver: isInterviewOver(state) });
+        const { state, lines } = decide(interview);
+        await update(tx, id, { state, isOver: isInterviewOver(state) });
         await appendLines(tx, interview, event, lines, last.position ?? 0);
-        return { record: { ...interview, ...changes }, lines };
+        return { record: { ...interview, state }, lines };
       }),
     get: (id: number): Promise<InterviewRecord | undefined> =>
       fetchFirstRow(readInterviews((db) => selectById(db, { id }))),
     /** Returns the learner's unfinished interview, if any. */
     findActive: (learner: number): Promise<InterviewRecord | undefined> =>
       fetchFirstRow(readInterviews((db) => selectRunning(db, { learner }))),
-    async isInScoredInterview(learner: number): Promise<boolean> {
-      const running = await readInterviews((db) => selectRunning(db, { learner }));
-      return running.some(({ state }) => !isPractice(state));
-    },
     /** Moves the interview to another channel or thread. */
     setChannel: (id: number, channelRef: ChannelRef): Promise<void> =>
       database.write((db) => update(db, id, { channelRef })),
-    /** Saves the candidate's self-assessment, replacing any earlier one. */
-    saveSelfAssessment: (id: number, selfAssessment: RubricLevelsByDimension): Promise<void> =>
-      database.write((db) => update(db, id, { selfAssessment })),
     /** Returns the learner's interviews, newest first. */
     listByLearner: (learner: number, limit: number): Promise<readonly InterviewRecord[]> =>
       readInterviews((db) => selectHistory(db, { learner, limit })),

@@ -1,12 +1,69 @@
 /** Converts the interviews and behavioral rounds that earlier versions stored. Current values stay as they are. */
 
 import { renameLegacyFields } from '@quorum/util';
-import { getProblemCatalog, INTERVIEW_STAGE_IDS } from '../../../content/problems/index.ts';
+import {
+  getProblemCatalog,
+  type InterviewLevel,
+  type InterviewStageId,
+} from '../../../content/problems/index.ts';
+import { chooseDeepDives, INTERVIEW_DURATION_MS } from '../agenda.ts';
 import type { BehavioralRoundState } from '../behavioral/round.ts';
-import { type InterviewEffect, say } from '../effects.ts';
-import { createInterviewState, type InterviewState, type OpenInterviewQuestion } from '../interview.ts';
+import type { CardPosts } from '../card/posts.ts';
+import type { Clock } from '../clock.ts';
+import type { InterviewEffect } from '../effects.ts';
+import {
+  createInterviewState,
+  type EstimateResult,
+  type Interviewer,
+  type InterviewState,
+  NEW_DISCUSSION,
+} from '../interview.ts';
 import type { InterviewerBallot } from '../participants.ts';
-import type { Scorecard } from '../score.ts';
+import type { RubricLevel } from '../rubric.ts';
+
+/** The fields that are still read from version 1's state. The others are kept for the learner's data export. */
+export interface ArchivedState {
+  readonly problem: string;
+  readonly level?: InterviewLevel;
+  readonly format?: 'pair' | 'panel';
+  readonly conductor?: 'model' | 'assistant';
+  readonly modelReview?: { readonly model: string; readonly debrief?: string };
+  readonly cardPosts?: CardPosts;
+  /** It has only the status, `since` and `elapsedMs`. */
+  readonly clock: Clock;
+  readonly stage: InterviewStageId;
+  readonly stageStartMs: number;
+  readonly stageDurationMs: number;
+  readonly extensionMs: number;
+  readonly lastSeenAt: number;
+  readonly downtimeMs?: number;
+  readonly messageCount: number;
+  readonly pendingMessages?: { readonly text: string; readonly lastEventKey: string; readonly at: number };
+  readonly statedFacts?: readonly string[];
+  readonly checks?: readonly {
+    readonly kind: string;
+    readonly title: string;
+    readonly outcome: EstimateResult['outcome'];
+    readonly feedback?: string;
+  }[];
+  /** While designs were load-tested, `designSource` had the candidate's own text. */
+  readonly designSource?: string;
+  readonly design?: string;
+  readonly designId?: string;
+  readonly isTranslated?: true;
+  readonly submissions?: readonly { readonly id: number }[];
+}
+
+/** The fields that are still read from version 1's scorecard. */
+export interface OldScorecard {
+  /** From 0 to 100. It is absent unless Quorum or the operator's model conducted the interview. */
+  readonly score?: number;
+  /** It is absent if the score came from matching keywords. */
+  readonly checks?: object;
+  /** There is one entry for each of `RUBRIC_DIMENSIONS`. */
+  readonly dimensions: readonly { readonly level: RubricLevel }[];
+  readonly nextSteps: readonly { readonly point: string }[];
+}
 
 const STATE_FIELDS = {
   by: 'format',
@@ -15,140 +72,95 @@ const STATE_FIELDS = {
   added: 'extensionMs',
   seen: 'lastSeenAt',
   away: 'downtimeMs',
-  called: 'announcedTimeLimit',
   messages: 'messageCount',
   burst: 'pendingMessages',
-  open: 'openQuestion',
-  asked: 'askedQuestionKeys',
-  touched: 'possiblyCoveredPoints',
-  story: 'behavioralAnswer',
 };
 
-const upgradeQuestion = (stored: OpenInterviewQuestion) => renameLegacyFields(stored, { about: 'kind' });
-const upgradeQuote = <Quote extends object>(stored: Quote) =>
-  renameLegacyFields(stored, { message: 'messageNumber' });
-
-export function upgradeInterviewState(stored: InterviewState): InterviewState {
-  if ('submissions' in stored) return stored;
-  return upgradeLoadTestEraState('lastSeenAt' in stored ? stored : upgradeFieldNames(stored));
-}
-
-/** The state of an interview that began when designs were load-tested instead of judged. */
-interface LoadTestEraState extends InterviewState {
-  /** The design as the candidate wrote it. `design` and `designId` had the problem's load and SLOs added. */
-  readonly designSource?: string;
-  /** The components that the candidate had mentioned, under the field's two names. */
-  readonly componentCodes?: string;
-  readonly parts?: string;
-}
-
-/** The candidate keeps their text and the result of their load test. A fault in that design can no longer be shown. */
-function upgradeLoadTestEraState(stored: LoadTestEraState): InterviewState {
-  const { designSource, designId: _designId, componentCodes: _codes, parts: _parts, ...kept } = stored;
-  const state = { ...kept, ...(designSource !== undefined && { design: designSource }), submissions: [] };
-  const wasDesignRun = state.checks.some(
-    ({ kind, outcome }) => kind === 'design' && outcome !== 'undetermined',
-  );
-  if (!wasDesignRun) return state;
-  const { faultRun: _faultRun, openQuestion, ...rest } = state;
-  return openQuestion && openQuestion.kind !== 'prediction' ? { ...rest, openQuestion } : rest;
-}
-
-function upgradeFieldNames(stored: InterviewState): InterviewState {
-  const renamed = renameLegacyFields<InterviewState>(stored, STATE_FIELDS);
-  const { clock, openQuestion, pendingMessages } = renamed;
-  const state = {
-    ...renamed,
-    clock: renameLegacyFields(clock, { is: 'status', used: 'elapsedMs', why: 'endReason' }),
-    ...(openQuestion && { openQuestion: upgradeQuestion(openQuestion) }),
+/** An unfinished interview goes on from the matching topic, with its clock, estimates and design. */
+export function upgradeInterviewState(stored: InterviewState | ArchivedState): InterviewState {
+  if ('interviewer' in stored) return stored;
+  const archive = renameLegacyFields(stored, STATE_FIELDS);
+  const {
+    stage,
+    stageStartMs,
+    messageCount,
+    lastSeenAt,
+    checks = [],
+    submissions = [],
+    pendingMessages,
+  } = archive;
+  const clock = renameLegacyFields(archive.clock, { is: 'status', used: 'elapsedMs', why: 'endReason' });
+  const isOver = clock.status === 'over';
+  const problem = getProblemCatalog().find(archive.problem);
+  const deepDives = problem && !isOver ? chooseDeepDives(problem, []) : [];
+  // Version 1 never asked the central question, so no interview resumes beyond it.
+  const topic = ['dive', 'failure', 'wrap'].includes(stage)
+    ? (deepDives[0] ?? 'operations')
+    : stage.replace('data', 'design');
+  const text = archive.designSource ?? archive.design;
+  const interviewer = upgradeInterviewer(archive);
+  const level = archive.level ?? problem?.level ?? 3;
+  return {
+    ...createInterviewState({ problem: archive.problem, level, interviewer, deepDives }, lastSeenAt),
+    clock: {
+      ...clock,
+      sectionStartMs: stageStartMs,
+      sectionEndMs: stageStartMs + archive.stageDurationMs,
+      totalMs: INTERVIEW_DURATION_MS + archive.extensionMs,
+      lastSeenAt,
+      downtimeMs: archive.downtimeMs ?? 0,
+      announcedLimit: 'none',
+    },
+    topic,
+    step: { kind: archive.format || topic === 'clarify' ? 'question' : 'upgraded' },
+    discussions: isOver ? {} : { [topic]: NEW_DISCUSSION },
+    askedFacts: archive.statedFacts ?? [],
+    estimates: checks.flatMap(({ kind, title, outcome }) =>
+      kind === 'estimate' ? { name: title, outcome } : [],
+    ),
+    design: {
+      ...(text !== undefined && {
+        latest: {
+          text,
+          ...(archive.submissions && { cacheId: archive.designId }),
+          messageCount,
+          isTranslated: archive.isTranslated ?? false,
+        },
+      }),
+      submissions: submissions.map(({ id }) => ({ id, topic })),
+      awaiting: { kind: 'nothing' },
+    },
+    messageCount,
     ...(pendingMessages && {
-      pendingMessages: renameLegacyFields(pendingMessages, { words: 'text', last: 'lastEventKey' }),
+      pending: {
+        ...renameLegacyFields(pendingMessages, { words: 'text', last: 'lastEventKey' }),
+        questions: [],
+      },
     }),
-  };
-  return 'made' in state ? upgradeKeywordEraState(state as KeywordEraState) : upgradeNestedFields(state);
-}
-
-function upgradeNestedFields(state: InterviewState): InterviewState {
-  const { deferred, mentions, modelReview, faultRun } = state;
-  const prediction = faultRun?.question && {
-    ...faultRun.question,
-    options: faultRun.question.options.map((option) => renameLegacyFields(option, { why: 'explanation' })),
-  };
-  return {
-    ...state,
-    deferred: deferred.map((stored) => {
-      const { stage, openQuestion } = renameLegacyFields(stored, STATE_FIELDS);
-      return { stage, ...(openQuestion && { openQuestion: upgradeQuestion(openQuestion) }) };
-    }),
-    mentions: mentions.map(upgradeQuote),
-    ...(modelReview && {
-      modelReview: { ...modelReview, judgments: modelReview.judgments.map(upgradeQuote) },
-    }),
-    ...(faultRun && prediction && { faultRun: { ...faultRun, question: prediction } }),
+    archive,
   };
 }
 
-/** The state of an interview that began when points were identified by position and earned by keywords. */
-interface KeywordEraState extends Omit<InterviewState, 'level' | 'pendingMessages' | 'openQuestion'> {
-  readonly made: readonly { readonly point: string; readonly message: number; readonly quote: string }[];
-  readonly pendingMessages?: { readonly text: string; readonly lastEventKey: string; readonly at: number };
-  readonly openQuestion?: { readonly kind: string; readonly point?: string };
+function upgradeInterviewer({ format, conductor, modelReview, cardPosts = {} }: ArchivedState): Interviewer {
+  if (format) return { kind: format, cardPosts };
+  if (conductor === 'model') return { kind: 'model', name: modelReview?.model ?? '', hasFailed: false };
+  return { kind: conductor ?? 'quorum' };
 }
 
-/** Points that were earned by keywords become mentions. */
-function upgradeKeywordEraState(stored: KeywordEraState): InterviewState {
-  const { made, pendingMessages, openQuestion, ...kept } = stored;
-  const problem = getProblemCatalog().find(stored.problem);
-  const findId = (position: string | undefined) =>
-    problem?.rubric.points.find(({ formerId }) => formerId !== undefined && formerId === position)?.id;
-  const mentions = made.flatMap(({ point: position, message, quote }) => {
-    const point = findId(position);
-    return point === undefined ? [] : [{ point, messageNumber: message, quote }];
-  });
-  const openPoint = findId(openQuestion?.point);
-  const openKind = openQuestion?.kind;
-  return {
-    ...createInterviewState(
-      { problem: stored.problem, level: problem?.level ?? 3, seed: 0 },
-      stored.lastSeenAt,
-    ),
-    ...kept,
-    mentions,
-    possiblyCoveredPoints: mentions.map(({ point }) => point),
-    hints: Object.fromEntries(
-      Object.entries(stored.hints).map(([position, count]) => [findId(position) ?? position, count]),
-    ),
-    uncheckedStages:
-      stored.clock.status === 'over'
-        ? INTERVIEW_STAGE_IDS
-        : INTERVIEW_STAGE_IDS.slice(0, Math.max(1, INTERVIEW_STAGE_IDS.indexOf(stored.stage))),
-    ...(pendingMessages && { pendingMessages: { ...pendingMessages, answers: [], isOnlyQuestions: false } }),
-    ...(openPoint !== undefined && { openQuestion: { kind: 'point', point: openPoint } }),
-    ...((openKind === 'principle' || openKind === 'twist') && { openQuestion: { kind: openKind } }),
-  };
-}
+const REMOVED_EFFECTS = [
+  'start-stage',
+  'show-design-brief',
+  'offer-design-help',
+  'show-fault-run',
+  'judge-design',
+];
 
-/** Earlier versions stored only a reply's text, in which each of these sentences stood for the effect that follows it. */
-const EFFECT_SENTENCES: Readonly<Record<string, InterviewEffect>> = {
-  'Now let’s see what the judge says.': { type: 'judge-design' },
-  'Here is what the judge will require of the design.': { type: 'show-design-brief' },
-  'Now I’m going to inject a fault.': { type: 'show-fault-run', stopAtFault: true },
-  'Here is what happened.': { type: 'show-fault-run', stopAtFault: false },
-};
+/** Only the words remain of a reply that version 1 saved, but was stopped before it could send. */
+export const upgradeEffects = (effects: readonly InterviewEffect[]): InterviewEffect[] =>
+  effects.filter(({ type }) => !REMOVED_EFFECTS.includes(type));
 
-/** Recovers the effects of a reply that an earlier version saved, but was stopped before it could send. */
-export function upgradeReplyText(text: string): InterviewEffect[] {
-  for (const [sentence, effect] of Object.entries(EFFECT_SENTENCES)) {
-    const end = text.indexOf(sentence) + sentence.length;
-    const rest = text.slice(end).trim();
-    if (text.includes(sentence) && (effect.type !== 'judge-design' || rest === ''))
-      return [...say(text.slice(0, end)), effect, ...say(rest)];
-  }
-  return say(text);
-}
-
-export const upgradeScorecard = (stored: Scorecard): Scorecard =>
-  renameLegacyFields(stored, { estimate: 'score', reviewed: 'reviewedScores', next: 'nextSteps' });
+export const upgradeScorecard = (stored: OldScorecard): OldScorecard =>
+  renameLegacyFields(stored, { estimate: 'score', next: 'nextSteps' });
 
 export const upgradeBallot = (stored: InterviewerBallot): InterviewerBallot =>
   renameLegacyFields(stored, { because: 'evidence' });

@@ -1,25 +1,21 @@
 import type { MessageBlock } from '../../../chat/index.ts';
-import { scorecardRenderJob } from '../jobs.ts';
-import {
-  buildScorecardAltTextLines,
-  buildScorecardView,
-  type ScorecardViewInput,
-} from '../scorecard/view.ts';
+import { votesRenderJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
+import { buildVotesAltTextLines, buildVotesView, type VotesViewInput } from './view.ts';
 
-/** Renders the scorecard as an image block with equivalent alt text. */
-export async function renderScorecardImage(
-  input: ScorecardViewInput,
+/** Renders the votes as an image block with equivalent alt text. */
+export async function renderVotesImage(
+  input: VotesViewInput,
   { workers }: Pick<InterviewContext, 'workers'>,
 ): Promise<MessageBlock> {
-  const view = buildScorecardView(input);
-  const { bytes, mime } = await workers.run(scorecardRenderJob, view);
+  const view = buildVotesView(input);
+  const { bytes, mime } = await workers.run(votesRenderJob, view);
   return {
     kind: 'image',
-    name: 'scorecard.png',
+    name: 'votes.png',
     bytes,
     mime,
-    alt: buildScorecardAltTextLines(view).join('\n'),
-    title: `Scorecard for ${input.candidate}`,
+    alt: buildVotesAltTextLines(view).join('\n'),
+    title: `Votes for ${input.candidate}`,
   };
 }

@@ -13,7 +13,7 @@ import {
 } from '../../../infra/render/timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
 import { RUBRIC_LEVEL_NAMES } from '../rubric.ts';
-import type { ScorecardRowView, ScorecardView } from './view.ts';
+import type { VotesRowView, VotesView } from './view.ts';
 
 const RIGHT = DIAGRAM_WIDTH_PX - DIAGRAM_MARGIN_PX - 2;
 const GAP = 8;
@@ -27,7 +27,7 @@ const getCellX = (level: number) => DIAGRAM_MARGIN_PX + (level - 1) * (CELL.widt
  * Draws one row per dimension, with the four levels from left to right. The level reached is filled, and
  * raters' names appear below the levels they gave.
  */
-export function layoutScorecard(view: ScorecardView): DiagramLayout {
+export function layoutVotes(view: VotesView): DiagramLayout {
   const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
   layoutDiagramTitle(draft, {
     ...view,
@@ -45,8 +45,8 @@ export function layoutScorecard(view: ScorecardView): DiagramLayout {
   return draft.build(y + 14);
 }
 
-function layoutRow(draft: DiagramBuilder, row: ScorecardRowView, top: number): number {
-  const { name, level, anchors, raters, spread, selfLevel } = row;
+function layoutRow(draft: DiagramBuilder, row: VotesRowView, top: number): number {
+  const { name, level, anchors, raters, spread } = row;
   const quoteX =
     DIAGRAM_MARGIN_PX +
     draft.addText(name, DIAGRAM_MARGIN_PX, top + 26, { size: HEADING_SIZE, weight: 700 }) +
@@ -83,13 +83,9 @@ function layoutRow(draft: DiagramBuilder, row: ScorecardRowView, top: number): n
     });
   });
   const end = cellTop + CELL.height;
-  const labels = [
-    ...(raters.length > 1 ? raters : []),
-    ...(selfLevel ? [{ name: 'you', level: selfLevel }] : []),
-  ];
-  if (labels.length === 0) return end + 16;
-  for (const labelLevel of new Set(labels.map((one) => one.level))) {
-    const names = labels.flatMap((one) => (one.level === labelLevel ? [sanitizeLabel(one.name, 40)] : []));
+  if (raters.length <= 1) return end + 16;
+  for (const labelLevel of ratedLevels) {
+    const names = raters.flatMap((one) => (one.level === labelLevel ? [sanitizeLabel(one.name, 40)] : []));
     draft.addText(joinNamesToFit(names, CELL.width - 24), getCellX(labelLevel) + 12, end + 18, {
       size: 20,
       weight: 600,
@@ -99,8 +95,8 @@ function layoutRow(draft: DiagramBuilder, row: ScorecardRowView, top: number): n
 }
 
 /** Formats the supporting quote and its source to fit within `maxWidth` pixels. */
-function formatQuote({ quote, note = '', level }: ScorecardRowView, maxWidth: number): string {
-  if (quote === undefined) return level === 0 ? RUBRIC_LEVEL_NAMES[0] : note;
+function formatQuote({ quote, level }: VotesRowView, maxWidth: number): string {
+  if (quote === undefined) return level === 0 ? RUBRIC_LEVEL_NAMES[0] : '';
   const attribution = `” ${sanitizeLabel(quote.source, 40)}`;
   const quoteText = sanitizeLabel(quote.text);
   const shortened = truncateToWidth(

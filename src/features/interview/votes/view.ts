@@ -1,113 +1,50 @@
-/** The view model for a scorecard image, based on either the bot's score or the interviewers' ballots. */
+/** The view model for the image of the votes. */
 
-import { formatCountWithNoun } from '@quorum/util';
 import type { ResultBadgeView } from '../../../infra/render/timeline/frame.ts';
 import {
   formatHireDecision,
   type InterviewParticipant,
   type PanelBallotSummary,
-  type RubricLevelsByDimension,
   summarizeBallots,
 } from '../participants.ts';
-import {
-  DIMENSION_RATING_THRESHOLDS,
-  RUBRIC_DIMENSIONS,
-  RUBRIC_LEVEL_NAMES,
-  type RubricLevel,
-} from '../rubric.ts';
-import type { CheckTally, Scorecard } from '../score.ts';
+import { RUBRIC_DIMENSIONS, RUBRIC_LEVEL_NAMES, type RubricLevel } from '../rubric.ts';
 
-export interface ScorecardView {
+export interface VotesView {
   readonly headline: string;
   readonly subtitle: string;
   readonly badge?: ResultBadgeView;
-  readonly rows: readonly ScorecardRowView[];
+  readonly rows: readonly VotesRowView[];
 }
 
-export interface ScorecardRowView {
+export interface VotesRowView {
   readonly name: string;
-  /** The level is 0 if too little was said or nobody scored this dimension. */
+  /** The level is 0 if nobody scored this dimension. */
   readonly level: RubricLevel;
   /** Descriptions of the four levels. */
   readonly anchors: readonly string[];
-  /** What the bot's level is based on. */
-  readonly note?: string;
   /** The supporting quote, and the rater who quoted it. */
   readonly quote?: { readonly text: string; readonly source: string };
-  /** The level that each rater gave. It is empty when the bot scored the interview. */
+  /** The level that each rater gave. */
   readonly raters: readonly { readonly name: string; readonly level: Exclude<RubricLevel, 0> }[];
   /** The highest level minus the lowest. */
   readonly spread: number;
-  /** The level from the candidate's self-assessment. */
-  readonly selfLevel?: Exclude<RubricLevel, 0>;
 }
 
-/** An image shows either the bot's private score or the interviewers' public votes, never both. */
-export type ScorecardViewInput = { readonly candidate: string; readonly title: string } & (
-  | {
-      readonly scorecard: Scorecard;
-      /** The candidate's self-assessment. Pass it only for an image that nobody else sees. */
-      readonly selfAssessment?: RubricLevelsByDimension;
-    }
+export interface VotesViewInput {
+  readonly candidate: string;
+  readonly title: string;
   /** The interviewers and observers. */
-  | { readonly participants: readonly InterviewParticipant[] }
-);
-
-export const buildScorecardView = (input: ScorecardViewInput): ScorecardView =>
-  'participants' in input ? buildVotesView(input) : buildAutomaticScoreView(input);
-
-function buildAutomaticScoreView({
-  candidate,
-  title,
-  scorecard,
-  selfAssessment,
-}: Extract<ScorecardViewInput, { readonly scorecard: Scorecard }>): ScorecardView {
-  const hints = scorecard.hints > 0 ? `, ${formatCountWithNoun(scorecard.hints, 'hint')} used` : '';
-  return {
-    headline: `${title}: ${formatScore(scorecard)}`,
-    subtitle: `${candidate}${scorecard.checks?.total ? ` · ${formatCheckTally(scorecard.checks)}` : ''}${hints}`,
-    rows: RUBRIC_DIMENSIONS.map(({ name }, i) => {
-      const { level = 0, checks } = scorecard.dimensions[i] ?? {};
-      return {
-        name,
-        level,
-        anchors: AUTOMATIC_ANCHORS,
-        ...(level > 0 && checks && { note: formatCheckTally(checks) }),
-        raters: [],
-        spread: 0,
-        ...(selfAssessment?.[i] && { selfLevel: selfAssessment[i] }),
-      };
-    }),
-  };
+  readonly participants: readonly InterviewParticipant[];
 }
 
-/** The rubric's own descriptions could claim something that the candidate never said, so the bot uses these. */
-const AUTOMATIC_ANCHORS = DIMENSION_RATING_THRESHOLDS.toReversed().map(
-  ([min], i, all) => `${100 * min}–${100 * (all[i + 1]?.[0] ?? 1)}% of the credit`,
-);
-
-export function formatScore({ score, checks, isPractice, isPartlyRead }: Scorecard): string {
-  if (isPartlyRead) return 'partly read, not scored';
-  if (isPractice) return 'practice, not scored';
-  if (score === undefined) return 'scored by the interviewers';
-  return `${score} out of 100 ${checks ? '(judged parts only)' : '(keyword estimate)'}`;
-}
-
-export const formatCheckTally = ({ passed, total }: CheckTally): string =>
-  `${passed} of ${formatCountWithNoun(total, 'check')} passed`;
-
-function buildVotesView({
-  candidate,
-  title,
-  participants,
-}: Exclude<ScorecardViewInput, { readonly scorecard: Scorecard }>): ScorecardView {
-  const debrief = summarizeBallots(participants);
+export function buildVotesView({ candidate, title, participants }: VotesViewInput): VotesView {
+  const summary = summarizeBallots(participants);
   return {
-    ...summarizeVotes(debrief),
+    ...summarizeVotes(summary),
     subtitle: `${candidate}: ${title} · ${formatVotes(participants)}`,
     rows: RUBRIC_DIMENSIONS.map(({ name, shortAnchors }, i) => {
       const quote = findInterviewerQuote(i, participants);
-      const panelScore = debrief.dimensions[i];
+      const panelScore = summary.dimensions[i];
       return {
         name,
         level: panelScore?.level ?? 0,
@@ -123,7 +60,7 @@ function buildVotesView({
 function findInterviewerQuote(
   dimensionIndex: number,
   participants: readonly InterviewParticipant[],
-): ScorecardRowView['quote'] {
+): VotesRowView['quote'] {
   for (const { name, role, ballot } of participants) {
     const quote = ballot?.quotes?.[dimensionIndex];
     if (quote !== undefined && role !== 'observer') return { text: quote, source: name };
@@ -132,9 +69,9 @@ function findInterviewerQuote(
 }
 
 /** Summarizes the hiring decision and how closely the raters agree. */
-function summarizeVotes(debrief: PanelBallotSummary): Pick<ScorecardView, 'headline' | 'badge'> {
-  const headline = formatHireDecision(debrief);
-  const jointlyScored = debrief.dimensions.filter(({ levels }) => levels.length > 1);
+function summarizeVotes(summary: PanelBallotSummary): Pick<VotesView, 'headline' | 'badge'> {
+  const headline = formatHireDecision(summary);
+  const jointlyScored = summary.dimensions.filter(({ levels }) => levels.length > 1);
   if (jointlyScored.length === 0) return { headline };
   const agreedCount = jointlyScored.filter(({ levelSpread }) => levelSpread <= 1).length;
   return {
@@ -156,16 +93,14 @@ const formatVotes = (participants: readonly InterviewParticipant[]): string =>
 /** Quotes are shortened, because Discord limits alt text to 1,024 characters. */
 const MAX_ALT_EXCERPT_LENGTH = 50;
 
-/** Returns the lines of the scorecard image's alt text. */
-export const buildScorecardAltTextLines = ({ headline, subtitle, badge, rows }: ScorecardView): string[] => [
+/** Returns the lines of the image's alt text. */
+export const buildVotesAltTextLines = ({ headline, subtitle, badge, rows }: VotesView): string[] => [
   headline,
   badge ? `${subtitle} · ${badge.text}` : subtitle,
-  ...rows.map(({ name, level, anchors, note, quote, raters, selfLevel }) =>
+  ...rows.map(({ name, level, anchors, quote, raters }) =>
     [
       `${name}: ${level === 0 ? RUBRIC_LEVEL_NAMES[0] : `${level} of 4, ${anchors[level - 1]}`}`,
       ...(raters.length > 1 ? [` (${raters.map((one) => `${one.name} ${one.level}`).join(', ')})`] : []),
-      ...(selfLevel ? [` (self-assessment: ${selfLevel})`] : []),
-      ...(note ? [`. ${note}`] : []),
       ...(quote ? [`. “${truncateExcerpt(quote.text)}”`] : []),
     ].join(''),
   ),

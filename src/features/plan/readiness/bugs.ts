@@ -1,29 +1,15 @@
 /** Sets the bugs that a learner spots in puzzles beside those that the judge finds in their own designs. */
-import { DESIGN_MISTAKES, type DesignMistake } from '@quorum/judge/verdict';
+
+import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
 import { orderBy, partition, uniq } from 'es-toolkit/array';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { findPuzzle } from '../../../content/puzzles.ts';
 import { getCurriculum } from '../../course/index.ts';
+import { MISTAKE_NAMES } from '../../design/index.ts';
 import type { BugProfile } from '../../practice/index.ts';
 import type { PlanSources } from '../services.ts';
 
 const MAX_SUBMISSIONS = 100;
-
-const MISTAKE_NAMES: Readonly<Record<DesignMistake, string>> = {
-  'data-model': 'Data model gaps',
-  race: 'Race conditions',
-  'repeated-request': 'Unsafe retries',
-  'repeated-message': 'Duplicate messages',
-  'partial-failure': 'Partial failures',
-  'lost-lease': 'Expired leases',
-  'stale-read': 'Stale reads',
-  'stale-cache': 'Stale caches',
-  overload: 'Overload',
-  sizing: 'Storage and cost',
-  'lost-server': 'Server failures',
-  outage: 'Outages',
-  'cold-cache': 'Cold caches',
-};
 
 export async function profileBugs(learnerId: number, sources: PlanSources): Promise<BugProfile> {
   const [plays, submissions] = await Promise.all([

@@ -1,44 +1,37 @@
 /**
- * Offers the interviewer API to an MCP assistant, as a prompt and one tool. Quorum cannot see that conversation, so the
- * assistant also starts the interview, relays its messages and ends it. The candidate can read the tool's results and
- * the assistant can relay anything, so such an interview is practice and has no verified score.
+ * Offers the interviewer's actions to an MCP assistant, as a prompt and one tool. Quorum cannot see that conversation, so
+ * the assistant also starts the interview, relays its messages and ends it.
  */
 
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
 import * as z from 'zod';
 import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
-import { type MessageBlock, toPlainText } from '../../../../chat/index.ts';
-import { sanitizeTurnText } from '../../../../infra/llm/interviewer-model.ts';
-import { TRANSLATION_RULES } from '../../../design/index.ts';
-import { buildDesignTaskBlocks, findDesignInMessage, findRevealedTask } from '../../design/task.ts';
-import { isInterviewOver, isPractice } from '../../interview.ts';
+import { code, type MessageBlock, text } from '../../../../chat/index.ts';
+import { buildBriefBlocks, TRANSLATION_RULES } from '../../../design/index.ts';
+import { requireInterviewProblem } from '../../access.ts';
+import { BEHAVIORAL_ACTIONS } from '../../behavioral/assistant.ts';
+import { buildDebriefBlocks } from '../../debrief/view.ts';
+import { requireRevealedTask } from '../../design/task.ts';
+import { isInterviewOver } from '../../interview.ts';
 import {
   INTERVIEWER_ACTIONS,
   type InterviewerAction,
-  type RefereeSession,
+  type WorkingCopy,
+  writeDebrief,
 } from '../../interviewer/actions.ts';
+import type { AssistantAction } from '../../interviewer/assistant-action.ts';
 import {
-  DEBRIEF_INSTRUCTIONS,
+  describeDesign,
   formatBrief,
-  formatSectionGuide,
   formatStatus,
   INTERVIEWER_INSTRUCTIONS,
 } from '../../interviewer/brief.ts';
-import { rebaseTurn } from '../../interviewer/handover.ts';
-import { saveDebrief } from '../../interviewer/model-turn.ts';
-import { formatScope } from '../../scope.ts';
-import { scoreInterview } from '../../score.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
-import { INTERVIEW_STAGES } from '../../stages.ts';
-import { type InterviewRecord, toReplyLines } from '../../store/interviews.ts';
-import {
-  applyAndSaveMove,
-  buildReplyContent,
-  MAX_INTERVIEW_ANSWER_LENGTH,
-  requireInterviewProblem,
-} from '../../turn.ts';
-import { buildScorecardText } from '../scorecard.ts';
+import { type InterviewRecord, listCandidateMessages } from '../../store/interviews.ts';
+import { endInterview } from '../../transitions.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH, saveSlowUpdate, type TurnResult, takeMessage } from '../../turn.ts';
+import { showEffects } from '../../views/effects.ts';
 import { startInterview } from '../start.ts';
 
 const TOOL_NAME = 'interviewer';
@@ -46,16 +39,11 @@ const TOOL_NAME = 'interviewer';
 const ASSISTANT_INSTRUCTIONS = `${INTERVIEWER_INSTRUCTIONS}
 
 The user is the candidate. Reach Quorum through the actions of the ${TOOL_NAME} tool:
-1. Call start. Tell the user once that this is practice with no verified score, and that opening the tool's results will spoil it.
-2. After every message from the user, call record_message before anything else, with their exact words and your previous turn. It grades an answer to a check, and submits a design that the message contains. Never answer for them or repair their design.
-3. When the user is asked for tables or a design, call get_design_brief. They may send its whole text in the notation, or just describe it. Once they have described their tables, their design or a change to it, write it down with the design_translate tool, following the translation rules in that brief, before you challenge any of it. Pass on Quorum's questions or its readback, and press Confirm only when they agree with the readback. Call get_brief if that starts a new section.
-4. The first design that they submit gets no verdict at once. Quorum first asks them for several predictions about it, one at a time. Pass each one on, record the answer, and don't comment on the design until the verdict comes with the reply to the last one.
-5. At the end, call end with your debrief, and show them both the debrief and the results. ${DEBRIEF_INSTRUCTIONS}
+1. Call start. Tell the user once that opening the tool's results would spoil the interview.
+2. After every message from the user, call record_message before anything else, with their exact words and your previous turn. It also submits a design that the message contains in the notation.
+3. If they want the judge to test what they described, call get_design_brief, and write it down with the design_translate tool. Pass on Quorum's questions or its readback, and press Confirm only when they agree with the readback.
+4. At the end, or when they want to stop, call end with your assessment, and show them the debrief that it returns.
 If you lose track, or Quorum restarts, call resume.`;
-
-interface AssistantAction<Input = unknown> extends Pick<InterviewerAction<Input>, 'description' | 'input'> {
-  run(input: Input, context: InterviewContext): Promise<string>;
-}
 
 const startInput = z.object({
   problem: z
@@ -66,46 +54,78 @@ const startInput = z.object({
   level: z.int().min(3).max(5).optional().describe('3 (SDE II), 4 (Senior) or 5 (Principal)'),
 });
 
+/** Not every client supports prompts, so the calls that begin a conversation repeat the instructions. */
+const formatOpening = (record: InterviewRecord, rest: string, { now }: InterviewContext): string =>
+  [
+    ASSISTANT_INSTRUCTIONS,
+    formatBrief(record.state, requireInterviewProblem(record)),
+    rest,
+    `Status: ${formatStatus(record.state, now())}`,
+  ].join('\n\n');
+
 const start = {
-  description: 'Start a practice interview.',
+  description: 'Start a system design interview.',
   input: startInput,
   async run(options, context) {
     if (await context.store.interviews.findActive(context.learner.id))
       throw new UserError(
         'An interview is in progress. Use resume to continue it, or `/mock end` to end it.',
       );
-    await startInterview({ ...options, isPractice: true }, context);
-    const record = await requirePracticeInterview(context);
-    const problem = requireInterviewProblem(record);
-    return `${formatBrief(record.state, problem)}\n\n${formatScope(record.state.scope)}\n\nGive the candidate the problem, say which parts are judged and which are not, and ask: ${INTERVIEW_STAGES.clarify.openingPrompts[0]}`;
+    await startInterview({ ...options, isLedByAssistant: true }, context);
+    return formatOpening(
+      await requireAssistantInterview(context),
+      'Give the candidate the problem, and let them begin.',
+      context,
+    );
   },
 } satisfies AssistantAction<z.infer<typeof startInput>>;
 
 const resume = {
-  description: 'Get the brief, the transcript and the design of the interview in progress.',
+  description: 'Get the brief, the transcript, the design and the verdict of the interview in progress.',
   input: z.object({}),
   async run(_input, context) {
-    const record = await requirePracticeInterview(context);
+    const record = await requireAssistantInterview(context);
     const lines = await context.store.interviews.getTranscript(record.id);
-    const history = {
-      transcript: lines.map(({ speaker, text }) => ({ [speaker]: text })),
-      design: record.state.design,
-    };
-    return `${formatBrief(record.state, requireInterviewProblem(record))}\n\n${JSON.stringify(history)}`;
+    const transcript = lines.map((line) => ({ [line.speaker]: line.text }));
+    return formatOpening(
+      record,
+      JSON.stringify({ transcript, ...(await describeDesign(record, context)) }),
+      context,
+    );
   },
 } satisfies AssistantAction;
 
 const getDesignBrief = {
   description:
-    'Get what the judge now requires of the design, including a changed requirement, the rules for translating the user’s words, and the whole guide to the notation. The user may see all of it.',
+    'Get what the judge requires, the rules for translating the user’s words, and the notation. It is for you, so show it only to a user who asks.',
   input: z.object({}),
   async run(_input, context) {
-    const record = await requirePracticeInterview(context);
-    const task = await findRevealedTask(record.state, requireInterviewProblem(record));
-    const brief = task ? formatBlocks(buildDesignTaskBlocks(task)) : 'There is no design task at this point.';
-    return `${brief}\n\n# Translation rules\n\n${TRANSLATION_RULES}\n\n# The design notation\n\n${formatJudgeNotationHelp()}`;
+    const { brief, starter } = await requireRevealedTask(await requireAssistantInterview(context));
+    return [
+      ...buildBriefBlocks(brief),
+      code(starter),
+      text(
+        `# Translation rules\n\n${TRANSLATION_RULES}\n\n# The design notation\n\n${formatJudgeNotationHelp()}`,
+      ),
+    ];
   },
 } satisfies AssistantAction;
+
+/** Reports an action's result, followed by whatever Quorum has for the candidate and by the status. */
+async function reportTurn(
+  result: string,
+  turn: TurnResult,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const shown = await showEffects(turn, context);
+  return [
+    text(result),
+    ...(shown.length > 0
+      ? [text('Tell the candidate what they need of this, without changing a figure or a verdict:'), ...shown]
+      : []),
+    text(`Status: ${formatStatus(turn.record.state, context.now())}`),
+  ];
+}
 
 const turnSchema = z.string().trim().min(1).max(MAX_INTERVIEW_ANSWER_LENGTH);
 const messageInput = z.object({
@@ -116,108 +136,73 @@ const messageInput = z.object({
 });
 
 const recordMessage = {
-  description:
-    'Add the user’s message to the transcript. Quorum grades it if a check is open, and judges a design in it.',
+  description: 'Add the user’s message to the transcript, and get the clock.',
   input: messageInput,
   async run({ message, previousTurn }, context) {
-    const record = await requirePracticeInterview(context);
-    const problem = requireInterviewProblem(record);
-    const design = await findDesignInMessage(message, record.state, problem);
-    const at = context.now();
-    // A design is stored apart from the transcript, but the remarks around it must be quotable too.
-    const relayedLines = [
-      ...(previousTurn === undefined ? [] : [{ speaker: 'interviewer' as const, text: previousTurn, at }]),
-      ...(design === undefined ? [] : [{ speaker: 'candidate' as const, text: message, at }]),
-    ];
-    const result = await applyAndSaveMove(
-      record.id,
-      design === undefined
-        ? { type: 'answer', message }
-        : { type: 'enter-design', text: design, shouldSubmit: true },
-      context,
-      { relayedLines },
-    );
-    const response = formatBlocks((await buildReplyContent(result, context)).blocks);
-    const { state } = result.record;
-    return [
-      ...(state.stage === record.state.stage ? [] : [formatSectionGuide(state, problem)]),
-      response === '' ? 'Recorded. It is your turn.' : `Pass this on to the candidate:\n${response}`,
-    ].join('\n\n');
+    const { id } = await requireAssistantInterview(context);
+    return reportTurn('Recorded.', await takeMessage(id, message, context, { previousTurn }), context);
   },
 } satisfies AssistantAction<z.infer<typeof messageInput>>;
 
-const endInput = z.object({ debrief: turnSchema.describe('Your debrief, for the scorecard') });
+/** Runs one of the shared actions on the assistant's interview, and saves what it changed. */
+async function runAction(run: InterviewerAction['run'], input: unknown, context: InterviewContext) {
+  const { id } = await requireAssistantInterview(context);
+  let result = 'Done.';
+  const turn = await saveSlowUpdate(id, context.eventKey, context, async (record) => {
+    const messages = listCandidateMessages(await context.store.interviews.getTranscript(id));
+    const copy: WorkingCopy = {
+      interview: record.state,
+      effects: [],
+      problem: requireInterviewProblem(record),
+      messages,
+    };
+    result = await run(input, copy, context);
+    return copy;
+  });
+  return { result, turn };
+}
 
-const end = {
-  description: 'End the interview if it is still running, save your debrief and get the results.',
-  input: endInput,
-  async run({ debrief }, context) {
-    const record = await requirePracticeInterview(context, { mayBeOver: true });
-    if (!isInterviewOver(record.state)) await applyAndSaveMove(record.id, { type: 'end' }, context);
-    const saved = await saveDebrief(record.id, sanitizeTurnText(debrief), context);
-    return formatBlocks(await buildScorecardText(saved ?? record, requireInterviewProblem(record)));
-  },
-} satisfies AssistantAction<z.infer<typeof endInput>>;
-
-/** Runs one of the shared actions on the interview in progress, and saves what it changed. */
 const adaptAction = (action: InterviewerAction): AssistantAction => ({
   ...action,
   async run(input, context) {
-    const { interviews } = context.store;
-    const record = await requirePracticeInterview(context);
-    const { id, state: before } = record;
-    const problem = requireInterviewProblem(record);
-    const session: RefereeSession = {
-      interview: before,
-      problem,
-      transcript: await interviews.getTranscript(id),
-    };
-    const result = await action.run(input, session, context);
-    const { interview, announcement: effects = [] } = session;
-    if (interview === before) return result;
-    const saved = await interviews.applyUpdate(id, context.eventKey, ({ state: stored }) => {
-      const state = rebaseTurn({ interview, effects }, before, stored)?.interview;
-      if (!state) throw new UserError('The interview changed during this call. Please try it again.');
-      return {
-        state,
-        ...(isInterviewOver(state) && { scorecard: scoreInterview(state, problem) }),
-        lines: toReplyLines(effects, context.now()),
-      };
-    });
-    const { blocks } = await buildReplyContent({ record: saved?.record ?? record, effects }, context);
-    return `${result}\n\n${formatBlocks(blocks)}`.trim();
+    const { result, turn } = await runAction(action.run, input, context);
+    return reportTurn(result, turn, context);
   },
 });
+
+const end = {
+  description: 'End the interview, save your assessment and get the debrief. Quorum checks every quote.',
+  input: writeDebrief.input,
+  async run(input, context) {
+    const endAndAssess = (_input: unknown, copy: WorkingCopy) => {
+      if (!isInterviewOver(copy.interview))
+        Object.assign(copy, endInterview(copy.interview, 'ended', context.now()));
+      return writeDebrief.run(input, copy);
+    };
+    const { record } = (await runAction(endAndAssess, input, context)).turn;
+    return buildDebriefBlocks(record, requireInterviewProblem(record), context);
+  },
+} satisfies AssistantAction<z.infer<typeof writeDebrief.input>>;
 
 const ASSISTANT_ACTIONS: Readonly<Record<string, AssistantAction>> = {
   start,
   resume,
   record_message: recordMessage,
-  get_design_brief: getDesignBrief,
   ...Object.fromEntries(
     Object.entries(INTERVIEWER_ACTIONS).map(([name, action]) => [name, adaptAction(action)]),
   ),
+  get_design_brief: getDesignBrief,
   end,
+  ...BEHAVIORAL_ACTIONS,
 };
 
 /** @throws UserError unless the learner's latest interview is one that an assistant conducts. */
-async function requirePracticeInterview(
-  { store, learner }: InterviewContext,
-  { mayBeOver = false } = {},
-): Promise<InterviewRecord> {
+async function requireAssistantInterview({ store, learner }: InterviewContext): Promise<InterviewRecord> {
   const [record] = await store.interviews.listByLearner(learner.id, 1);
-  if (!record || !isPractice(record.state))
-    throw new UserError('No practice interview is in progress. Use start to begin one.');
-  if (isInterviewOver(record.state) && !mayBeOver)
-    throw new UserError('The interview is over. Use end to save your debrief, or start to begin another.');
+  if (record?.state.interviewer.kind !== 'assistant' || record.scorecard)
+    throw new UserError('You are conducting no system design interview. Use start to begin one.');
   return record;
 }
-
-const formatBlocks = (blocks: readonly MessageBlock[]): string =>
-  blocks
-    .filter(({ kind }) => kind !== 'buttons')
-    .map((block) => (block.kind === 'code' ? `\`\`\`\n${block.source}\n\`\`\`` : toPlainText([block])))
-    .join('\n\n');
 
 /** The schema is one flat object, because several clients reject a tool whose schema is a union. */
 const toolInput = z.strictObject({
@@ -235,7 +220,7 @@ export const assistantInterviewerEndpoint: Endpoint<InterviewServices> = {
   policy: assistantsOnlyPolicy,
   assistantTool: {
     name: TOOL_NAME,
-    description: `Conduct a practice system design interview yourself, with Quorum as the referee. Its actions are:\n${Object.entries(ASSISTANT_ACTIONS).map(describeAction).join('\n')}`,
+    description: `Conduct a system design interview or a behavioral round yourself, with Quorum as the referee. Its actions are:\n${Object.entries(ASSISTANT_ACTIONS).map(describeAction).join('\n')}`,
     prompt: {
       name: 'interview',
       description: 'Have your assistant interview you on a system design problem, with Quorum as the referee',
@@ -252,10 +237,6 @@ export const assistantInterviewerEndpoint: Endpoint<InterviewServices> = {
     if (!input.success)
       throw new UserError(`${z.prettifyError(input.error)}\n${describeAction([name, action])}`);
     const result = await action.run(input.data, context);
-    const record = await requirePracticeInterview(context, { mayBeOver: true });
-    // Not every client supports prompts, so the calls that begin a conversation repeat the instructions.
-    const instructions = name === 'start' || name === 'resume' ? [ASSISTANT_INSTRUCTIONS] : [];
-    const status = formatStatus(record.state, requireInterviewProblem(record), context.now());
-    return { text: [...instructions, result, `Status: ${status}`].join('\n\n') };
+    return typeof result === 'string' ? { text: result } : { blocks: result };
   },
 };

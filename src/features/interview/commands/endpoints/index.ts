@@ -10,6 +10,7 @@ import {
   interviewAnswerPolicy,
   interviewerKitPolicy,
   interviewRoomPolicy,
+  interviewTickPolicy,
   loadInterview,
 } from '../../access.ts';
 import type { InterviewIdArgs } from '../../actions.ts';
@@ -17,7 +18,7 @@ import type { InterviewApi } from '../../api.ts';
 import { loadRound, roundRoomPolicy } from '../../behavioral/access.ts';
 import { buildInterviewerKit } from '../../kit.ts';
 import type { InterviewServices } from '../../services.ts';
-import { requireInterviewProblem } from '../../turn.ts';
+import { saveMove } from '../../turn.ts';
 import { requireProblem } from '../start.ts';
 import { findRoomInThread, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
@@ -95,10 +96,18 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/kit': {
     input: interviewInput,
     policy: reuseButtonPolicy(interviewerKitPolicy),
-    async run({ interviewId }, context) {
-      const record = await loadInterview(interviewId, context);
-      return buildInterviewerKit(record.state, requireInterviewProblem(record));
-    },
+    run: async ({ interviewId }, context) =>
+      buildInterviewerKit(await loadInterview(interviewId, context), context),
+  },
+  'mock/tick': {
+    input: interviewInput.extend({
+      topic: z.string().max(40),
+      index: counter.optional(),
+      isHeard: z.boolean(),
+    }),
+    policy: reuseButtonPolicy(interviewTickPolicy),
+    run: async ({ interviewId, ...tick }, context) =>
+      buildInterviewerKit((await saveMove(interviewId, { type: 'tick', ...tick }, context)).record, context),
   },
   'mock/submit-design': {
     input: designInput,

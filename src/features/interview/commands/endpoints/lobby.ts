@@ -2,15 +2,15 @@
 
 import { canReadChannel } from '../../../../bot/access.ts';
 import { isOpenWebChannel } from '../../access.ts';
+import { getSectionId, SECTIONS } from '../../agenda.ts';
 import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../api.ts';
 import { summarizeRound } from '../../behavioral/history.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../behavioral/round.ts';
+import { getTimeLeft } from '../../clock.ts';
+import { describeOutcome } from '../../debrief/view.ts';
 import { getProblemTitle, loadInterviewDisplayNames } from '../../display-names.ts';
-import { getInterviewTimeLeft } from '../../interview.ts';
-import { getVerifiedScore } from '../../score.ts';
-import { formatScore } from '../../scorecard/view.ts';
+import { getFormat, isInterviewOver, isTeamInterview } from '../../interview.ts';
 import type { InterviewContext } from '../../services.ts';
-import { INTERVIEW_STAGES } from '../../stages.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 
@@ -32,19 +32,18 @@ export async function listInterviews(
   };
 }
 
-const summarizeInterview = (
-  { id, state, scorecard, at }: InterviewRecord,
-  now: number,
-): InterviewSummary => ({
-  roomId: String(id),
-  title: getProblemTitle(state.problem),
-  format: state.format ?? 'solo',
-  status: state.clock.status,
-  startedAt: at,
-  progress: scorecard ? formatScore(scorecard) : INTERVIEW_STAGES[state.stage].title,
-  score: getVerifiedScore(scorecard),
-  timeLeftMs: getInterviewTimeLeft(state, now).totalMs,
-});
+function summarizeInterview(record: InterviewRecord, now: number): InterviewSummary {
+  const { id, state, at } = record;
+  return {
+    roomId: String(id),
+    title: getProblemTitle(state.problem),
+    format: getFormat(state),
+    status: state.clock.status,
+    startedAt: at,
+    progress: isInterviewOver(state) ? describeOutcome(record) : SECTIONS[getSectionId(state)].title,
+    timeLeftMs: getTimeLeft(state.clock, now).totalMs,
+  };
+}
 
 function summarizeBehavioralRound(round: BehavioralRound, now: number): InterviewSummary {
   const { title, status } = summarizeRound(round, now);
@@ -63,7 +62,7 @@ async function listInvitations(context: InterviewContext): Promise<InterviewInvi
   const { store, learner } = context;
   const invitations: InterviewInvitation[] = [];
   for (const record of await store.interviews.listActive()) {
-    if (!record.state.format || record.learner === learner.id) continue;
+    if (!isTeamInterview(record.state) || record.learner === learner.id) continue;
     const { candidate, participants } = await loadInterviewDisplayNames(record, context);
     const hasJoined = participants.some((participant) => participant.learner === learner.id);
     if (
@@ -85,7 +84,7 @@ export async function findRoomInThread({
   const roundId = parseThreadSubject(binding.subject);
   if (roundId !== undefined) return { roomId: formatBehavioralRoomId(roundId) };
   const record = await store.interviews.get(Number(binding.subject));
-  return record && (record.state.format || record.learner === learner.id)
+  return record && (isTeamInterview(record.state) || record.learner === learner.id)
     ? { roomId: String(record.id) }
     : {};
 }

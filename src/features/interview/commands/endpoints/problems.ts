@@ -9,15 +9,14 @@ import {
 import { encodeImage } from '../../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../../infra/render/palette.ts';
 import { getCurriculum, renderFigure } from '../../../course/index.ts';
+import { LEVEL_NAMES } from '../../agenda.ts';
 import type { ProblemAnswer, ProblemDetails, ProblemSummary } from '../../api.ts';
 import { isInterviewOver } from '../../interview.ts';
-import { getVerifiedScore } from '../../score.ts';
 import type { InterviewContext } from '../../services.ts';
-import { LEVEL_NAMES } from '../../stages.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 import { revealModelAnswer } from '../model-answer.ts';
 
-/** Attempts and best scores consider this many of the learner's latest interviews. */
+/** The count of attempts considers this many of the learner's latest interviews. */
 const HISTORY_LENGTH = 500;
 const MAX_RELATED_LESSONS = 6;
 
@@ -34,7 +33,6 @@ function summarizeProblem(problem: Problem, history: readonly InterviewRecord[])
   const { id, title, aliases, prompt, level, peakRate } = problem;
   // An old interview may refer to its problem by a former id.
   const interviews = history.filter(({ state }) => [id, ...aliases].includes(state.problem));
-  const scores = interviews.flatMap(({ scorecard }) => getVerifiedScore(scorecard) ?? []);
   return {
     id,
     title,
@@ -44,7 +42,6 @@ function summarizeProblem(problem: Problem, history: readonly InterviewRecord[])
     levelName: LEVEL_NAMES[level],
     peakRate,
     attempts: interviews.filter(({ state }) => isInterviewOver(state)).length,
-    bestScore: scores.length > 0 ? Math.max(...scores) : undefined,
     activeInterviewId: interviews.find(({ state }) => !isInterviewOver(state))?.id,
   };
 }

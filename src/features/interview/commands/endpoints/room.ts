@@ -2,7 +2,8 @@
 
 import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
-import { INTERVIEW_STAGE_IDS } from '../../../../content/problems/index.ts';
+import { requireInterviewProblem } from '../../access.ts';
+import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../agenda.ts';
 import type {
   BehavioralRoom,
   InterviewApi,
@@ -12,16 +13,14 @@ import type {
 } from '../../api.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, STORIES_PER_ROUND } from '../../behavioral/round.ts';
+import { getElapsedMs } from '../../clock.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
-import { findRevealedTask } from '../../design/task.ts';
+import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
 import { loadInterviewDisplayNames } from '../../display-names.ts';
-import { getInterviewElapsedMs, isInterviewOver } from '../../interview.ts';
+import { getFormat, isInterviewOver } from '../../interview.ts';
 import type { InterviewContext } from '../../services.ts';
-import { INTERVIEW_DURATION_MS, INTERVIEW_STAGES, LEVEL_NAMES } from '../../stages.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { canEnterDesign, describeSubmissions } from '../../submissions.ts';
-import { requireInterviewProblem } from '../../turn.ts';
 import { playMove } from '../moves.ts';
 
 export async function describeRoom(
@@ -32,48 +31,44 @@ export async function describeRoom(
   const problem = requireInterviewProblem(record);
   const { candidate, participants } = await loadInterviewDisplayNames(record, context);
   const people = [{ learner: record.learner, name: candidate, role: 'candidate' as const }, ...participants];
-  const stageIndex = INTERVIEW_STAGE_IDS.indexOf(state.stage);
   const { brief, starter = '' } = (await findRevealedTask(state, problem)) ?? {};
   return {
     id,
     problemId: problem.id,
     title: problem.title,
     levelName: LEVEL_NAMES[state.level],
-    format: state.format ?? 'solo',
+    format: getFormat(state),
     role: people.find(({ learner }) => learner === context.learner.id)?.role ?? 'onlooker',
     people: people.map(({ name, role }) => ({ name, role })),
     venue: describeVenue(record.channelRef, context),
-    stages: INTERVIEW_STAGE_IDS.map((stage) => INTERVIEW_STAGES[stage].title),
-    stageIndex,
+    stages: Object.values(SECTIONS).map(({ title }) => title),
+    stageIndex: Object.keys(SECTIONS).indexOf(getSectionId(state)),
     clock: {
       status: state.clock.status,
-      elapsedMs: getInterviewElapsedMs(state, context.now()),
-      stageEndMs: state.stageStartMs + state.stageDurationMs,
-      totalMs: INTERVIEW_DURATION_MS + state.extensionMs,
+      elapsedMs: getElapsedMs(state.clock, context.now()),
+      stageEndMs: state.clock.sectionEndMs,
+      totalMs: state.clock.totalMs,
     },
     draft: await loadDesignDraft(record, starter, context),
     brief,
     starter,
-    acceptsDesign: canEnterDesign(state, problem) && !isInterviewOver(state),
-    isVerdictHeld: state.isVerdictHeld,
+    acceptsDesign: brief !== undefined && !isInterviewOver(state),
+    isVerdictHeld: isVerdictHeld(state),
     submission: await describeSubmission(record, context),
-    submissionNote: describeSubmissions(state),
   };
 }
 
 async function describeSubmission(
-  { learner, state }: InterviewRecord,
-  { store }: InterviewContext,
+  record: InterviewRecord,
+  context: InterviewContext,
 ): Promise<RoomSubmission | undefined> {
-  const latest = state.submissions.at(-1);
-  const kept = latest && (await store.designSubmissions.get(learner, latest.id));
+  const kept = !isVerdictHeld(record.state) && (await findLatestSubmission(record, context));
   if (!kept) return undefined;
   return {
     id: kept.id,
     text: kept.text,
     verdict: kept.verdict,
     origin: kept.origin,
-    result: latest.result,
     isDisputed: kept.isDisputed,
   };
 }
@@ -105,7 +100,7 @@ export async function submitDesign(
   { interviewId, text }: InterviewApi['mock/submit-design']['input'],
   context: InterviewContext,
 ): Promise<{ message: string }> {
-  // Nothing marks a browser's retry, and the same text can mean another move in the section that it led to.
+  // Nothing marks a browser's retry, which must not post the response again.
   const isRetry = (await context.store.interviews.listLinesOfEvent(interviewId, context.eventKey)).length > 0;
   const chatEvent = { ...context.chatEvent, crashedAttemptCount: Number(isRetry) };
   const { blocks } = await playMove(

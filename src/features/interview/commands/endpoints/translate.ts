@@ -1,4 +1,5 @@
 /** The MCP tool that takes a translation. It serves practice too, but lives here because interviews build on designs. */
+
 import * as z from 'zod';
 import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
@@ -13,10 +14,12 @@ import {
   type TranslationReview,
   translationSchema,
 } from '../../../design/index.ts';
+import { requireInterviewProblem } from '../../access.ts';
 import { createTranslationMove, loadTranslationSource } from '../../design/translation.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { applyAndSaveMove, buildReplyContent, requireInterviewProblem } from '../../turn.ts';
+import { saveMove } from '../../turn.ts';
+import { showEffects } from '../../views/effects.ts';
 import { buildReadbackButtons } from '../../views/interview.ts';
 
 const input = z.object({
@@ -51,13 +54,9 @@ async function translateInInterview(
     await context.store.interviews.getTranscript(id),
   );
   const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
-  const result = await applyAndSaveMove(
-    id,
-    createTranslationMove(reviewed, state, context.eventKey),
-    context,
-  );
-  const { blocks } = await buildReplyContent(result, context);
-  return [...blocks, ...buildReadbackButtons(result.record, problem), buildAssistantNote(reviewed)];
+  const result = await saveMove(id, createTranslationMove(reviewed, context.eventKey), context);
+  const blocks = await showEffects(result, context);
+  return [...blocks, ...buildReadbackButtons(result.record), buildAssistantNote(reviewed)];
 }
 
 export const translateEndpoint: Endpoint<InterviewServices> = {

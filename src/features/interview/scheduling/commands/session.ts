@@ -4,13 +4,13 @@ import { requireDefined } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../../bot/command.ts';
 import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../../chat/index.ts';
 import type { MeetingIdArgs } from '../../actions.ts';
-import { buildTeamOpening, createInterviewCardSource } from '../../card/interview-card.ts';
+import { createInterviewCardSource } from '../../card/interview-card.ts';
 import { addInvitation } from '../../card/invitation.ts';
 import { syncCard } from '../../card/live-card.ts';
 import { seatInterviewers } from '../../commands/participants.ts';
-import { chooseInterviewProblem, chooseInterviewSetup, startInterview } from '../../commands/start.ts';
+import { chooseInterviewProblem, planInterview, startInterview } from '../../commands/start.ts';
 import { formatReplyText } from '../../effects.ts';
-import { createInterviewState, isInterviewOver } from '../../interview.ts';
+import { getCardPosts, isInterviewOver, isTeamInterview } from '../../interview.ts';
 import type { InterviewContext } from '../../services.ts';
 import { applyInterviewMove } from '../../state-machine.ts';
 import type { Meeting, MeetingAttendee } from '../../store/meetings.ts';
@@ -82,16 +82,16 @@ async function startPairInterview(
   const learner = { id: candidate.learner };
   const chosenProblem = await chooseInterviewProblem({ level }, { ...context, learner });
   const at = now();
-  const { interview, effects } = applyInterviewMove(
-    createInterviewState(chooseInterviewSetup(chosenProblem, { level, format: 'pair' }, context), at),
+  const listeningLimit =
+    channelRef.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
+  const planned = await planInterview(
     chosenProblem,
-    { type: 'begin' },
-    at,
+    { level, format: 'pair', listeningLimit },
+    { ...context, learner },
   );
-  const limit = channelRef.thread === undefined ? NO_THREAD_LIMIT : await findListeningLimit(context);
-  const cardPosts = { opening: buildTeamOpening(interview, chosenProblem, limit) };
+  const { interview, effects } = applyInterviewMove(planned, chosenProblem, { type: 'begin' }, at);
   const record = await store.interviews.create(
-    { learner: learner.id, channelRef, state: { ...interview, cardPosts }, at },
+    { learner: learner.id, channelRef, state: interview, at },
     eventKey,
     [{ speaker: 'interviewer', text: `${chosenProblem.prompt}\n\n${formatReplyText(effects)}`, at }],
   );
@@ -114,7 +114,7 @@ async function startPairInterview(
     index === 0 ? 'Both partners checked in.' : 'The partners swapped roles.',
     context,
   );
-  return unposted.length > 0 ? [...(record.state.cardPosts?.opening ?? []), ...unposted] : [];
+  return unposted.length > 0 ? [...(getCardPosts(record.state).opening ?? []), ...unposted] : [];
 }
 
 /**
@@ -151,7 +151,7 @@ export async function advanceMeetingAfterInterview(
   { store, now }: InterviewContext,
 ): Promise<MessageBlock[]> {
   const record = await store.interviews.get(interviewId);
-  if (!record?.state.format || !isInterviewOver(record.state)) return [];
+  if (!record || !isTeamInterview(record.state) || !isInterviewOver(record.state)) return [];
   const meeting = (await store.meetings.listByLearner(record.learner)).find(({ interviewIds }) =>
     interviewIds.includes(interviewId),
   );

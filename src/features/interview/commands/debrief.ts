@@ -1,0 +1,138 @@
+/** Shows a finished interview to its candidate, and exports its transcript. */
+
+import { stripMarkdown } from '@quorum/util';
+import type { ActionInteraction } from '../../../bot/command.ts';
+import { recordFeedbackRating } from '../../../bot/rating.ts';
+import {
+  footnote,
+  formatUtcDateTime,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  toPlainText,
+} from '../../../chat/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
+import {
+  getDebriefInterviewId,
+  loadFinishedInterview,
+  loadInterview,
+  requireInterviewProblem,
+} from '../access.ts';
+import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
+import { buildOldScorecardBlocks } from '../debrief/old-scorecard.ts';
+import { listAskedTopics } from '../debrief/results.ts';
+import { buildDebriefBlocks, buildTopicReview } from '../debrief/view.ts';
+import { loadInterviewDisplayNames } from '../display-names.ts';
+import { getModelReview, isInterviewOver } from '../interview.ts';
+import { computeModelReview } from '../interviewer/reply.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { saveMove, saveSlowUpdate } from '../turn.ts';
+
+const buildResultBlocks = async (
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<MessageBlock[]> =>
+  record.scorecard
+    ? buildOldScorecardBlocks(record, record.scorecard)
+    : buildDebriefBlocks(record, requireInterviewProblem(record), context);
+
+/** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */
+export async function showDebrief(
+  interaction: ActionInteraction<MockInterviewActionArgs<'card'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const finished = await loadFinishedInterview(getDebriefInterviewId(interaction), context);
+  const { interviewer, messageCount } = finished.state;
+  if (finished.scorecard || interviewer.kind !== 'model' || messageCount === 0)
+    return privateReply(...(await buildResultBlocks(finished, context)));
+  const { record } = await saveSlowUpdate(finished.id, 'review', context, (latest) =>
+    computeModelReview(latest, requireInterviewProblem(latest), context),
+  );
+  return privateReply(
+    ...(await buildResultBlocks(record, context)),
+    ...(getModelReview(record.state)
+      ? []
+      : [footnote('The language model gave no assessment. Open the debrief again to retry.')]),
+  );
+}
+
+export async function showTopicReview(
+  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'review'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const record = await loadFinishedInterview(args.interviewId, context);
+  const topic = listAskedTopics(record.state, requireInterviewProblem(record)).find(
+    ({ id }) => id === (selectedValues[0] ?? args.topic),
+  );
+  return privateReply(
+    ...(topic ? buildTopicReview(record, topic) : await buildResultBlocks(record, context)),
+  );
+}
+
+export async function assessFromDebrief(
+  { args: { interviewId, topic }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'reassess'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  await loadFinishedInterview(interviewId, context);
+  const { record } = await saveMove(
+    interviewId,
+    { type: 'assess', topic, indexes: selectedValues.map(Number) },
+    context,
+  );
+  return privateReply(...(await buildResultBlocks(record, context)));
+}
+
+export async function saveInterviewStarRating(
+  { args }: ActionInteraction<MockInterviewActionArgs<'rate'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { id, state } = await loadFinishedInterview(args.interviewId, context);
+  return recordFeedbackRating(
+    { kind: 'interview', activityId: String(id), description: state.problem },
+    args.stars,
+    context,
+  );
+}
+
+/** Returns the full transcript as a text file. */
+export async function exportInterviewTranscript(
+  interaction: ActionInteraction<InterviewIdArgs>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const interview = await loadInterview(interaction.args.interviewId, context);
+  const { id, at, state } = interview;
+  const { candidate, participants } = await loadInterviewDisplayNames(interview, context);
+  const names = new Map(participants.map((participant) => [participant.learner, participant.name]));
+  const lines = await context.store.interviews.getTranscript(id);
+  let messageNumber = 0;
+  const entries = lines.map((line) => {
+    const speaker =
+      line.speaker === 'candidate'
+        ? `${candidate}, message ${++messageNumber}`
+        : (names.get(line.learner ?? 0) ?? 'Interviewer');
+    // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
+    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
+  });
+  const { latest } = state.design;
+  if (latest)
+    entries.push(`Latest design${latest.isTranslated ? ' (translated from words)' : ''}\n${latest.text}\n`);
+  // Other participants can export the transcript too, but the debrief is the candidate's alone.
+  if (
+    isInterviewOver(state) &&
+    interview.learner === context.learner.id &&
+    getProblemCatalog().find(state.problem)
+  ) {
+    const results = (await buildResultBlocks(interview, context)).filter(
+      ({ kind }) => kind === 'heading' || kind === 'text',
+    );
+    entries.push(`${stripMarkdown(toPlainText(results))}\n`);
+  }
+  const day = formatUtcDateTime(at).slice(0, 10);
+  return privateReply({
+    kind: 'file',
+    name: `interview-${state.problem}-${day}.txt`,
+    bytes: new TextEncoder().encode(entries.join('\n')),
+    title: 'Transcript',
+  });
+}

@@ -1,0 +1,46 @@
+/** Joins an interview's assessments with the agenda, and passes the deep dives on to spaced repetition. */
+
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
+import { isDeepDiveRecalled, recordDeepDiveResult } from '../../practice/index.ts';
+import { findTopic, listTopicIds, type Topic } from '../agenda.ts';
+import { getDiscussion, type InterviewState, isInterviewOver } from '../interview.ts';
+import type { InterviewServices } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+
+export const listAskedTopics = (interview: InterviewState, problem: Problem): Topic[] =>
+  listTopicIds(interview).flatMap((id) => (interview.discussions[id] && findTopic(problem, id)) ?? []);
+
+export const listAssessedTopics = (interview: InterviewState, problem: Problem) =>
+  listAskedTopics(interview, problem).flatMap((topic) => {
+    const { assessment } = getDiscussion(interview, topic.id);
+    const listPoints = (ids: readonly string[]) => topic.points.filter(({ id }) => ids.includes(id));
+    return assessment
+      ? { topic, assessment, made: listPoints(assessment.made), missed: listPoints(assessment.missed) }
+      : [];
+  });
+
+/** A point that wasn't rated counts neither way. */
+export const listDeepDiveResults = (interview: InterviewState, problem: Problem) =>
+  listAssessedTopics(interview, problem)
+    .filter(({ topic }) => topic.section === 'dive')
+    .map(({ topic, assessment, made, missed }) => ({
+      deepDiveId: topic.id,
+      assessor: assessment.assessor,
+      isRecalled: isDeepDiveRecalled({ points: [...made, ...missed] }, interview.level, assessment.made),
+    }));
+
+/** Ticks can change until the interview is over, so this does nothing before then. It is safe to repeat. */
+export async function recordDeepDiveResults(
+  { id, at, learner, state }: InterviewRecord,
+  services: InterviewServices,
+): Promise<void> {
+  const problem = isInterviewOver(state) && getProblemCatalog().find(state.problem);
+  if (!problem) return;
+  for (const result of listDeepDiveResults(state, problem))
+    await recordDeepDiveResult(
+      // A tick that changes the result afterward is recorded too.
+      { ...result, problemId: problem.id, level: state.level, key: `${id}:${at}:${result.isRecalled}` },
+      learner,
+      services,
+    );
+}

@@ -1,0 +1,193 @@
+/**
+ * The debrief: what code verified, then what someone assessed, and then one thing to practice. It is computed from the
+ * interview each time, and rates nothing that wasn't asked.
+ */
+
+import { capitalize, truncateAtWord } from '@quorum/util';
+import {
+  buildTextIfNotEmpty,
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  text,
+} from '../../../chat/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { buildJudgeText, type DesignSubmission, MISTAKE_NAMES } from '../../design/index.ts';
+import { mockInterviewActions } from '../actions.ts';
+import { formatPoint, getTopic, getTopicTitle, LEVEL_NAMES, listEstimates, type Topic } from '../agenda.ts';
+import { formatList, hasAskedAbout } from '../conversation/facts.ts';
+import { summarizeVerdict } from '../design/task.ts';
+import {
+  type Assessment,
+  getDiscussion,
+  getModelReview,
+  type InterviewState,
+  isCompletedInterview,
+  isInterviewOver,
+} from '../interview.ts';
+import type { InterviewContext } from '../services.ts';
+import { canSelfAssess } from '../state-machine.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { buildComparison } from '../views/effects.ts';
+import { buildTickControls, createButtonFactory } from '../views/interview.ts';
+import { chooseNextStep } from './next-step.ts';
+import { formatOldScore } from './old-scorecard.ts';
+import { listAskedTopics, listAssessedTopics, listDeepDiveResults } from './results.ts';
+
+/** Slack allows an option's label 75 characters. */
+const MAX_OPTION_LENGTH = 72;
+
+/** Returns a few words for a list of interviews. */
+export function describeOutcome(record: InterviewRecord): string {
+  if (record.scorecard) return formatOldScore(record.scorecard);
+  if (!isInterviewOver(record.state)) return 'in progress';
+  return isCompletedInterview(record) ? 'completed' : 'not completed';
+}
+
+export async function buildDebriefBlocks(
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { id, learner, state } = record;
+  const loaded = await Promise.all(
+    state.design.submissions.map((one) => context.store.designSubmissions.get(learner, one.id)),
+  );
+  const submissions = loaded.filter((one) => one !== undefined);
+  const verified = [
+    ...describeRequirements(state, problem),
+    ...describeEstimates(state, problem),
+    ...describeVerdicts(submissions),
+  ];
+  const nextStep = chooseNextStep(record, problem, submissions.at(-1), context);
+  const asked = listAskedTopics(state, problem);
+  const notes = [
+    listDeepDiveResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
+      'The deep dives that you missed will come back in `/review`.',
+    !isCompletedInterview(record) &&
+      'An interview counts as completed once you have discussed its central question and half of the agenda.',
+  ].filter(Boolean);
+  const create = createButtonFactory(id);
+  return [
+    heading(`Debrief: ${problem.title}, ${LEVEL_NAMES[state.level]}`),
+    ...(verified.length > 0 ? [buildJudgeText(`**Verified by Quorum**\n${formatList(verified)}`)] : []),
+    ...(['model', 'peer', 'candidate'] as const).flatMap((assessor) =>
+      describeAssessments(state, problem, assessor),
+    ),
+    text(`**Practice next:** ${nextStep.advice}`),
+    ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
+    buttons(
+      { ...nextStep.button, style: 'primary' },
+      create('quiz', 'Optional quiz'),
+      create('reference', 'Model answer'),
+      create('transcript', 'Transcript'),
+    ),
+    ...(asked.length > 0
+      ? [
+          {
+            kind: 'select' as const,
+            action: mockInterviewActions.review.id({ interviewId: id }),
+            placeholder: 'Compare an answer with a strong one',
+            options: asked.map((topic) => ({
+              value: topic.id,
+              label: truncateAtWord(getTopicTitle(topic), MAX_OPTION_LENGTH),
+            })),
+          },
+        ]
+      : []),
+  ];
+}
+
+/** The lookup can overlook a question, so no requirement is ever called missed on its word. */
+function describeRequirements(interview: InterviewState, problem: Problem): string[] {
+  const terms = getTopic(problem, 'clarify').points.flatMap((point) =>
+    hasAskedAbout(interview, point) ? point.term : [],
+  );
+  return terms.length > 0 ? [`✓ Asked about: ${terms.join(', ')}`] : [];
+}
+
+function describeEstimates({ estimates }: InterviewState, problem: Problem): string[] {
+  const listWith = (outcome: string) =>
+    listEstimates(problem).filter(({ name }) =>
+      estimates.some((one) => one.name === name && one.outcome === outcome),
+    );
+  const right = listWith('right').map(({ name }) => name);
+  return [
+    ...(right.length > 0 ? [`✓ Estimated correctly: ${right.join(', ')}`] : []),
+    ...listWith('wrong').map(
+      ({ name, calculation }) => `✗ Your estimate of the ${name} was off. ${calculation}`,
+    ),
+  ];
+}
+
+/** Names the first bug even if it was repaired, because that is the one that the candidate brought to the interview. */
+function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
+  const firstRejected = submissions.find(({ verdict }) => verdict.verdict === 'rejected');
+  const last = submissions.at(-1);
+  const shown = firstRejected?.verdict.headline === last?.verdict.headline ? [last] : [firstRejected, last];
+  return shown.flatMap((submission) => {
+    if (!submission) return [];
+    const { verdict, isAssisted, isDisputed } = submission;
+    const subject =
+      submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
+    const line = {
+      accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.`,
+      rejected: `✗ ${subject} was rejected${verdict.mistake ? ` for **${MISTAKE_NAMES[verdict.mistake].toLowerCase()}**` : ''}. ${verdict.headline}`,
+      'not-judged': summarizeVerdict(verdict),
+    }[verdict.verdict];
+    return isDisputed ? `${line} You disputed this.` : line;
+  });
+}
+
+function nameAssessor({ interviewer }: InterviewState, assessor: Assessment['assessor']): string {
+  if (assessor === 'candidate') return 'you';
+  if (assessor === 'peer') return interviewer.kind === 'panel' ? 'your panel' : 'your interviewer';
+  return interviewer.kind === 'model' ? `a language model (${interviewer.name})` : 'your assistant';
+}
+
+function describeAssessments(
+  interview: InterviewState,
+  problem: Problem,
+  assessor: Assessment['assessor'],
+): MessageBlock[] {
+  const lines = listAssessedTopics(interview, problem).flatMap(({ topic, assessment, made, missed }) => {
+    if (assessment.assessor !== assessor) return [];
+    const list = (mark: string, points: typeof made) =>
+      points.length > 0 ? `${mark} ${points.map(({ term }) => term).join(', ')}` : [];
+    const title = topic.section === 'dive' ? capitalize(topic.id.replaceAll('-', ' ')) : getTopicTitle(topic);
+    return `${title}${topic.id === interview.deepDives[0] ? ' (central)' : ''}: ${[list('✓', made), list('✗', missed)].flat().join(' · ')}`;
+  });
+  const review = assessor === 'model' ? getModelReview(interview) : undefined;
+  if (lines.length === 0 && !review) return [];
+  return [
+    [`**Assessed by ${nameAssessor(interview, assessor)}**`, review?.summary ?? []].flat().join('\n'),
+    formatList(review?.errors.map(({ quote, correction }) => `“${quote}” ${correction}`) ?? []),
+    lines.length > 0 ? `Points made (✓) and missed (✗) at this level:\n${formatList(lines)}` : '',
+  ].flatMap(buildTextIfNotEmpty);
+}
+
+/** Shows one question in full. The candidate can tick its points if nobody else has. */
+export function buildTopicReview({ id, state }: InterviewRecord, topic: Topic): MessageBlock[] {
+  const { assessment } = getDiscussion(state, topic.id);
+  const points = topic.points.map((point, index) => {
+    const mark = assessment?.made.includes(point.id)
+      ? '✓ '
+      : assessment?.missed.includes(point.id)
+        ? '✗ '
+        : '';
+    const quote = assessment?.assessor === 'model' && assessment.quotes[point.id];
+    return `${index + 1}. ${mark}${formatPoint(point)}${quote ? ` You said, “${quote}”` : ''}`;
+  });
+  return [
+    text(`**${topic.question}**\n${topic.pushback ?? ''}`.trim()),
+    ...buildComparison(state, topic),
+    text(
+      [
+        `**${assessment ? `Assessed by ${nameAssessor(state, assessment.assessor)}` : 'Which of these did you say?'}**`,
+        ...points,
+      ].join('\n'),
+    ),
+    ...(canSelfAssess(state, topic.id) ? buildTickControls('reassess', id, topic) : []),
+  ];
+}

@@ -1,0 +1,86 @@
+/** Turns the effects of a move into message blocks. */
+
+import { truncateAtWord } from '@quorum/util';
+import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import {
+  buildJudgeText,
+  buildNotationReply,
+  buildTranslationBlocks,
+  buildVerdictBlocks,
+  offerCounterexample,
+} from '../../design/index.ts';
+import { formatBlockquote } from '../../practice/index.ts';
+import { requireInterviewProblem } from '../access.ts';
+import { formatPoint, getTopic, type Topic } from '../agenda.ts';
+import { loadDesignTask, NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
+import type { InterviewEffect } from '../effects.ts';
+import { getDiscussion, type InterviewState } from '../interview.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import type { TurnResult } from '../turn.ts';
+import { createButtonFactory } from './interview.ts';
+
+/** With the strong answer and the points, this still fits in one Discord message. */
+const MAX_OWN_ANSWER_LENGTH = 1400;
+
+export async function showEffects(
+  { record, effects }: TurnResult,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  return (await Promise.all(effects.map((effect) => showEffect(effect, record, context)))).flat();
+}
+
+async function showEffect(
+  effect: InterviewEffect,
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<readonly MessageBlock[]> {
+  const { id, learner, state } = record;
+  const problem = requireInterviewProblem(record);
+  const create = createButtonFactory(id);
+  switch (effect.type) {
+    case 'say':
+      return [text(effect.text)];
+    case 'show-comparison': {
+      const topic = getTopic(problem, effect.topic);
+      const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point)}`);
+      return [
+        ...buildComparison(state, topic),
+        text(['**Which of these did you say?**', ...points].join('\n')),
+      ];
+    }
+    case 'show-verdict': {
+      const submission = await context.store.designSubmissions.get(learner, effect.submissionId);
+      if (!submission) return [];
+      const { verdict } = submission;
+      offerCounterexample((await loadDesignTask(problem)).brief, submission, verdict);
+      const result =
+        verdict.verdict === 'rejected'
+          ? await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' })
+          : [buildJudgeText(summarizeVerdict(verdict))];
+      return [...result, buttons(create('verdict', 'Design and verdict'))];
+    }
+    case 'show-mistakes':
+      return [buildJudgeText(effect.text), buttons(NOTATION_BUTTON, create('brief', 'Design brief'))];
+    case 'show-readback': {
+      const { awaiting } = state.design;
+      return awaiting.kind === 'confirmation'
+        ? buildTranslationBlocks(awaiting.review, context.channelRef.platform)
+        : [];
+    }
+    case 'show-notation-help':
+      return buildNotationReply().blocks;
+  }
+}
+
+/** Sets the candidate's answer beside the strong one. */
+export function buildComparison(interview: InterviewState, { id, answer }: Topic): MessageBlock[] {
+  const own = truncateAtWord(
+    getDiscussion(interview, id).answer.replace(/\n{2,}/g, '\n'),
+    MAX_OWN_ANSWER_LENGTH,
+  );
+  return [
+    ...(own ? [text(`**You said**\n${formatBlockquote(own)}`)] : []),
+    ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
+  ];
+}
