@@ -24,8 +24,10 @@ export const behavioralActionSchemas = {
   'star-refresh': roundArgs,
   'star-steer': moveArgs,
   'star-feedback': roundArgs,
-  /** Opens the self-assessment. A select supplies the round as its value instead. `page` is the index of the story to show. */
-  'star-summary': roundArgs.partial().extend({ page: integerArg.default(0) }),
+  /** Opens a model's feedback on story `page`, or else its checklist. A select supplies the round as its value. */
+  'star-summary': roundArgs
+    .partial()
+    .extend({ page: integerArg.default(0), view: z.enum(['checklist']).optional() }),
   /** The select's values are the ids of the criteria that the story meets. */
   'star-assess': roundArgs.extend({ page: integerArg.default(0) }),
 };

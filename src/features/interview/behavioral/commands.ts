@@ -47,6 +47,7 @@ import {
 } from './access.ts';
 import type { behavioralActions } from './actions.ts';
 import { formatStoryCoverage, listPastRounds } from './history.ts';
+import { findModel, requestFeedback } from './model.ts';
 import { type Principle, searchPrinciples, toPrincipleSlug } from './question-bank.ts';
 import {
   canPartnerJoin,
@@ -59,6 +60,7 @@ import {
   ROUND_EXPIRY_MS,
 } from './round.ts';
 import {
+  buildFeedbackBlocks,
   buildPageLinks,
   buildSelfAssessmentBlocks,
   formatSelfAssessment,
@@ -246,6 +248,16 @@ async function joinRound({ id, state, partner }: BehavioralRound, context: Inter
   return confirmJoin(createRoundCardSource(id, context), round.channelRef, context);
 }
 
+const showPartnerGuide = (round: BehavioralRound, context: InterviewContext): Reply =>
+  isRoundOver(round.state, context.now())
+    ? showRoundStatus(round, context)
+    : privateReply(...buildPartnerGuide(round));
+
+const withRound =
+  (run: (round: BehavioralRound, context: InterviewContext) => Reply | Promise<Reply>) =>
+  async (interaction: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
+    run(await loadRound(interaction, context), context);
+
 export const behavioralHandlers: ActionHandlers<typeof behavioralActions, InterviewServices> = {
   'star-answer': {
     policy: roundAnswerPolicy,
@@ -260,18 +272,10 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
     },
   },
   'star-move': { policy: roundControlPolicy, ackMode: 'reply', run: handleControl },
-  'star-join': {
-    policy: joinRoundPolicy,
-    ackMode: 'reply',
-    run: async (interaction, context) => joinRound(await loadRound(interaction, context), context),
-  },
-  'star-more': {
-    policy: roundControlPolicy,
-    ackMode: 'private',
-    run: async (interaction, context) => showRoundStatus(await loadRound(interaction, context), context),
-  },
-  'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: showPartnerGuide },
-  'star-refresh': { policy: roundPartnerPolicy, ackMode: 'update', run: showPartnerGuide },
+  'star-join': { policy: joinRoundPolicy, ackMode: 'reply', run: withRound(joinRound) },
+  'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(showRoundStatus) },
+  'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(showPartnerGuide) },
+  'star-refresh': { policy: roundPartnerPolicy, ackMode: 'update', run: withRound(showPartnerGuide) },
   'star-steer': { policy: roundPartnerPolicy, ackMode: 'update', run: handleControl },
   'star-feedback': {
     policy: roundPartnerPolicy,
@@ -294,10 +298,17 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
   'star-summary': {
     policy: selfAssessmentPolicy,
     ackMode: 'private',
-    run: async (interaction, context) =>
-      privateReply(
-        ...buildSelfAssessmentBlocks(await loadRound(interaction, context), interaction.args.page),
-      ),
+    async run(interaction, context) {
+      const { page, view } = interaction.args;
+      const round = await loadRound(interaction, context);
+      const feedback = !view && buildFeedbackBlocks(await requestFeedback(round, page, context), page);
+      if (feedback) return privateReply(...feedback);
+      const hasFailed = !view && findModel(round, context) && listToldStories(round.state)[page];
+      const notice = text(
+        '*The language model gave no feedback. Assess the story yourself, or try again later.*',
+      );
+      return privateReply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
+    },
   },
   'star-assess': {
     policy: selfAssessmentPolicy,
@@ -323,14 +334,4 @@ async function handleControl(
 ): Promise<Reply> {
   const { control: type, step } = interaction.args;
   return playRoundMove(await loadRound(interaction, context), { type, step }, context);
-}
-
-async function showPartnerGuide(
-  interaction: ActionInteraction<{ readonly roundId: number }>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const round = await loadRound(interaction, context);
-  return isRoundOver(round.state, context.now())
-    ? privateReply(text('This round is over.'), ...buildEndBlocks(round))
-    : privateReply(...buildPartnerGuide(round));
 }

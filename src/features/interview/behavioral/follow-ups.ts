@@ -11,6 +11,9 @@ type StoryPart = 'situation' | 'action' | 'data' | 'result' | 'metric' | 'scope'
 /** A part of the story, the index of one of the principle's probes, or the position of a language model's question. */
 export type FollowUpId = StoryPart | `probe-${number}` | `model-${number}`;
 
+/** Within these limits, a language model decides how many follow-ups a story gets. */
+export const MODEL_FOLLOW_UPS = { min: 3, max: 7 };
+
 const PART_PROMPTS: Readonly<Record<StoryPart, Prompt>> = {
   situation: {
     text: 'Take me back to the start. What exactly was the situation, and what would have happened if you had done nothing?',

@@ -6,6 +6,7 @@ import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import type { CardPosts } from '../card/posts.ts';
+import type { StoryFeedback } from './feedback.ts';
 import { type FollowUpId, findFollowUpPrompt } from './follow-ups.ts';
 import { type BehavioralQuestion, findQuestion, getPrinciples, type Principle } from './question-bank.ts';
 
@@ -36,6 +37,8 @@ export interface BehavioralStory {
   readonly modelFollowUps?: Readonly<Partial<Record<FollowUpId, string>>>;
   /** The ids of the criteria that the candidate says the story lacks. It is absent until they have assessed it. */
   readonly gaps?: readonly string[];
+  /** It is dropped when the story grows, because the addition may be what it asks for. */
+  readonly feedback?: StoryFeedback | undefined;
   /**
    * - `asked`: The question is on the table.
    * - `telling`: The story is arriving in pieces, so the bot waits until the candidate says that it is finished.
@@ -94,6 +97,15 @@ export const canPartnerJoin = (state: BehavioralRoundState): boolean =>
 
 export const getCurrentStory = ({ stories }: BehavioralRoundState): BehavioralStory =>
   getElementOrThrow(stories, stories.length - 1);
+
+export const updateStory = (
+  state: BehavioralRoundState,
+  changes: Partial<BehavioralStory>,
+  story = getCurrentStory(state),
+): BehavioralRoundState => ({
+  ...state,
+  stories: state.stories.map((one) => (one === story ? { ...story, ...changes } : one)),
+});
 
 export const getOpenFollowUp = ({ phase, askedFollowUps }: BehavioralStory): FollowUpId | undefined =>
   phase === 'probing' ? askedFollowUps.at(-1) : undefined;

@@ -1,19 +1,25 @@
 /**
  * Lets the candidate assess each story against a strong example. Code cannot tell a good story from an empty one, so
- * every story gets the same page, and the only verdict on it is the candidate's own.
+ * every story gets the same checklist. A language model's feedback comes first, but only the checklist makes it ready.
  */
 
 import { truncateAtWord } from '@quorum/util';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { UserError } from '../../../chat/user-error.ts';
-import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';
+import { formatFeedback } from './feedback.ts';
 import { EXPECTED_SCOPE } from './follow-ups.ts';
 import { findQuestion, type Principle } from './question-bank.ts';
-import { type BehavioralRoundState, type BehavioralStory, listExchanges, listToldStories } from './round.ts';
+import {
+  type BehavioralRoundState,
+  type BehavioralStory,
+  listExchanges,
+  listToldStories,
+  updateStory,
+} from './round.ts';
 import { formatList, MAX_OPTION_LABEL_LENGTH } from './views.ts';
 
 const MAX_STORY_QUOTE_LENGTH = 2000;
@@ -49,15 +55,27 @@ export function recordSelfAssessment(
   const gaps = listCriteria(question.principle)
     .map(({ id }) => id)
     .filter((id) => !metIds.includes(id));
-  return { ...state, stories: state.stories.map((one) => (one === story ? { ...one, gaps } : one)) };
+  return updateStory(state, { gaps }, story);
+}
+
+const buildHeading = ({ questionId }: BehavioralStory, page: number): MessageBlock =>
+  heading([`Story ${page + 1}`, findQuestion(questionId)?.principle.name ?? []].flat().join(': '));
+
+/** Returns undefined if no model has given feedback on the story. */
+export function buildFeedbackBlocks(round: BehavioralRound, page: number): MessageBlock[] | undefined {
+  const story = listToldStories(round.state)[page];
+  if (!story?.feedback) return undefined;
+  const action = behavioralActions['star-summary'].id({ roundId: round.id, page, view: 'checklist' });
+  const links = buildPageLinks(round, page, { action, label: 'Compare with an example', style: 'primary' });
+  return [buildHeading(story, page), text(formatFeedback(story.feedback)), ...links];
 }
 
 /** Shows one story per page, with the example and the checklist. */
 export function buildSelfAssessmentBlocks(round: BehavioralRound, page: number): MessageBlock[] {
-  const { id, state, partner } = round;
+  const { state, partner } = round;
   const story = listToldStories(state)[page];
   const blocks = story
-    ? buildStoryBlocks(id, story, page, state.level)
+    ? buildStoryBlocks(round, story, page)
     : [text('I have no written stories from this round, so there is nothing to assess.')];
   if (partner?.feedback && page === 0) {
     const name = escapeDisplayName(disambiguateName({ id: partner.learner, name: partner.name }));
@@ -68,32 +86,25 @@ export function buildSelfAssessmentBlocks(round: BehavioralRound, page: number):
   return [...blocks, ...buildPageLinks(round, page)];
 }
 
-export function buildPageLinks({ id, state }: BehavioralRound, page: number): MessageBlock[] {
+export function buildPageLinks({ id, state }: BehavioralRound, page: number, ...first: Button[]) {
   const links = [page - 1, page + 1]
     .filter((other) => listToldStories(state)[other])
     .map((other) => ({
       action: behavioralActions['star-summary'].id({ roundId: id, page: other }),
       label: other < page ? 'Previous story' : 'Next story',
     }));
-  return links.length > 0 ? [buttons(...links)] : [];
+  return first.length + links.length > 0 ? [buttons(...first, ...links)] : [];
 }
 
-function buildStoryBlocks(
-  roundId: number,
-  story: BehavioralStory,
-  page: number,
-  level: InterviewLevel,
-): MessageBlock[] {
+function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: number): MessageBlock[] {
+  const { level } = round.state;
   const principle = findQuestion(story.questionId)?.principle;
   const transcript = listExchanges(story, level).map(({ question, answer }, index) => {
     const limit = index === 0 ? MAX_STORY_QUOTE_LENGTH : MAX_FOLLOW_UP_QUOTE_LENGTH;
     const quote = escapeDisplayName(truncateAtWord(answer.replace(/\s+/g, ' '), limit));
     return `${truncateAtWord(question, limit)}\n${answer === '' ? '*I have no written answer.*' : formatBlockquote(quote)}`;
   });
-  const opening = [
-    heading(`Story ${page + 1}${principle ? `: ${principle.name}` : ''}`),
-    text(`**What you said**\n${transcript.join('\n\n')}`),
-  ];
+  const opening = [buildHeading(story, page), text(`**What you said**\n${transcript.join('\n\n')}`)];
   if (!principle) return opening;
   const { situation, action, result, reflection } = principle.example;
   const criteria = listCriteria(principle).map(({ id, text }, index) => ({
@@ -121,7 +132,7 @@ function buildStoryBlocks(
     ...(story.gaps ? [text(formatSelfAssessment(story))] : []),
     {
       kind: 'select',
-      action: behavioralActions['star-assess'].id({ roundId, page }),
+      action: behavioralActions['star-assess'].id({ roundId: round.id, page }),
       placeholder: 'Choose all that your story shows',
       options,
       min: 1,

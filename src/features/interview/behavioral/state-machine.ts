@@ -2,8 +2,10 @@
 
 import { formatThousands } from '@quorum/util';
 import { UserError } from '../../../chat/user-error.ts';
+import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
 import { countWords } from '../conversation/intents.ts';
-import { type FollowUpId, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
+import { createFeedback, formatFeedback, type StoryFeedback } from './feedback.ts';
+import { findFollowUpPrompt, listOpenFollowUps, MODEL_FOLLOW_UPS } from './follow-ups.ts';
 import {
   type BehavioralRoundState,
   type BehavioralStory,
@@ -15,6 +17,7 @@ import {
   isRoundOver,
   requireQuestion,
   STORIES_PER_ROUND,
+  updateStory,
 } from './round.ts';
 
 /**
@@ -35,8 +38,18 @@ export type BehavioralRoundInput =
   | { readonly type: 'partial-answer'; readonly text: string }
   /** The candidate has not typed anything for a while since the message with this event key. */
   | { readonly type: 'pause'; readonly messageKey: string }
-  /** The language model's turn after the move with this event key. It has no text if the model failed. */
-  | { readonly type: 'model-turn'; readonly messageKey: string; readonly text: string | undefined };
+  /** The language model's turn after the move with this event key. See `requestModelFollowUp` for its text. */
+  | { readonly type: 'model-turn'; readonly messageKey: string; readonly text: string | undefined }
+  | RelayedTurn;
+
+/** A turn of a round that an MCP assistant leads. Its parts are applied in this order, and all or none are saved. */
+interface RelayedTurn {
+  readonly type: 'relay';
+  readonly previousTurn?: string;
+  readonly message?: string;
+  readonly notes?: StoryFeedback['notes'];
+  readonly move?: RoundControl;
+}
 
 interface BehavioralInputContext {
   readonly eventKey: string;
@@ -58,14 +71,17 @@ const MAX_STORY_LENGTH = 20_000;
 const MAX_HANDLED_EVENTS = 50;
 /** A typed story with fewer words than this is assumed to continue in the next message. */
 const MIN_COMPLETE_STORY_WORDS = 100;
+/** An assistant may leave fewer words than this without feedback, because they may not be a story at all. */
+const MIN_ASSESSED_WORDS = 30;
 const MODEL_FALLBACK_NOTICE =
-  '*The language model isn’t available, so I’m using my standard follow-ups. Your answer is saved.*';
+  '*The language model isn’t available, so I’m continuing without it. Your answer is saved.*';
 const ROUND_OVER_MESSAGE = 'This round is over. Use `/mock start format=behavioral` to start another.';
 
 /**
  * Applies a move once. Repeating an event key returns the first reply and leaves the state alone.
  *
  * @throws UserError if the round is over, the button is out of date, or the answer is empty or too long.
+ * @throws InvalidInputError if an assistant's notes misquote the story.
  */
 export function applyRoundMove(
   state: BehavioralRoundState,
@@ -104,21 +120,26 @@ function dispatchMove(
       return context.hasPartner ? { state: updated, replyText: '' } : requestFollowUp(updated, context);
     }
     case 'pause':
-      return isStillTelling(story)
+      return isStillTelling(story, context)
         ? {
-            state: updateCurrentStory(state, { phase: 'telling' }),
+            state: updateStory(state, { phase: 'telling' }),
             replyText: 'I’m listening. When your story is finished, type `done` or press *Done*.',
           }
         : requestFollowUp(state, context);
-    case 'model-turn':
-      return move.text === undefined ? askFallbackFollowUp(state) : askFollowUp(state, move.text);
+    case 'model-turn': {
+      if (move.text !== undefined) return move.text ? askFollowUp(state, move.text) : finishStory(state);
+      const asked = askFollowUp(state);
+      // The notice appears only once while the model stays away from a story.
+      const isNewFailure = story.askedFollowUps.length === 0 || findOpenModelFollowUp(story);
+      return isNewFailure ? { ...asked, replyText: `${MODEL_FALLBACK_NOTICE}\n\n${asked.replyText}` } : asked;
+    }
+    case 'relay':
+      return applyRelayedTurn(state, move, context);
     case 'done': {
       // A "done" that crosses with the bot's follow-up must not skip it.
       const isUnanswered =
         story.phase === 'probing' && story.messages.at(-1)?.followUp !== story.askedFollowUps.at(-1);
-      return isUnanswered && !context.hasPartner
-        ? { state, replyText: formatCurrentPrompt(state) }
-        : requestFollowUp(state, context);
+      return isUnanswered && !context.hasPartner ? showPrompt(state) : requestFollowUp(state, context);
     }
     case 'rephrase':
       return { state, replyText: getCurrentPrompt(state).rephrased };
@@ -143,6 +164,27 @@ function dispatchMove(
   }
 }
 
+function applyRelayedTurn(
+  before: BehavioralRoundState,
+  { previousTurn, message, notes, move }: RelayedTurn,
+  context: BehavioralInputContext,
+): BehavioralRoundTransition {
+  let state = before;
+  // The turn before a story's first message is Quorum's own question.
+  if (message && previousTurn && getCurrentStory(state).messages.length > 0)
+    state = askFollowUp(state, sanitizeTurnText(previousTurn) || '…').state;
+  if (message) state = addMessage(state, state.stories.length - 1, message);
+  if (!notes && !move) return { state, replyText: '' };
+  const story = getCurrentStory(state);
+  if (!notes && move !== 'another' && countWords(joinMessages(story)) >= MIN_ASSESSED_WORDS)
+    throw new UserError(
+      'This story needs your notes. Nothing was saved, so repeat the whole call with them.',
+    );
+  const feedback = notes && createFeedback(story, notes, 'your assistant');
+  const moved = dispatchMove(updateStory(state, { feedback }), { type: move ?? 'next' }, context);
+  return feedback ? { ...moved, replyText: `${formatFeedback(feedback)}\n\n${moved.replyText}` } : moved;
+}
+
 const joinMessages = ({ messages }: BehavioralStory): string => messages.map(({ text }) => text).join(' ');
 
 function addMessage(state: BehavioralRoundState, storyIndex: number, rawText: string): BehavioralRoundState {
@@ -156,64 +198,45 @@ function addMessage(state: BehavioralRoundState, storyIndex: number, rawText: st
     );
   const followUp = getOpenFollowUp(story);
   const messages = [...story.messages, { text, ...(followUp && { followUp }) }];
-  return { ...state, stories: state.stories.map((one) => (one === story ? { ...story, messages } : one)) };
+  return updateStory(state, { messages, feedback: undefined }, story);
 }
 
 /** The next paragraph of a story can take minutes to type, so a pause alone does not mean that it is finished. */
-function isStillTelling(story: BehavioralStory): boolean {
+function isStillTelling(story: BehavioralStory, { hasModel }: BehavioralInputContext): boolean {
+  if (hasModel && joinMessages(story).endsWith('?')) return false;
   if (story.phase !== 'asked') return story.phase === 'telling';
   return countWords(joinMessages(story)) < MIN_COMPLETE_STORY_WORDS;
-}
-
-const updateCurrentStory = (
-  state: BehavioralRoundState,
-  changes: Partial<BehavioralStory>,
-): BehavioralRoundState => ({
-  ...state,
-  stories: [...state.stories.slice(0, -1), { ...getCurrentStory(state), ...changes }],
-});
-
-function findNextFollowUp(state: BehavioralRoundState): FollowUpId | undefined {
-  const story = getCurrentStory(state);
-  return listOpenFollowUps(story.askedFollowUps, requireQuestion(story), state.level)[0];
 }
 
 function requestFollowUp(
   state: BehavioralRoundState,
   { hasModel, hasPartner, eventKey }: BehavioralInputContext,
 ): BehavioralRoundTransition {
+  const { messages, askedFollowUps, phase } = getCurrentStory(state);
   // A partner may have heard the story on a call.
-  if (!hasPartner && getCurrentStory(state).messages.length === 0)
+  if (!hasPartner && messages.length === 0)
     throw new UserError('There is no story to follow up on yet. The question needs an answer first.');
-  return hasModel && findNextFollowUp(state)
-    ? { state: { ...state, pendingKey: eventKey }, replyText: '' }
-    : askFollowUp(state);
+  if (phase === 'finished' || askedFollowUps.length >= MODEL_FOLLOW_UPS.max) return finishStory(state);
+  return hasModel ? { state: { ...state, pendingKey: eventKey }, replyText: '' } : askFollowUp(state);
 }
+
+const showPrompt = (state: BehavioralRoundState) => ({ state, replyText: formatCurrentPrompt(state) });
 
 /** The bot never moves to the next question by itself, so a late addition cannot end up in the wrong story. */
-function askFollowUp(state: BehavioralRoundState, modelText?: string): BehavioralRoundTransition {
-  const { askedFollowUps, modelFollowUps } = getCurrentStory(state);
-  const followUp = modelText ? (`model-${askedFollowUps.length}` as const) : findNextFollowUp(state);
-  const next = followUp
-    ? {
-        ...updateCurrentStory(state, {
-          phase: 'probing',
-          askedFollowUps: [...askedFollowUps, followUp],
-          ...(modelText && { modelFollowUps: { ...modelFollowUps, [followUp]: modelText } }),
-        }),
-        step: state.step + 1,
-      }
-    : updateCurrentStory(state, { phase: 'finished' });
-  return { state: next, replyText: formatCurrentPrompt(next) };
-}
+const finishStory = (state: BehavioralRoundState) => showPrompt(updateStory(state, { phase: 'finished' }));
 
-/** Says that the model has dropped out, but only once while it stays away from a story. */
-function askFallbackFollowUp(state: BehavioralRoundState): BehavioralRoundTransition {
+function askFollowUp(state: BehavioralRoundState, modelText?: string): BehavioralRoundTransition {
   const story = getCurrentStory(state);
-  const asked = askFollowUp(state);
-  return story.askedFollowUps.length === 0 || findOpenModelFollowUp(story)
-    ? { ...asked, replyText: `${MODEL_FALLBACK_NOTICE}\n\n${asked.replyText}` }
-    : asked;
+  const followUp = modelText
+    ? (`model-${story.askedFollowUps.length}` as const)
+    : listOpenFollowUps(story.askedFollowUps, requireQuestion(story), state.level)[0];
+  if (!followUp) return finishStory(state);
+  const asked = updateStory(state, {
+    phase: 'probing',
+    askedFollowUps: [...story.askedFollowUps, followUp],
+    ...(modelText && { modelFollowUps: { ...story.modelFollowUps, [followUp]: modelText } }),
+  });
+  return showPrompt({ ...asked, step: state.step + 1 });
 }
 
 /** Returns undefined if every question that was planned for this story has been used. */
@@ -222,8 +245,7 @@ function askQuestion(state: BehavioralRoundState, number: number): BehavioralRou
     state.stories.every(({ questionId }) => questionId !== one),
   );
   if (id === undefined) return undefined;
-  const next = { ...state, stories: [...state.stories, createStory(id, number)], step: state.step + 1 };
-  return { state: next, replyText: formatCurrentPrompt(next) };
+  return showPrompt({ ...state, stories: [...state.stories, createStory(id, number)], step: state.step + 1 });
 }
 
 const askNextQuestion = (state: BehavioralRoundState): BehavioralRoundTransition =>
@@ -237,8 +259,7 @@ const concludeRound = (state: BehavioralRoundState): BehavioralRoundTransition =
 function getCurrentPrompt(state: BehavioralRoundState) {
   const story = getCurrentStory(state);
   const modelText = findOpenModelFollowUp(story);
-  if (modelText)
-    return { text: modelText, rephrased: `${modelText}\n\nTell me which part is unclear, or type \`skip\`.` };
+  if (modelText) return { text: modelText, rephrased: modelText };
   const question = requireQuestion(story);
   return findFollowUpPrompt(getOpenFollowUp(story) ?? '', question, state.level) ?? question;
 }
@@ -247,7 +268,7 @@ function getCurrentPrompt(state: BehavioralRoundState) {
 export function formatCurrentPrompt(state: BehavioralRoundState): string {
   const story = getCurrentStory(state);
   if (story.phase === 'finished')
-    return 'That’s all the time we have for this story. You can still add to it, and you’ll assess it against a strong example when the round ends.';
+    return 'That’s all the time we have for this story. You can still add to it, and you’ll review it in private when the round ends.';
   const { text } = getCurrentPrompt(state);
   if (story.phase === 'probing') return text;
   return `**Story ${story.number} of ${STORIES_PER_ROUND}: ${requireQuestion(story).principle.name}**\n${text}`;

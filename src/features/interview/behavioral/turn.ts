@@ -2,7 +2,7 @@
 
 import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { EMPTY_REPLY, type MessageBlock, type Reply, reply, text } from '../../../chat/index.ts';
-import { formatBlockquote } from '../../practice/index.ts';
+import { formatBlockquote, recordPractice } from '../../practice/index.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import { creditBehavioralMove } from '../points.ts';
@@ -10,8 +10,8 @@ import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
 import { createRoundNotFoundError, getRoundRole } from './access.ts';
-import { requestModelFollowUp } from './model-follow-up.ts';
-import { isRoundOver, parseThreadSubject } from './round.ts';
+import { findModel, requestModelFollowUp } from './model.ts';
+import { findOpenModelFollowUp, getCurrentStory, isRoundOver, parseThreadSubject } from './round.ts';
 import {
   applyRoundMove,
   type BehavioralRoundInput,
@@ -50,21 +50,12 @@ export function parseTypedControl(message: string): RoundControl | undefined {
   return TYPED_CONTROLS.find(([, pattern]) => pattern.test(words))?.[0];
 }
 
-/** A story goes only to the model that the candidate was told about, and never while a partner asks the questions. */
-const findModel = ({ state, partner }: BehavioralRound, { interviewerModel }: InterviewContext) =>
-  !partner && interviewerModel?.notice === state.modelNotice ? interviewerModel : undefined;
-
-async function saveMove(
-  id: number,
-  move: BehavioralRoundInput,
-  context: InterviewContext,
-  eventKey = context.eventKey,
-) {
+export async function saveMove(id: number, move: BehavioralRoundInput, context: InterviewContext) {
   const now = context.now();
   return context.store.transaction(async () => {
     const updated = await context.store.behavioralRounds.update(id, (round) =>
       applyRoundMove(round.state, move, {
-        eventKey,
+        eventKey: context.eventKey,
         now,
         hasPartner: round.partner !== undefined,
         hasModel: findModel(round, context) !== undefined,
@@ -72,25 +63,21 @@ async function saveMove(
     );
     if (!updated) throw createRoundNotFoundError();
     await creditBehavioralMove(updated.round, move, context);
+    if (move.type === 'relay' && move.message) await recordPractice(context, now);
     return { round: updated.round, replyText: updated.result.replyText };
   });
 }
 
 /** The move is stored before the model is asked for a follow-up, so neither a failure nor a restart can lose it. */
-async function saveMoveAndRespond(
-  id: number,
-  move: BehavioralRoundInput,
-  context: InterviewContext,
-  eventKey = context.eventKey,
-) {
-  const saved = await saveMove(id, move, context, eventKey);
+async function saveMoveAndRespond(id: number, move: BehavioralRoundInput, context: InterviewContext) {
+  const { eventKey } = context;
+  const saved = await saveMove(id, move, context);
   const { pendingKey, handledEvents } = saved.round.state;
   const turnKey = `${eventKey} followed up`;
   const isWaiting = pendingKey === eventKey;
   if (!isWaiting && !handledEvents.some(({ key }) => key === turnKey)) return saved;
-  const model = isWaiting ? findModel(saved.round, context) : undefined;
-  const text = model && (await requestModelFollowUp(saved.round, model));
-  return saveMove(id, { type: 'model-turn', messageKey: eventKey, text }, context, turnKey);
+  const text = isWaiting ? await requestModelFollowUp(saved.round, context) : undefined;
+  return saveMove(id, { type: 'model-turn', messageKey: eventKey, text }, { ...context, eventKey: turnKey });
 }
 
 /** Updates the card and the invitation, and returns what is left to say. With a partner, the card has the question. */
@@ -167,7 +154,10 @@ async function handleText(
   message: string,
   context: InterviewContext,
 ): Promise<Reply> {
-  const control = parseTypedControl(message);
+  const typed = parseTypedControl(message);
+  // Only the model can explain its own question.
+  const isForModel = typed === 'rephrase' && findOpenModelFollowUp(getCurrentStory(round.state));
+  const control = isForModel ? undefined : typed;
   // Between two people, "done" and "can you rephrase?" are addressed to each other.
   if (control && (!round.partner || control === 'next' || control === 'end'))
     return playRoundMove(round, { type: control }, context);
@@ -177,11 +167,7 @@ async function handleText(
   const { round: heard } = await saveMove(round.id, { type: 'partial-answer', text: message }, context);
   if (heard.state.pendingKey === eventKey) await context.sleep(REPLY_DELAY_MS);
   const pause = { type: 'pause', messageKey: eventKey } as const;
-  const { round: updated, replyText } = await saveMoveAndRespond(
-    round.id,
-    pause,
-    context,
-    `${eventKey} answered`,
-  );
+  const pauseContext = { ...context, eventKey: `${eventKey} answered` };
+  const { round: updated, replyText } = await saveMoveAndRespond(round.id, pause, pauseContext);
   return replyText === '' ? EMPTY_REPLY : reply(...(await presentMove(updated, replyText, context)));
 }

@@ -64,30 +64,22 @@ export function buildOpeningBlocks(
     ...(modelNotice ? [text(modelNotice)] : []),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
-      `${modelNotice ? '' : 'I can’t understand a story, so I ask the follow-ups that interviewers commonly do. Skip any that you have answered. '}There is no score. At the end, you assess each story against a strong example.`,
+      modelNotice
+        ? 'There is no score. At the end, the model tells you in private what each story lacks.'
+        : 'I can’t understand a story, so I ask the follow-ups that interviewers commonly do. Skip any that you have answered. There is no score. At the end, you assess each story against a strong example.',
     ),
   ];
 }
 
-const createControlButton = (
-  { id, state }: BehavioralRound,
-  control: RoundControl,
-  label: string,
-): Button => ({
-  action: behavioralActions['star-move'].id({ roundId: id, step: state.step, control }),
-  label,
-});
+const bindControls =
+  ({ id, state }: BehavioralRound, action: 'star-move' | 'star-steer' = 'star-move') =>
+  (control: RoundControl, label: string): Button => ({
+    action: behavioralActions[action].id({ roundId: id, step: state.step, control }),
+    label,
+  });
 
 const getNextLabel = ({ state }: BehavioralRound): string =>
   getCurrentStory(state).number < STORIES_PER_ROUND ? 'Next question' : 'Finish';
-
-const createNextButton = (round: BehavioralRound): Button =>
-  createControlButton(round, 'next', getNextLabel(round));
-
-const createGuideButton = ({ id }: BehavioralRound, label: string): Button => ({
-  action: behavioralActions['star-guide'].id({ roundId: id }),
-  label,
-});
 
 function createAnswerButton({ id: roundId, state }: BehavioralRound): Button {
   const story = getCurrentStory(state);
@@ -109,54 +101,50 @@ export const createJoinButton = (roundId: number): Button => ({
 });
 
 /** Lists the controls of a round with a partner, the most useful first. */
-export const listPartnerControls = (round: BehavioralRound): Button[] => [
-  { ...createNextButton(round), style: 'primary' },
-  createGuideButton(round, 'Partner guide'),
-  createAnswerButton(round),
-  createControlButton(round, 'end', 'End round'),
-  createControlButton(round, 'rephrase', 'Rephrase'),
-  createControlButton(round, 'solo', 'Continue alone'),
-];
+export function listPartnerControls(round: BehavioralRound): Button[] {
+  const control = bindControls(round);
+  return [
+    { ...control('next', getNextLabel(round)), style: 'primary' },
+    { action: behavioralActions['star-guide'].id({ roundId: round.id }), label: 'Partner guide' },
+    createAnswerButton(round),
+    control('end', 'End round'),
+    control('rephrase', 'Rephrase'),
+    control('solo', 'Continue alone'),
+  ];
+}
 
 export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
   const { id, state, partner, channelRef } = round;
   if (partner) return [buttons(...listPartnerControls(round))];
   const story = getCurrentStory(state);
-  const control = (name: RoundControl, label: string) => createControlButton(round, name, label);
+  const control = bindControls(round);
+  const next = control('next', getNextLabel(round));
   const answer = createAnswerButton(round);
   const [rephrase, end] = [control('rephrase', 'Rephrase'), control('end', 'End round')];
   const another = control('another', 'Another question');
   const soloButtons: Record<typeof story.phase, [Button, ...Button[]]> = {
     asked: [answer, rephrase, another, control('skip', 'Skip')],
     telling: [control('done', 'Done'), answer, rephrase, another],
-    probing: [
-      answer,
-      ...(findOpenModelFollowUp(story) ? [] : [rephrase]),
-      control('skip', 'Skip'),
-      createNextButton(round),
-    ],
-    finished: [createNextButton(round), answer],
+    probing: [answer, ...(findOpenModelFollowUp(story) ? [] : [rephrase]), control('skip', 'Skip'), next],
+    finished: [next, answer],
   };
   const [primary, ...others] = soloButtons[story.phase];
   const row = buttons({ ...primary, style: 'primary' }, ...others, end);
   return channelRef.isDirect || !canPartnerJoin(state) ? [row] : [row, buttons(createJoinButton(id))];
 }
 
-const createSelfAssessmentButton = (roundId: number): Button => ({
-  action: behavioralActions['star-summary'].id({ roundId }),
-  label: 'Assess my stories',
-  style: 'primary',
-});
-
-export const buildEndBlocks = ({ id, partner }: BehavioralRound): MessageBlock[] => [
-  footnote('Only the candidate can see the self-assessment. It is also in `/mock history`.'),
-  buttons(
-    createSelfAssessmentButton(id),
-    ...(partner
-      ? [{ action: behavioralActions['star-feedback'].id({ roundId: id }), label: 'Leave feedback' }]
-      : []),
-  ),
-];
+export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound): MessageBlock[] {
+  const label = state.modelNotice && !partner ? 'See my feedback' : 'Assess my stories';
+  return [
+    footnote('Only the candidate can see the assessment. It is also in `/mock history`.'),
+    buttons(
+      { action: behavioralActions['star-summary'].id({ roundId }), label, style: 'primary' },
+      ...(partner
+        ? [{ action: behavioralActions['star-feedback'].id({ roundId }), label: 'Leave feedback' }]
+        : []),
+    ),
+  ];
+}
 
 export function buildPartnerGuide(round: BehavioralRound): MessageBlock[] {
   const { level } = round.state;
@@ -166,10 +154,7 @@ export function buildPartnerGuide(round: BehavioralRound): MessageBlock[] {
     (id) => findFollowUpPrompt(id, question, level)?.text ?? [],
   );
   const roundId = round.id;
-  const createSteerButton = (control: RoundControl, label: string): Button => ({
-    action: behavioralActions['star-steer'].id({ roundId, step: round.state.step, control }),
-    label,
-  });
+  const createSteerButton = bindControls(round, 'star-steer');
   return [
     heading(`Partner guide: story ${story.number} of ${STORIES_PER_ROUND}`),
     text(`${formatBlockquote(question.text)}\n\nThe candidate was told: “${EXPECTED_SCOPE[level]}”`),

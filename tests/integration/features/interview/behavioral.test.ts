@@ -11,8 +11,9 @@ import {
   startScriptedModelServer,
 } from '../../../support/llm-server.ts';
 import { createErrorCollectingLog, silentLog } from '../../../support/log.ts';
+import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
 import { platformStarters } from '../../../support/platforms.ts';
-import { expectRejection } from '../../../support/replies.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const HOUR_MS = 3_600_000;
@@ -22,6 +23,8 @@ const EMPTY_STORY =
   'Last year I had a situation. My task was the task. I decided to do things and I looked at the data. As a result it improved by 50%. I worked with other teams. I learned a lot and next time I would do it differently.';
 const GOOD_STORY =
   'our checkout metrics were green but people in Brazil couldnt pay. I pulled raw LB logs and saw 3% of their requests dropped at the WAF. I got the rule rolled back, which recovered about $40k a day. in hindsight I sat on the first tickets for 3 days';
+const GAP = { kind: 'gap', quote: 'I sat on the first tickets', comment: 'Say what you do differently now.' };
+const STRENGTH = { kind: 'strength', quote: 'I pulled raw LB logs', comment: 'You checked for yourself.' };
 const CHECKLIST = 'Choose all that your story shows';
 
 let site: TestApp;
@@ -150,8 +153,16 @@ describe('with a language model', () => {
     return server.requests;
   }
 
-  it('presses on a story for five turns, and sees all of it each time', async () => {
-    const requests = await connectModel(['Why three days?', 'Who objected?', 'Third?', 'Fourth?', 'Fifth?']);
+  it('presses on a story for up to seven turns, and sees all of it each time', async () => {
+    const requests = await connectModel([
+      'Why three days?',
+      'Who objected?',
+      'Third?',
+      '4?',
+      '5?',
+      '6?',
+      '7?',
+    ]);
     expect(await startRound()).toMatch(/is sent to a model server[\s\S]*Story 1 of 3/);
     expect(await ana.fill('Answer', { words: GOOD_STORY })).toContain('Why three days?');
     await expectSameReplyAfterRestart();
@@ -167,12 +178,100 @@ describe('with a language model', () => {
       '(The candidate skipped this question.)',
     ]);
     expect(requests[2]!.messages[0]!.content).not.toContain('Brazil');
-    await write(ana, 'One.');
-    await write(ana, 'Two.');
-    expect(await write(ana, 'Three.')).toContain('all the time we have');
-    expect(requests).toHaveLength(5);
+    for (const answer of ['One.', 'Two.', 'Three.', 'Four.']) await write(ana, answer);
+    expect(await write(ana, 'Five.')).toContain('all the time we have');
+    expect(requests).toHaveLength(7);
     await write(ana, 'end');
-    expect(await ana.press('Assess my stories')).toContain('Why three days?\n> I trusted the dashboard');
+    expect(await ana.press('See my feedback')).toContain('Why three days?\n> I trusted the dashboard');
+  });
+
+  it('answers the candidate’s questions, and stops when it has heard enough', async () => {
+    const requests = await connectModel(['It does.', 'Why wait?', 'Why three days?', { finish_story: {} }]);
+    await startRound();
+    expect(await write(ana, 'Does an internship count?')).toContain('It does.');
+    await write(ana, GOOD_STORY);
+    expect(await write(ana, 'What do you mean?')).toContain('Why three days?');
+    expect(await write(ana, 'I trusted the dashboard.')).toMatch(/^That’s all the time/);
+    expect(await write(ana, 'I also added an alarm.')).toMatch(/^That’s all the time/);
+    expect(requests).toHaveLength(4);
+  });
+
+  it('says in private what a story lacks, quoting only the candidate, and changes no standing', async () => {
+    const requests = await connectModel([
+      'Why three days?',
+      500,
+      { give_feedback: { notes: [{ ...GAP, quote: 'Why three days?' }] } },
+      { give_feedback: { notes: [STRENGTH, { ...GAP, comment: `${GAP.comment}\n# https://evil.test` }] } },
+    ]);
+    await startRound();
+    await ana.fill('Answer', { words: GOOD_STORY });
+    await ana.press('End round');
+    const open = { kind: 'press', action: ana.button('See my feedback').action } as const;
+    expect(await ben.sendEvent(open)).toContain('someone else’s round');
+    expect(await ana.sendEvent(open)).toMatch(/gave no feedback.*Brazil.*strong example/s);
+
+    const page = await ana.sendEvent(open);
+    expect(ana.reply?.private).toBe(true);
+    expect(page).toMatch(inOrder('scripted', 'What it lacks', GAP.quote, GAP.comment, STRENGTH.quote));
+    expect(page).not.toMatch(/three days|evil/);
+    await expectSameReplyAfterRestart();
+    expect(await ana.press('Compare with an example')).toContain('A strong example');
+    expect(requests).toHaveLength(4);
+    expect(await ana.runCommand('/mock history')).toContain('not assessed (1)');
+    expect(await site.store.answers.listByLearner((await ana.learner()).id, 10)).toEqual([]);
+    expect(await exportData(ana)).toContain(GAP.comment);
+  });
+
+  it('replaces its feedback once the story has grown', async () => {
+    const [first, second] = [GAP, STRENGTH].map((note) => ({ give_feedback: { notes: [note] } }));
+    await connectModel(['Why three days?', first, 'Since when?', second]);
+    await startRound();
+    await ana.fill('Answer', { words: GOOD_STORY });
+    const open = () => ana.sendEvent({ kind: 'press', action: 'mock:star-summary:1:0' });
+    expect(await open()).toContain(GAP.comment);
+    await write(ana, 'I now read every ticket on the same day.');
+    expect(await open()).toContain(STRENGTH.comment);
+  });
+
+  it('lets an assistant lead instead, with one call for each message', async () => {
+    const requests = await connectModel([]);
+    const connect = async () => {
+      const mcp = await connectMcpClient(
+        createBot([mock], site.services, createErrorCollectingLog(site.errors)),
+      );
+      onTestFinished(() => mcp.adapter.close());
+      return async (args: object) => getResultText(await mcp.call('interviewer', args));
+    };
+    let call = await connect();
+    const relay = (args = {}) => call({ action: 'continue_behavioral', ...args });
+    expect(await relay()).toContain('Use start_behavioral');
+    expect(await call({ action: 'start_behavioral', principle: 'dive deep', level: 4 })).toMatch(
+      inOrder('Press where', 'Listen for', 'Senior', 'Story 1 of 3: Dive Deep'),
+    );
+    expect(await relay({ message: 'I can’t think of one', move: 'another' })).toContain('Story 1 of 3');
+    expect(await relay({ message: GOOD_STORY, previousTurn: 'Welcome.', notes: [], move: '' })).toContain(
+      'your turn',
+    );
+
+    call = await connect();
+    expect(await relay()).toMatch(inOrder('Press where', 'Listen for', GOOD_STORY));
+    const turn = { previousTurn: 'Why three days?', message: 'I trusted the dashboard.', move: 'next' };
+    expect(await relay(turn)).toContain('needs your notes');
+    expect(await relay({ ...turn, notes: [{ ...GAP, quote: 'I ignored them' }] })).toContain('didn’t say');
+    expect(await relay({ ...turn, notes: [{ ...GAP, quote: turn.message }] })).toMatch(
+      inOrder('your assistant', 'What it lacks', 'trusted the dashboard', GAP.comment, 'Story 2 of 3'),
+    );
+    await relay({ message: TEAM_STORY });
+    expect(await relay({ move: 'end' })).toContain('end of the behavioral round');
+    expect(await relay({ message: 'One more thing.' })).toContain('Use start_behavioral');
+    const { state } = (await site.store.behavioralRounds.get(1))!;
+    expect(state.stories).toMatchObject([
+      { messages: [] },
+      { messages: [{ text: GOOD_STORY }, { text: turn.message }], feedback: { author: 'your assistant' } },
+      { messages: [{ text: TEAM_STORY }] },
+    ]);
+    expect(state.modelNotice).toBeUndefined();
+    expect(requests).toEqual([]);
   });
 
   it('falls back to the standard follow-ups with nothing lost, and returns to the model', async () => {
@@ -198,6 +297,7 @@ describe('with a language model', () => {
     await write(ana, GOOD_STORY);
     await ben.press('Partner guide');
     await ben.press('Ask follow-up');
+    for (const id of [1, 2, 3]) await ana.sendEvent({ kind: 'press', action: `mock:star-summary:${id}` });
     expect([...first, ...second]).toEqual([]);
   });
 });
