@@ -7,6 +7,7 @@ import type {
   QuizOption,
   QuizResponse,
 } from '../../src/features/practice/api.ts';
+import { DEEP_DIVE_POINTS_PROMPT } from '../../src/features/practice/browser.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { useDraft } from '../lib/drafts.ts';
 
@@ -256,12 +257,22 @@ function TextAnswer({
 
 function SelfGrading(props: OptionProps & { onEdit(): void }) {
   const { keys, setKeys, submit } = useDraftKeys(props);
-  const { text, followUp } = props.view.written ?? {};
+  const { text, followUp, strongAnswer } = props.view.written ?? {};
   return (
     <>
       <blockquote className="written">{text}</blockquote>
+      {strongAnswer && (
+        <div className="explanation">
+          <strong>A strong answer</strong>
+          <Markdown source={strongAnswer} />
+        </div>
+      )}
       <Checklist
-        legend="Check each point that your answer makes. The quotes are only keyword matches, so you decide."
+        legend={
+          strongAnswer
+            ? DEEP_DIVE_POINTS_PROMPT
+            : 'Check each point that your answer makes. The quotes are only keyword matches, so you decide.'
+        }
         options={props.options}
         checkedKeys={keys}
         onChange={setKeys}
@@ -274,11 +285,13 @@ function SelfGrading(props: OptionProps & { onEdit(): void }) {
           aria-keyshortcuts="Enter"
           onClick={() => submit({ type: 'covered', keys })}
         >
-          Grade my answer
+          {strongAnswer && keys.length === 0 ? 'None of these' : 'Grade my answer'}
         </button>
-        <button type="button" onClick={props.onEdit}>
-          Edit answer
-        </button>
+        {!strongAnswer && (
+          <button type="button" onClick={props.onEdit}>
+            Edit answer
+          </button>
+        )}
       </div>
     </>
   );

@@ -129,7 +129,7 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
             </p>
           </div>
         )}
-        {result && <AnswerResult result={result} />}
+        {result && <AnswerResult result={result} isDeepDive={view.isDeepDive} />}
         {view.notice && <p className="callout info">{view.notice}</p>}
       </div>
       {solution ? (

@@ -2,6 +2,7 @@ import { partition } from 'es-toolkit/array';
 import { Check, CircleCheck, CircleMinus, CircleX, Play, X } from 'lucide-react';
 import { Link } from 'wouter';
 import type { MarkedOption, QuestionSolution, QuestionView } from '../../src/features/practice/api.ts';
+import { describeDeepDiveOutcome } from '../../src/features/practice/browser.ts';
 import { Markdown } from '../components/Markdown.tsx';
 import { FollowUp, getOptionLetter } from './AnswerInput.tsx';
 
@@ -11,7 +12,7 @@ export const OUTCOME_STYLES = {
   wrong: { label: 'Incorrect', tone: 'danger', Icon: CircleX },
 };
 
-export function AnswerResult({ result }: { readonly result: NonNullable<QuestionView['result']> }) {
+export function AnswerResult({ result, isDeepDive }: Required<Pick<QuestionView, 'result' | 'isDeepDive'>>) {
   if (result.isUndone)
     return (
       <p className="callout">Your answer was undone. Your points and review schedule have been restored.</p>
@@ -22,7 +23,7 @@ export function AnswerResult({ result }: { readonly result: NonNullable<Question
   return (
     <p className={`callout verdict ${tone}`}>
       <Icon />
-      <strong>{label}</strong>
+      <strong>{isDeepDive ? describeDeepDiveOutcome(result.outcome === 'right') : label}</strong>
       {result.points > 0 && <span>+{result.points} points</span>}
     </p>
   );
@@ -48,7 +49,7 @@ export function Solution({
       {feedback.length > 0 && <Markdown source={feedback.join('\n\n')} />}
       {explanation && (
         <div className="explanation">
-          <strong>Explanation</strong>
+          <strong>{view.isDeepDive ? 'A strong answer' : 'Explanation'}</strong>
           <Markdown source={explanation} />
         </div>
       )}

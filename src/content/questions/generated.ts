@@ -51,9 +51,8 @@ const SEED_RANGE = 1_000_000;
 /** Questions are cached because each button click needs the same one again. */
 const MAX_CACHED_QUESTIONS = 256;
 export const isGeneratedQuestionId = (id: string): boolean => id.startsWith(QUESTION_GENERATOR_ID_PREFIX);
-/** Removes the seed, turning `gen/raft/next-leader#4711` into `gen/raft/next-leader`. */
-export const toReviewCardId = (instanceId: string): string =>
-  isGeneratedQuestionId(instanceId) ? instanceId.replace(/#\d+$/, '') : instanceId;
+/** Removes the seed or a deep dive's level, turning `gen/raft/next-leader#4711` into `gen/raft/next-leader`. */
+export const toReviewCardId = (instanceId: string): string => instanceId.replace(/#\d+$/, '');
 
 export function createQuestionGeneratorRegistry(
   sims: ScenarioRegistry,

@@ -22,6 +22,7 @@ export {
 export { createWorkerQuestionGenerator, questionGenerationJob } from './jobs.ts';
 export { type AnswerOutcome, type FeedbackLine, OPTION_LETTERS } from './kind.ts';
 export { PLAIN_NUMBER_FIELD } from './kinds/number.ts';
+export { hasMadeEnoughPoints } from './kinds/text.ts';
 export { SYNONYM_GLOSSARY } from './matching/glossary.ts';
 export { findSentenceRanges, flagWordsThatMakeNoClaim } from './matching/idle.ts';
 export { createTypoCorrector, isOneEditAway } from './matching/mend.ts';

@@ -25,6 +25,8 @@ export interface QuestionBase {
    * microseconds) or not at all. Afterward it is shown in full.
    */
   readonly moment?: { readonly runConfig: RunConfig; readonly until?: number };
+  /** Present if this is a deep dive from an interview. Its explanation is then the strong answer. */
+  readonly deepDive?: { readonly hint?: string };
   /** The id of the question that this one replaces. */
   readonly replaces?: string;
   /** The source file, relative to the project root. */

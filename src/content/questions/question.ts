@@ -10,7 +10,7 @@ import { singleChoiceQuestionHandler } from './kinds/choice.ts';
 import { multiSelectQuestionHandler } from './kinds/multi.ts';
 import { numericQuestionHandler } from './kinds/number.ts';
 import { orderingQuestionHandler } from './kinds/order.ts';
-import { freeTextQuestionHandler } from './kinds/text.ts';
+import { deepDiveQuestionHandler, freeTextQuestionHandler } from './kinds/text.ts';
 
 /** The keys are the `kind` values in a question's header. To add a kind, write its file and list it here. */
 export const QUESTION_KIND_HANDLERS = {
@@ -46,7 +46,7 @@ export type LearnerResponse =
   | { readonly kind: 'removed-option' };
 
 export const getQuestionKindHandler = (question: Question): QuestionKindHandler<Question, QuestionAnswer> =>
-  QUESTION_KIND_HANDLERS[question.kind];
+  question.deepDive ? deepDiveQuestionHandler : QUESTION_KIND_HANDLERS[question.kind];
 
 /**
  * Returns the response if it is an answer of the question's kind. Otherwise, as for "I don't know", it

@@ -1,6 +1,6 @@
 /** Reads a learner's progress through the course from the store. */
 import { listExerciseMetadata } from '../../grader/library.ts';
-import { isBugCardId } from '../practice/index.ts';
+import { isBugCardId, isDeepDiveId } from '../practice/index.ts';
 import { getCurriculum } from './course.ts';
 import type { CourseProgress } from './progress.ts';
 import type { CourseContext } from './services.ts';
@@ -22,7 +22,7 @@ export async function loadCourseProgress(context: CourseContext): Promise<Course
     course: getCurriculum(context),
     bank: learning.bank,
     pageViews,
-    cards: cards.filter(({ question }) => !isBugCardId(question)),
+    cards: cards.filter(({ question }) => !isBugCardId(question) && !isDeepDiveId(question)),
     dueReviewCount,
     unsolvedExercises,
   };

@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { defineActions, integerArg, noArgs, starRatingArg } from '../../bot/action-id.ts';
+import { defineActions, integerArg, noArgs, starRatingArg, uniquenessTagArg } from '../../bot/action-id.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { LEADERBOARD_PERIODS } from './store/leaderboard-keys.ts';
 
@@ -43,7 +43,7 @@ export const quizActions = {
     added: itemArgs,
     think: draftButtonArgs,
     mark: formArgs,
-    marked: itemArgs,
+    marked: itemArgs.extend({ tag: uniquenessTagArg }),
 
     share: draftButtonArgs,
     read: itemArgs,

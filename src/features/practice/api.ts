@@ -70,6 +70,7 @@ export interface QuestionView {
   readonly availablePoints: number;
   readonly hasDiagram: boolean;
   readonly isFlashcard: boolean;
+  readonly isDeepDive: boolean;
   /** The outcome of each of the session's questions, or null if it has no answer. */
   readonly outcomes: readonly (QuizOutcome | null)[];
   /** `ruledOut` is the key of an option that the hint eliminates. */
@@ -78,6 +79,8 @@ export interface QuestionView {
   readonly written?: {
     readonly text: string;
     readonly rubric?: readonly QuizOption[];
+    /** Only a deep dive has one. */
+    readonly strongAnswer?: string;
     readonly followUp?: string;
   };
   /** Present only once the answer is recorded, or the flashcard has been turned over. */

@@ -10,6 +10,7 @@ import {
   toReviewCardId,
 } from '../../content/questions/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
+import { buildDeepDiveQuestion, isDeepDiveId } from './deep-dives.ts';
 import type { LearnerMemoryModels } from './fsrs/learner-models.ts';
 import type { LearningStore } from './learning-store.ts';
 import { computeReviewWorkload, isFinalReviewDue, type ReviewWorkload } from './load.ts';
@@ -56,8 +57,8 @@ export const toPresentedQuestion = (
 /** Presents questions in sessions, which can be a quiz, a review, a drill or a daily question. */
 export interface PracticeSessionService {
   /**
-   * Returns a question from the bank or regenerates it from its run. Returns `undefined` if it no longer
-   * exists.
+   * Returns a question from the bank or an agenda, or regenerates it from its run. Returns `undefined` if it
+   * no longer exists.
    */
   getQuestion(instanceId: string): Promise<Question | undefined>;
   /**
@@ -135,11 +136,22 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
   const { store, bank, generators, models, isKnownQuestion } = dependencies;
   const getQuestion = async (instanceId: string): Promise<Question | undefined> =>
     bank.get(instanceId) ??
-    (isGeneratedQuestionId(instanceId) ? generators.getQuestion(instanceId) : undefined);
-  /** Turns card ids into question instance ids. Each generator gets a new random seed. */
-  const instantiateQuestions = async (cards: readonly string[], random: () => number): Promise<string[]> => {
+    (isGeneratedQuestionId(instanceId)
+      ? generators.getQuestion(instanceId)
+      : buildDeepDiveQuestion(instanceId));
+  /** Turns card ids into question instance ids. A generator gets a new random seed, and a deep dive its latest level. */
+  const instantiateQuestions = async (
+    learner: Learner,
+    cards: readonly string[],
+    random: () => number,
+  ): Promise<string[]> => {
     const found = await Promise.all(
-      cards.map((card) => (isGeneratedQuestionId(card) ? generators.createInstanceId(card, random) : card)),
+      cards.map(async (card) => {
+        if (isGeneratedQuestionId(card)) return generators.createInstanceId(card, random);
+        if (!isDeepDiveId(card)) return card;
+        const latest = await store.answers.findLatest(learner.id, card);
+        return latest && `${card}#${latest.level}`;
+      }),
     );
     return found.filter((id) => id !== undefined);
   };
@@ -209,7 +221,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     },
     async startQuiz(learner, filter, now, random) {
       const ids = (await selectQuizQuestions(learner, filter, now, random, dependencies)).map(({ id }) => id);
-      return openSession(learner, 'quiz', await instantiateQuestions(ids, random), filter, now);
+      return openSession(learner, 'quiz', await instantiateQuestions(learner, ids, random), filter, now);
     },
     async startReview(learner, count, now, shouldExceedLimit = false) {
       const [{ newIds, due, load }, model] = await Promise.all([
@@ -221,7 +233,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       return openSession(
         learner,
         'review',
-        await instantiateQuestions(selected, createSeedStream(learner, now)),
+        await instantiateQuestions(learner, selected, createSeedStream(learner, now)),
         { count },
         now,
       );
@@ -231,7 +243,7 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       return openSession(
         learner,
         'drill',
-        await instantiateQuestions(known, createSeedStream(learner, now)),
+        await instantiateQuestions(learner, known, createSeedStream(learner, now)),
         {},
         now,
       );
@@ -300,7 +312,7 @@ async function selectQuizQuestions(
 
 /**
  * Returns the due cards, including those that need a final review. `newIds` are questions that
- * were missed in an interview or exercise and have no card yet.
+ * were missed in an exercise and have no card yet.
  */
 async function collectDueReviews(
   learner: Learner,

@@ -8,3 +8,9 @@ export const REPORT_REASONS = [
 ];
 
 export const MAX_REPORT_NOTE_LENGTH = 1000;
+
+export const DEEP_DIVE_POINTS_PROMPT =
+  'Which points did you make? A different approach counts if it solves the same problem.';
+
+export const describeDeepDiveOutcome = (isRecalled: boolean): string =>
+  isRecalled ? 'Recalled, by your own assessment' : 'Not recalled yet';

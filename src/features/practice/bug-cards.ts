@@ -2,20 +2,11 @@
 
 import type { BugKind, Puzzle } from '@quorum/judge/puzzle-play';
 import { listPuzzles } from '../../content/puzzles.ts';
-import type { FsrsMemoryModel } from './fsrs/index.ts';
-import type { CardRepository, FsrsCardState } from './store/cards.ts';
-import type { Review } from './store/reviews.ts';
+import type { CardRepository } from './store/cards.ts';
 
 export const toBugCardId = ({ id }: BugKind) => `bug:${id}` as const;
 
 export const isBugCardId = (id: string): boolean => id.startsWith('bug:');
-
-/** Returns the card after a puzzle. A kind of bug has none until it is missed. */
-export const scheduleBugCard = (
-  model: FsrsMemoryModel,
-  card: FsrsCardState | undefined,
-  { at, grade }: Pick<Review, 'at' | 'grade'>,
-): FsrsCardState | undefined => (card || grade === 1 ? model.scheduleCard(card, at, grade) : undefined);
 
 /** The puzzles feature builds on this one, so what is read from its repository is described here. */
 export interface BugCardRepositories {

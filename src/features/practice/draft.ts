@@ -14,6 +14,8 @@ import {
 } from '../../chat/index.ts';
 import { getQuestionKindHandler } from '../../content/questions/index.ts';
 import { quizActions } from './actions.ts';
+import { DEEP_DIVE_POINTS_PROMPT } from './browser.ts';
+import { buildPointSelectOptions } from './forms.ts';
 import type { QuizItem } from './learning.ts';
 import {
   buildQuestionBlocks,
@@ -47,6 +49,7 @@ export function buildDraftAnswerBlocks(
   if (!manualGrading) return buildQuestionBlocks(item);
   const draftText = sessionItem.draft ?? '';
   const { parts, nextFollowUpIndex } = manualGrading.matchPoints(question, draftText);
+  if (question.deepDive) return buildDeepDiveDraftBlocks(item, parts);
   const followUp =
     nextFollowUpIndex === undefined ? undefined : manualGrading.getFollowUp(question, nextFollowUpIndex);
   const pointsText = parts.join('\n\n');
@@ -104,6 +107,32 @@ export function buildDraftAnswerBlocks(
       ...(model && opinion === undefined ? [createButton('think', 'Get AI feedback')] : []),
       buildReportQuestionButton(item),
     ),
+  ];
+}
+
+/** With the longest deep dive, this much of the answer still fits in one Discord message. */
+const MAX_DEEP_DIVE_DRAFT_LENGTH = 1500;
+
+/** The strong answer is in view, so the draft can't be rewritten. */
+function buildDeepDiveDraftBlocks(item: QuizItem, points: readonly string[]): MessageBlock[] {
+  const { question, sessionItem } = item;
+  const args = toQuizItemArgs(item);
+  return [
+    footnote(formatQuestionHeaderLine(item)),
+    text(question.prompt),
+    text(
+      `**Your answer**\n${truncateAtWord(formatBlockquote(sessionItem.draft ?? ''), MAX_DEEP_DIVE_DRAFT_LENGTH)}`,
+    ),
+    text(`**A strong answer**\n${formatBlockquote(question.explanation)}`),
+    text([DEEP_DIVE_POINTS_PROMPT, ...points].join('\n')),
+    {
+      kind: 'select',
+      action: quizActions.marked.id(args),
+      placeholder: 'Select the points that you made',
+      options: buildPointSelectOptions(question),
+      max: points.length,
+    },
+    buttons({ action: quizActions.marked.id({ ...args, tag: 'none' }), label: 'None of these' }),
   ];
 }
 

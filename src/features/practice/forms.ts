@@ -21,6 +21,7 @@ import {
 } from '../../content/questions/index.ts';
 import type { QuizFormArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
+import { buildDeepDiveQuestion } from './deep-dives.ts';
 import type { QuizItem } from './learning.ts';
 import { formatLetteredOptions } from './present.ts';
 
@@ -62,7 +63,7 @@ export function buildAnswerFormById(
       submit: 'Submit',
       fields: [PLAIN_NUMBER_FIELD],
     };
-  const question = bank.get(id);
+  const question = bank.get(id) ?? buildDeepDiveQuestion(id);
   return question && buildQuestionForm(question, getShuffledOptionOrder(question, shuffleSeed), action);
 }
 
@@ -151,18 +152,24 @@ export function parseAnswerGradingForm(
   );
 }
 
+/** Lists the points of a free-text question for a select menu. Other kinds have none. */
+export function buildPointSelectOptions(question: Question): SelectOption[] {
+  const marks = getQuestionKindHandler(question).manualGrading;
+  if (!marks) return [];
+  return getOptionKeys(question).map((value, i) => ({
+    value,
+    ...splitOptionLabel(marks.formatLabel(question, i)),
+  }));
+}
+
 export function buildAnswerGradingForm(
   { sessionId, position, questionId }: QuizFormArgs,
   bank: QuestionBank,
   markedBy?: 'peer',
 ): Form | undefined {
   const question = bank.get(questionId);
-  const marks = question && getQuestionKindHandler(question).manualGrading;
-  if (!marks) return undefined;
-  const options = getOptionKeys(question).map((value, i) => ({
-    value,
-    ...splitOptionLabel(marks.formatLabel(question, i)),
-  }));
+  const options = question ? buildPointSelectOptions(question) : [];
+  if (!question || options.length === 0) return undefined;
   return {
     action: quizActions[markedBy ? 'judged' : 'marked'].id({ sessionId, position }),
     title: `What did ${markedBy ? 'they' : 'you'} cover?`,

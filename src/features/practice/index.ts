@@ -6,7 +6,8 @@
  * 1. `learning.ts` is the service that the commands and other features call.
  * 2. `select.ts` chooses questions, `asking.ts` asks them, `answering.ts` records answers, and `scoring.ts`
  *   scores them. `achievements.ts` credits other work, such as exercises and puzzles, and `points.ts` has the rules.
- * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day. `bug-cards.ts` brings back missed kinds of bug.
+ * 3. `fsrs/` schedules reviews, and `load.ts` limits how many are due in a day. `bug-cards.ts` brings back missed kinds of bug,
+ *    and `deep-dives.ts` the deep dives that were missed in interviews.
  * 4. `present.ts`, `forms.ts` and `show.ts` display a question. `ordering.ts` and `draft.ts` handle
  *   multi-step answers. `question-view.ts` describes a question for the web app, whose API is in `api.ts`.
  * 5. `progress.ts`, `streak.ts`, `ranking.ts` and `group.ts` summarize the log, and `session-summary.ts` closes a session.
@@ -16,10 +17,19 @@
 export { recordAchievement, recordPractice } from './achievements.ts';
 export { formatAnkiExport } from './anki.ts';
 export type { BugProfile, ReadinessArea, Solve, SolveHistory } from './api.ts';
-export { findDuePuzzle, isBugCardId, scheduleBugCard, toBugCardId } from './bug-cards.ts';
+export { findDuePuzzle, isBugCardId, toBugCardId } from './bug-cards.ts';
 export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
+export {
+  type DeepDiveAssessment,
+  findDeepDive,
+  isDeepDiveId,
+  isDeepDiveRecalled,
+  listDeepDiveAssessments,
+  recordDeepDiveResult,
+} from './deep-dives.ts';
 export { buildDraftAnswerBlocks } from './draft.ts';
 export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
+export { scheduleCardOnceMissed } from './fsrs/index.ts';
 export { countDaysUntil } from './fsrs/learner-models.ts';
 export { type AnsweredQuizItem, createLearningService, type LearningService } from './learning.ts';
 export {

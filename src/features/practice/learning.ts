@@ -8,6 +8,7 @@ import {
 import type { Learner } from '../../infra/db/index.ts';
 import { type AnswerService, createAnswerService } from './answering.ts';
 import { createPracticeSessionService, type PracticeSessionService } from './asking.ts';
+import { findDeepDive } from './deep-dives.ts';
 import { loadForecastAccuracy, type RecallForecastAccuracy } from './fsrs/accuracy.ts';
 import type { FsrsMemoryModel } from './fsrs/index.ts';
 import { createLearnerMemoryModels } from './fsrs/learner-models.ts';
@@ -24,7 +25,7 @@ export interface LearningService extends PracticeSessionService, AnswerService {
   readonly bank: QuestionBank;
   /** Generates questions from new simulation runs. */
   readonly generators: QuestionGeneratorRegistry;
-  /** Returns whether a card's question or generator still exists. */
+  /** Returns whether a card's question, generator or deep dive still exists. */
   isKnownQuestion(card: string): boolean;
   getProgress(learner: Learner, scope: string, now: number): Promise<LearnerProgress>;
   /** Returns what the members of a group are forgetting. */
@@ -55,7 +56,7 @@ export function createLearningService({
   onTrainingError?(error: unknown): void;
 }): LearningService {
   const isKnownQuestion = (card: string): boolean =>
-    bank.get(card) !== undefined || generators.get(card) !== undefined;
+    bank.get(card) !== undefined || generators.get(card) !== undefined || findDeepDive(card) !== undefined;
   const models = createLearnerMemoryModels(store, parameters);
   const trainer = createFsrsTrainer(store, onTrainingError);
   return {

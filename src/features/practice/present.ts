@@ -24,6 +24,7 @@ import {
 } from '../../content/questions/index.ts';
 import type { QuizItemArgs } from './actions.ts';
 import { quizActions } from './actions.ts';
+import { describeDeepDiveOutcome } from './browser.ts';
 import type { AnsweredQuizItem, QuizItem } from './learning.ts';
 import { buildOrderingQuestionBlocks, toOrderingQuestionArgs } from './ordering.ts';
 import type { SessionSummary } from './session-summary.ts';
@@ -45,9 +46,14 @@ export const buildReportQuestionButton = (item: QuizItem): Button => ({
   label: 'Report',
 });
 
-/** In a review, a question that takes more than one tap can be recalled mentally and self-graded instead. */
+/**
+ * In a review, a question that takes more than one tap can be recalled mentally and self-graded instead. A deep dive
+ * can't, because putting it into words is the practice.
+ */
 export const isFlashcard = ({ question, sessionItem }: QuizItem): boolean =>
-  sessionItem.session.mode === 'review' && getQuestionKindHandler(question).selectionMode !== 'one';
+  sessionItem.session.mode === 'review' &&
+  !question.deepDive &&
+  getQuestionKindHandler(question).selectionMode !== 'one';
 
 /** The first answer to a channel's daily question is final. */
 export const isFinalAnswer = ({ sessionItem }: QuizItem): boolean => sessionItem.session.mode === 'daily';
@@ -138,7 +144,9 @@ export function buildAnswerResultBlocks(
   const earned =
     (review.points > 0 ? `  +${review.points} points` : '') +
     (answered.pointsNotice ? `\n${answered.pointsNotice}` : '');
-  const verdict = { right: 'Correct.', partial: 'Partially correct.', wrong: 'Incorrect.' }[outcome];
+  const verdict = question.deepDive
+    ? `${describeDeepDiveOutcome(outcome === 'right')}.`
+    : { right: 'Correct.', partial: 'Partially correct.', wrong: 'Incorrect.' }[outcome];
   const staleNote =
     answered.response.kind === 'removed-option'
       ? '\nThe option you chose has since been changed or removed.'
@@ -163,8 +171,9 @@ export function buildAnswerResultBlocks(
     remainingLength -= content.length;
     return true;
   };
+  const wasExplanationShown = question.deepDive && answered.response.kind === 'text';
   const explanation = truncateAtWord(
-    question.explanation,
+    wasExplanationShown ? '' : question.explanation,
     Math.max(MIN_QUESTION_EXCERPT_LENGTH, remainingLength - MIN_QUESTION_EXCERPT_LENGTH),
   );
   remainingLength -= explanation.length;
@@ -172,7 +181,7 @@ export function buildAnswerResultBlocks(
     ? question.prompt
     : truncateAtWord(question.prompt, Math.max(MIN_QUESTION_EXCERPT_LENGTH, remainingLength));
   const sources = question.sources.map(linkifySource).join(' · ');
-  const hasRoomForSources = tryReserve(sources);
+  const hasRoomForSources = sources !== '' && tryReserve(sources);
   const hasRoomForAll =
     otherReasons.length > 0 && tryReserve(joinMarkdownLines(...getReasonTexts(otherReasons)));
   blocks.push(

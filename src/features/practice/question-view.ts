@@ -42,6 +42,7 @@ export async function buildQuestionView(
     availablePoints: item.availablePoints,
     hasDiagram: (review ? question.moment : question.moment?.until) !== undefined,
     isFlashcard: isFlashcard(item),
+    isDeepDive: question.deepDive !== undefined,
     outcomes: sessionItem.session.questions.map((_, position) => {
       const score = reviews.find((one) => one.position === position)?.score;
       return score === undefined ? null : getOutcomeForScore(score);
@@ -99,6 +100,7 @@ function describeWrittenAnswer({
   const { parts, nextFollowUpIndex } = manualGrading.matchPoints(question, draft);
   return {
     text: draft,
+    strongAnswer: question.deepDive && question.explanation,
     rubric: parts.map((text, part) => ({ ...describeOption(question, part), text })),
     followUp:
       nextFollowUpIndex === undefined ? undefined : manualGrading.getFollowUp(question, nextFollowUpIndex),

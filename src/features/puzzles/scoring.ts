@@ -9,7 +9,7 @@ import {
   loadCurrentStreak,
   POINTS_PER_LEVEL,
   recordAchievement,
-  scheduleBugCard,
+  scheduleCardOnceMissed,
   toBugCardId,
 } from '../practice/index.ts';
 import type { PuzzleContext } from './services.ts';
@@ -99,7 +99,7 @@ export async function creditAttempt(
       isPaid = isBroken && !isRevealed && !score.usedAssistant && !isCollusionSuspected(history);
       return {
         grade,
-        card: scheduleBugCard(model, history.card, { at, grade }),
+        card: scheduleCardOnceMissed(model, history.card, { at, grade }),
         points: isPaid ? (partCount * level * POINTS_PER_LEVEL.puzzle) / 3 : 0,
       };
     },

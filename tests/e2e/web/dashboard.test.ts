@@ -231,6 +231,13 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Good', pressed: true }).waitFor();
     expect(await auditView(page, 'quiz-flashcard')).toEqual([]);
 
+    await openSession('review', ['dive/url-shortener/codes#3']);
+    await page.getByRole('textbox').fill('Each server leases a range from a counter.');
+    await click('Check answer');
+    await page.getByText('A strong answer').waitFor();
+    await click('None of these');
+    await page.getByText('Not recalled yet').waitFor();
+
     await openSession('quiz', ['gen/raft/raft-after-healing#1']);
     await page.locator('.run-diagram img').waitFor();
     expect(await auditView(page, 'quiz-diagram')).toEqual([]);

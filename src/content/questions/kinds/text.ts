@@ -6,10 +6,10 @@
  *     - follow-up: a question about that point
  */
 
-import { capitalize, getElementOrThrow, stripMarkdown, truncateAtWord } from '@quorum/util';
+import { capitalize, getElementOrThrow, requireDefined, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { ContentFileError, type NonEmptyListItems } from '../../body.ts';
 import { extractKeywordsNotInPrompt } from '../concepts.ts';
-import { CORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';
+import { CORRECT_SCORE, INCORRECT_SCORE, type QuestionBase, type WrittenQuestionHandler } from '../kind.ts';
 import { createRubricPhraseMatcher, type RubricPhraseMatcher } from '../matching/index.ts';
 import { parsePhrasePattern } from '../matching/wording.ts';
 
@@ -161,6 +161,33 @@ export const freeTextQuestionHandler: WrittenQuestionHandler<FreeTextQuestion, F
         );
       return [...collectFollowUps(true), ...collectFollowUps(false)];
     },
+  },
+};
+
+/** Whether an answer to a deep dive made all of the `must` points and at least half of all the points. */
+export const hasMadeEnoughPoints = <Point extends { readonly weight: string }>(
+  points: readonly Point[],
+  isMade: (point: Point, index: number) => boolean,
+): boolean =>
+  points.every((point, i) => point.weight !== 'must' || isMade(point, i)) &&
+  2 * points.filter(isMade).length >= points.length;
+
+/** An interview's deep dive is free text with its own pass rule and no keyword matching. */
+export const deepDiveQuestionHandler: typeof freeTextQuestionHandler = {
+  ...freeTextQuestionHandler,
+  getHint: ({ deepDive }) => ({ text: deepDive?.hint ?? 'Start with what could go wrong.' }),
+  score: ({ points }, { covered }) =>
+    hasMadeEnoughPoints(points, (_, i) => covered.includes(i)) ? CORRECT_SCORE : INCORRECT_SCORE,
+  getFeedback: ({ points }, answer) =>
+    points.map(({ weight, text }, i) => ({
+      text: answer?.covered.includes(i) ? `✓ ${text}` : `○ ${weight === 'must' ? 'Required: ' : ''}${text}`,
+      isEssential: true,
+    })),
+  manualGrading: {
+    ...requireDefined(freeTextQuestionHandler.manualGrading, 'the grading of free text'),
+    matchPoints: ({ points }) => ({ parts: points.map(({ text }, i) => `**${i + 1}** ${text}`) }),
+    formatLabel: ({ points }, part) =>
+      `${part + 1}. ${capitalize(getElementOrThrow(points, part).relatedTerms.join(', '))}`,
   },
 };
 

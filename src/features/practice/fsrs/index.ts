@@ -113,3 +113,10 @@ export const applyGradeToCard = (
   grade: FsrsGrade,
 ): FsrsCardState =>
   card && isSupersededAnswer(card, review) ? card : model.scheduleCard(card, review.at, grade);
+
+/** Returns the card of a kind of bug or a deep dive after an attempt. Neither has a card until it is missed. */
+export const scheduleCardOnceMissed = (
+  model: FsrsMemoryModel,
+  card: FsrsCardState | undefined,
+  { at, grade }: Pick<Review, 'at' | 'grade'>,
+): FsrsCardState | undefined => (card || grade === 1 ? model.scheduleCard(card, at, grade) : undefined);

@@ -1,11 +1,17 @@
 /** Merges two histories of the same question when accounts are linked. */
 
 import { isAchievementId } from '../achievements.ts';
-import { isBugCardId, scheduleBugCard } from '../bug-cards.ts';
+import { isBugCardId } from '../bug-cards.ts';
+import { isDeepDiveId } from '../deep-dives.ts';
 import { POINTS_PER_LEVEL } from '../points.ts';
 import type { FsrsCardState } from '../store/cards.ts';
 import type { ReplayedCardHistory, Review } from '../store/reviews.ts';
-import { applyGradeToCard, type FsrsMemoryModel, isSupersededAnswer } from './index.ts';
+import {
+  applyGradeToCard,
+  type FsrsMemoryModel,
+  isSupersededAnswer,
+  scheduleCardOnceMissed,
+} from './index.ts';
 
 /**
  * Returns a function that replays the reviews of one question, oldest first, to rebuild its card. It removes
@@ -37,7 +43,8 @@ export const createReviewReplayer =
         ...(card !== undefined &&
           !isSupersededAnswer(card, review) && { predictedRecall: model.predictRecall(card, review.at) }),
       });
-      if (isBugCardId(review.question)) card = scheduleBugCard(model, card, review);
+      if (isBugCardId(review.question) || isDeepDiveId(review.question))
+        card = scheduleCardOnceMissed(model, card, review);
       else if (!isAchievement) card = applyGradeToCard(model, card, review, review.grade);
       wasUndone = false;
     }

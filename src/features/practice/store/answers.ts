@@ -127,6 +127,9 @@ export function createAnswerRepository(
       question: string,
     ): Promise<Omit<PriorAnswerState, 'closelyFollowedAnswerCount'>> =>
       database.read((db) => loadCardAndAttemptStatus(db, learner, question)),
+    /** Returns the learner's latest answer to a question that was not undone. */
+    findLatest: (learner: number, question: string): Promise<Review | undefined> =>
+      fetchFirstRow(readReviews((db) => selectLatestOfCard(db, { learner, question }))),
     findByItem: (session: number, position: number): Promise<Review | undefined> =>
       fetchFirstRow(readReviews((db) => selectByPosition(db, { session, position }))),
     /** Returns every answer of a session, in order. */

@@ -115,7 +115,8 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
       ...(context.channelRef.isDirect ? [] : [createSubcommandButton('/progress group', 'Group’s progress')]),
     ),
   );
-  if (progress.seenCount === 0)
+  const workload = await learning.getReviewLoad(learner, at);
+  if (progress.seenCount === 0 && workload.dueTodayCount === 0)
     return privateReply(
       ...readinessBlocks,
       text(
@@ -127,7 +128,6 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
       ),
     );
   const today = getLearnerStudyDate(learner, at);
-  const workload = await learning.getReviewLoad(learner, at);
   const view = buildProgressChart(progress, workload, today);
   const [{ bytes, mime }, accuracy] = await Promise.all([
     workers.run(chartRenderJob, { name: 'progress', view }),

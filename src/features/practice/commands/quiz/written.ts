@@ -68,8 +68,8 @@ export const writtenAnswerHandlers = {
     );
   }),
   mark: createFormOpener(buildAnswerGradingForm),
-  marked: createQuizItemHandler((item, { fields }, context) => {
-    const response = parseAnswerGradingForm(item, fields);
+  marked: createQuizItemHandler((item, { fields, selectedValues }, context) => {
+    const response = parseAnswerGradingForm(item, { covered: selectedValues, ...fields });
     return response
       ? submitAnswerAndShowResult(item, response, context)
       : reply(footnote(ANSWER_OPTIONS_CHANGED_MESSAGE), ...buildDraftAnswerBlocks(item, context));

@@ -1,0 +1,148 @@
+/**
+ * Brings back the deep dives that were missed in interviews. Every assessment is a row in the answer log, and a review
+ * asks the deep dive as a free-text question. Neither earns points, because no code verified the assessment.
+ */
+
+import { getLearnerStudyDate } from '../../bot/learner-days.ts';
+import {
+  type AgendaQuestion,
+  getProblemCatalog,
+  INTERVIEW_LEVELS,
+  type InterviewLevel,
+  listAgendaQuestions,
+} from '../../content/problems/index.ts';
+import { hasMadeEnoughPoints, type Question } from '../../content/questions/index.ts';
+import type { LearnerRepository } from '../../infra/db/index.ts';
+import { type FsrsMemoryModel, scheduleCardOnceMissed } from './fsrs/index.ts';
+import type { AnswerRepository } from './store/answers.ts';
+import type { Review } from './store/reviews.ts';
+
+const TOPIC = 'Deep dives';
+
+export interface DeepDiveAssessment {
+  readonly level: number;
+  readonly isRecalled: boolean;
+  readonly assessor: 'candidate' | 'peer' | 'model';
+}
+
+interface DeepDiveResult extends DeepDiveAssessment {
+  readonly problemId: string;
+  readonly deepDiveId: string;
+  /** Identifies the interview. SQLite can reuse the id of an erased one, so it should include the start time. */
+  readonly key: string;
+}
+
+/** A card's id is `dive/<problem>/<deep dive>`. A session adds `#<level>`, which decides the points that are expected. */
+export const isDeepDiveId = (id: string): boolean => id.startsWith('dive/');
+
+const listExpectedPoints = ({ points }: AgendaQuestion, level: InterviewLevel) =>
+  points.filter((point) => point.level <= level);
+
+/** Whether the candidate made all of the `must` points and at least half of all the points at or below their level. */
+export const isDeepDiveRecalled = (
+  question: AgendaQuestion,
+  level: InterviewLevel,
+  madePointIds: readonly string[],
+): boolean => hasMadeEnoughPoints(listExpectedPoints(question, level), ({ id }) => madePointIds.includes(id));
+
+/** Returns what a card's id refers to, or `undefined` if it isn't a deep dive that is still on an agenda. */
+export function findDeepDive(cardId: string) {
+  if (!isDeepDiveId(cardId)) return undefined;
+  const [, problemId = '', deepDiveId] = cardId.split('/');
+  const problem = getProblemCatalog().find(problemId);
+  const deepDive = problem && listAgendaQuestions(problem).find(({ id }) => id === deepDiveId);
+  return deepDive && { ...deepDive, problem };
+}
+
+/** Builds the question for an id, with or without its level. Returns `undefined` where `findDeepDive` does. */
+export function buildDeepDiveQuestion(instanceId: string): Question | undefined {
+  const [id = '', levelText] = instanceId.split('#');
+  const deepDive = findDeepDive(id);
+  if (!deepDive) return undefined;
+  const { problem, question, pushback, answer } = deepDive;
+  const level = INTERVIEW_LEVELS.find((one) => one === Number(levelText)) ?? problem.level;
+  const points = listExpectedPoints(deepDive, level);
+  return {
+    kind: 'text',
+    id,
+    topic: TOPIC,
+    level,
+    // The points and the strong answer cover the pushback too, so it has to be asked.
+    prompt: `**${problem.title}:** ${question}\n\n**Follow-up:** ${pushback}`,
+    points: points.map(({ weight, text, term }) => ({
+      weight: weight === 'must' ? 'must' : 'should',
+      text,
+      relatedTerms: [term],
+      phrasings: [],
+    })),
+    explanation: answer,
+    deepDive: { hint: points.find(({ hints }) => hints)?.hints?.[0] },
+    sources: [],
+    expectations: [],
+    file: `content/problems/${problem.id}/rubric.yaml`,
+  };
+}
+
+/**
+ * Logs how a deep dive was assessed in an interview, and makes a missed one due for review at once. It joins the
+ * caller's transaction. It does nothing if the same key and deep dive were recorded before, or the learner was erased.
+ *
+ * @param learnerId The candidate, whoever made the assessment.
+ */
+export async function recordDeepDiveResult(
+  { problemId, deepDiveId, level, isRecalled, assessor, key }: DeepDiveResult,
+  learnerId: number,
+  services: {
+    readonly store: {
+      readonly learners: Pick<LearnerRepository, 'get'>;
+      readonly answers: Pick<AnswerRepository, 'record'>;
+    };
+    readonly learning: { loadMemoryModel(learner: number, now: number): Promise<FsrsMemoryModel> };
+    now(): number;
+  },
+): Promise<void> {
+  const { store, learning } = services;
+  const learner = await store.learners.get(learnerId);
+  if (!learner) return;
+  const at = services.now();
+  const model = await learning.loadMemoryModel(learnerId, at);
+  const question = `dive/${problemId}/${deepDiveId}`;
+  const grade = isRecalled ? 3 : 1;
+  await store.answers.record(
+    {
+      learner: learnerId,
+      question,
+      topic: TOPIC,
+      level,
+      eventKey: `${question}:${key}`,
+      mode: 'interview',
+      // It counts for no workspace's leaderboard.
+      scope: '',
+      day: getLearnerStudyDate(learner, at),
+      at,
+      hinted: false,
+      response: { assessor },
+      score: Number(isRecalled),
+    },
+    (history) => {
+      const card = scheduleCardOnceMissed(model, history.card, { at, grade });
+      return { grade, points: 0, card: card && !isRecalled ? { ...card, due: at } : card };
+    },
+  );
+}
+
+/**
+ * Returns the latest assessment of each deep dive, whether it was made in an interview or in a review.
+ *
+ * @param answers The learner's log, oldest first.
+ */
+export function listDeepDiveAssessments(answers: readonly Review[]): DeepDiveAssessment[] {
+  const rows = answers.filter(({ question, undoneAt }) => isDeepDiveId(question) && undoneAt === undefined);
+  return [...new Map(rows.map((row) => [row.question, row])).values()]
+    .filter(({ question }) => findDeepDive(question))
+    .map(({ level, score, response }) => ({
+      level,
+      isRecalled: score >= 1,
+      assessor: (response as Partial<DeepDiveAssessment>).assessor ?? 'candidate',
+    }));
+}
