@@ -14,7 +14,7 @@ const SCORE_ICONS = { quiz: ListChecks, interview: Mic, exercise: Code, exam: Gr
 
 export function ScoresPanel({ scores }: { readonly scores: readonly RecentScore[] }) {
   return (
-    <Panel title="Recent scores">
+    <Panel title="Recent results">
       <ul className="rows">
         {scores.map(({ kind, title, result, passed, at, path }) => {
           const Icon = SCORE_ICONS[kind];
@@ -34,9 +34,6 @@ export function ScoresPanel({ scores }: { readonly scores: readonly RecentScore[
           );
         })}
       </ul>
-      {scores.some(({ kind }) => kind === 'interview') && (
-        <p className="hint">An interview’s score covers only the judged parts, which its scorecard lists.</p>
-      )}
     </Panel>
   );
 }

@@ -8,7 +8,7 @@ import { listExerciseMetadata } from '../../grader/library.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { describeReminder } from '../daily/index.ts';
 import { listExamScores } from '../exam/index.ts';
-import { getVerifiedScore, LEVEL_NAMES } from '../interview/index.ts';
+import { isCompletedInterview, LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil } from '../practice/index.ts';
 import type { PlanOverview, PlanTask, RecentScore, WholePlan } from './api.ts';
 import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
@@ -85,7 +85,7 @@ const describeTask = ({ kind, title, durationMinutes, path, note, bookedAt }: St
 });
 
 export async function listRecentScores(context: PlanContext): Promise<RecentScore[]> {
-  const listers = [listQuizScores, listInterviewScores, listExerciseScores, listExamResults];
+  const listers = [listQuizScores, listCompletedInterviews, listExerciseScores, listExamResults];
   const byKind = await Promise.all(listers.map((list) => list(context)));
   const takeNewest = (scores: readonly RecentScore[], count: number) =>
     scores.toSorted((a, b) => b.at - a.at).slice(0, count);
@@ -112,20 +112,15 @@ async function listQuizScores({ store, learner, learning }: PlanContext): Promis
   });
 }
 
-async function listInterviewScores({ store, learner }: PlanContext): Promise<RecentScore[]> {
+async function listCompletedInterviews({ store, learner }: PlanContext): Promise<RecentScore[]> {
   const interviews = await store.interviews.listByLearner(learner.id, 2 * MAX_SCORES_PER_KIND);
-  return interviews
-    .filter(({ scorecard }) => scorecard !== undefined)
-    .map(({ id, state, scorecard, at }) => {
-      const score = getVerifiedScore(scorecard);
-      return {
-        kind: 'interview',
-        title: `Interview: ${getProblemCatalog().find(state.problem)?.title ?? state.problem}`,
-        result: score === undefined ? 'Finished' : `${score} of 100`,
-        at,
-        path: `/interviews/${id}`,
-      };
-    });
+  return interviews.filter(isCompletedInterview).map(({ id, state, at }) => ({
+    kind: 'interview',
+    title: `Interview: ${getProblemCatalog().find(state.problem)?.title ?? state.problem}`,
+    result: 'Completed',
+    at,
+    path: `/interviews/${id}`,
+  }));
 }
 
 /** Each exercise appears once, with its latest pass or else its latest attempt. A later failure never hides a pass. */

@@ -3,7 +3,6 @@
 import { DAY_MS } from '@quorum/util';
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
-import type { InterviewRecord } from '../interview/index.ts';
 import type { RankedProblem } from './priorities.ts';
 import type { StudyTask } from './schedule.ts';
 import type { PlanSources } from './services.ts';
@@ -12,8 +11,6 @@ import type { PlanSources } from './services.ts';
 const HISTORY_LENGTH = 200;
 /** The rejected designs that still affect the plan. */
 const RECENT_REJECTIONS = { days: 7, count: 30 };
-/** A mock interview that was ended before this many messages, or this many minutes with a partner, doesn't count. */
-const MIN_MOCK = { messages: 5, minutes: 15 };
 
 export async function loadStudyHistory(learner: Learner, { store }: PlanSources, now: number) {
   const [
@@ -73,8 +70,3 @@ export interface StudyTaskContext extends PlanSources {
 
 /** A task, with the time at which it was completed if it has been. */
 export type TrackedTask = StudyTask & { readonly completedAt?: number | undefined };
-
-export const isCompletedMock = ({ scorecard, state }: InterviewRecord): boolean =>
-  scorecard !== undefined &&
-  (state.messageCount >= MIN_MOCK.messages ||
-    (state.format !== undefined && state.clock.elapsedMs >= MIN_MOCK.minutes * 60_000));

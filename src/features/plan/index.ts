@@ -10,7 +10,7 @@
  * 3. `calendar.ts` divides the hours among the days, and `schedule.ts` assigns the tasks to them. Both are pure.
  * 4. `plan.ts` loads a learner's records and ties these together.
  * 5. `views.ts` presents the plan, and `commands/` has the setup form and the booking of mock interviews.
- * 6. `dashboard.ts` describes the plan and the recent scores for the web app, whose API is in `api.ts`.
+ * 6. `dashboard.ts` describes the plan and the recent results for the web app, whose API is in `api.ts`.
  *
  * `readiness/` measures how far the learner has come toward the goal's level, for `/progress`.
  */

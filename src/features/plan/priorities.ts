@@ -26,7 +26,7 @@ const RUBRIC_LESSON_COUNT = 2;
 /** For verdicts that name no mistake. After any other test, the problem's own lesson is the best guide. */
 const TEST_MISTAKES: Partial<Record<string, DesignMistake>> = { Paths: 'data-model' };
 
-/** Returns the lesson that teaches what a rubric point or a scorecard links to. */
+/** Returns the lesson that teaches what a rubric point links to. */
 export function findLessonForResource(
   { kind, id }: LearningResourceRef,
   course: Curriculum,

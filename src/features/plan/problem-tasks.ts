@@ -9,14 +9,14 @@ import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
 import { listPuzzleIds } from '../../content/puzzles.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { normalizeDesign } from '../design/index.ts';
-import { INTERVIEW_DURATION_MS } from '../interview/index.ts';
+import { INTERVIEW_DURATION_MS, isCompletedInterview } from '../interview/index.ts';
 import { planActions } from './actions.ts';
-import { isCompletedMock, type StudyHistory, type StudyTaskContext, type TrackedTask } from './history.ts';
+import type { StudyHistory, StudyTaskContext, TrackedTask } from './history.ts';
 import type { RankedProblem } from './priorities.ts';
 import { getTaskKey, type StudyTask } from './schedule.ts';
 
 export const MOCK_MINUTES = INTERVIEW_DURATION_MS / 60_000;
-const MINUTES = { puzzle: 3, tutorial: 4, design: 40, followUp: 25, repeat: 25, scorecard: 10 };
+const MINUTES = { puzzle: 3, tutorial: 4, design: 40, followUp: 25, repeat: 25, debrief: 10 };
 const PUZZLE_COUNT = 3;
 const VERSION_1_TUTORIAL_COUNT = 5;
 /** Of the first few common problems that need only core lessons, the last are kept unseen for the key mock interviews. */
@@ -137,15 +137,15 @@ export async function trackProblems(
       kind: 'mock',
       id,
       title: `Mock interview: ${title}`,
-      durationMinutes: MOCK_MINUTES + MINUTES.scorecard,
+      durationMinutes: MOCK_MINUTES + MINUTES.debrief,
       actionId: planActions.mock.id(),
       path: `/interviews?problem=${id}`,
-      note: `The time includes ${MINUTES.scorecard} minutes to go through your scorecard. ${MOCK_ADVICE[context.level]}`,
+      note: `The time includes ${MINUTES.debrief} minutes to go through your debrief. ${MOCK_ADVICE[context.level]}`,
       priority,
       prerequisites: [...new Set([...lessonKeys, getLessonKey('api-design'), 'design'])],
     };
     const taken = context.history.interviews.filter(
-      (one) => one.state.problem === id && isCompletedMock(one),
+      (one) => one.state.problem === id && isCompletedInterview(one),
     );
     tasks.push(mock, ...taken.map(({ at }) => ({ ...mock, completedAt: at })));
 

@@ -14,10 +14,10 @@ import {
   getUnreadPages,
   type Lesson,
 } from '../course/index.ts';
-import { isCardLearningOrRelearning } from '../practice/index.ts';
+import { findDeepDive, isCardLearningOrRelearning } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { createBehavioralRounds, trackBehavioralRounds } from './behavioral-tasks.ts';
-import { isCompletedMock, type StudyHistory, type StudyTaskContext, type TrackedTask } from './history.ts';
+import type { StudyHistory, StudyTaskContext, TrackedTask } from './history.ts';
 import { findLessonForResource, findLessonForVerdict, rankProblems, rateLesson } from './priorities.ts';
 import { trackProblems, trackPuzzles, trackTutorials } from './problem-tasks.ts';
 import {
@@ -88,15 +88,15 @@ export async function collectTasks(
   };
 }
 
-/** Sorts the lessons by how often interviews need them, raised by missed questions and recent scorecards. */
+/** Sorts the lessons by how often interviews need them, raised by missed questions and deep dives. */
 function rankLessons(context: StudyTaskContext) {
   const { history, level, learning, problems } = context;
   const course = getCurriculum(context);
-  const recommended = history.interviews
-    .filter(isCompletedMock)
-    .slice(0, 2)
-    .flatMap(({ scorecard }) => scorecard?.nextSteps ?? [])
-    .map(({ lesson }) => lesson && findLessonForResource(lesson, course, learning.bank));
+  const recommended = history.cards
+    .filter(isCardLearningOrRelearning)
+    .flatMap(({ question }) => findDeepDive(question)?.points ?? [])
+    .filter((point) => point.level <= level)
+    .map(({ learn: [resource] }) => resource && findLessonForResource(resource, course, learning.bank));
   return course.lessons
     .map((lesson) => {
       const rating = rateLesson(lesson, level, problems);

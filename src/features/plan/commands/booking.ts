@@ -56,7 +56,7 @@ export function buildMockOptions(plan: StudyPlan, { learner, channelRef, now }: 
       : `It’s booked for ${formatTimeTag(mock.bookedAt)}, but you can start whenever you’re ready.`;
   return [
     heading(mock?.title ?? 'Mock interview'),
-    text(`The interview takes ${MOCK_MINUTES} minutes and ends with a scorecard. ${timing}`),
+    text(`The interview takes ${MOCK_MINUTES} minutes and ends with a debrief. ${timing}`),
     buttons(
       createStartInterviewButton(
         crossFeatureActions.mock.solo.id({ problemId, level: plan.goal.level }),

@@ -3,8 +3,8 @@
  * its MCP tool and the dashboard all show this one result. The areas are never added up, because being strong in one
  * doesn't make up for another in an interview.
  */
-import { LEVEL_NAMES, loadInterviewScope } from '../../interview/index.ts';
-import type { ReadinessSource } from '../../practice/index.ts';
+import { isCompletedInterview, LEVEL_NAMES } from '../../interview/index.ts';
+import { listDeepDiveAssessments, type ReadinessSource } from '../../practice/index.ts';
 import { DEFAULT_GOAL } from '../goal.ts';
 import type { PlanSources } from '../services.ts';
 import { profileBugs } from './bugs.ts';
@@ -26,11 +26,13 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
       store.answers.listByLearner(id, HISTORY_LENGTHS.answers),
       store.exerciseAttempts.listPassed(id),
       store.designSubmissions.listProgress(id),
-      listInterviews(id, sources),
+      store.interviews.listByLearner(id, HISTORY_LENGTHS.interviews),
       store.behavioralRounds.listByLearner(id, HISTORY_LENGTHS.interviews),
     ]);
     const nextDesign = await chooseNextDesign(level, designProgress);
-    const designIds = [
+    const completedLevels = interviews.filter(isCompletedInterview).map(({ state }) => state.level);
+    const seenIds = [
+      ...interviews.map(({ state }) => state.problem),
       ...designProgress.map(({ problem }) => problem),
       ...(nextDesign ? [nextDesign.id] : []),
     ];
@@ -39,7 +41,7 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
       areas: [
         measureKnowledge(level, { answers, passedExercises, recallByQuestion }, sources),
         measureDesign(level, designProgress, nextDesign),
-        measureInterviewing(level, interviews, designIds),
+        measureInterviewing(level, completedLevels, listDeepDiveAssessments(answers), seenIds),
         measureStories(
           level,
           rounds.map(({ state }) => state),
@@ -50,21 +52,3 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
     };
   },
 });
-
-/** Returns the learner's interviews, newest first, with their scopes and when they last saw the answer to each one's problem. */
-async function listInterviews(learner: number, { store }: PlanSources) {
-  const interviews = await store.interviews.listByLearner(learner, HISTORY_LENGTHS.interviews);
-  const viewTimes = new Map<string, number | undefined>();
-  for (const problem of new Set(interviews.map(({ state }) => state.problem)))
-    viewTimes.set(
-      problem,
-      await store.designSubmissions.findLastAnswerView(learner, { problem, followUp: 0 }),
-    );
-  return Promise.all(
-    interviews.map(async (one) => ({
-      ...one,
-      state: { ...one.state, scope: await loadInterviewScope(one.state) },
-      answerViewedAt: viewTimes.get(one.state.problem),
-    })),
-  );
-}

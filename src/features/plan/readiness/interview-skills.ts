@@ -1,31 +1,31 @@
 /** Measures the three things that a candidate performs: designs, whole interviews and behavioral stories. */
 
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
-import { uniqBy } from 'es-toolkit/array';
-import { sum, sumBy } from 'es-toolkit/math';
+import { sumBy } from 'es-toolkit/math';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { scoreFrequency } from '../../../content/frequency.ts';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../../../content/problems/index.ts';
 import { loadJudgedProblem } from '../../../content/problems/judged.ts';
 import type { ProblemProgress } from '../../design/index.ts';
-import {
-  type BehavioralRoundState,
-  computeScoreCoverage,
-  getVerifiedScore,
-  type InterviewRecord,
-  listFullStories,
-} from '../../interview/index.ts';
-import type { ReadinessArea } from '../../practice/index.ts';
+import { type BehavioralRoundState, listFullStories } from '../../interview/index.ts';
+import type { DeepDiveAssessment, ReadinessArea } from '../../practice/index.ts';
 import {
   FOLLOW_UP_CREDIT,
   getLevelCredit,
   READINESS_TARGETS,
+  TARGET_DEEP_DIVE_COUNT,
   TARGET_INTERVIEW_COUNT,
   TARGET_PROBLEM_COUNT,
 } from './targets.ts';
 
-/** An interview without any points is a real attempt only if the candidate sent this many messages. */
-const MIN_MESSAGES_WITHOUT_POINTS = 5;
+const ASSESSOR_LABELS: Readonly<Record<DeepDiveAssessment['assessor'], string>> = {
+  candidate: 'self-assessed',
+  peer: 'assessed by a partner',
+  model: 'assessed by a model',
+};
+
+const computeShare = (levels: readonly number[], targetCount: number, target: InterviewLevel): number =>
+  Math.min(1, sumBy(levels, (level) => getLevelCredit(level, target)) / targetCount);
 
 const describeLowerLevelWork = (levels: readonly number[], target: InterviewLevel): string => {
   const { length } = levels.filter((level) => level < target);
@@ -97,43 +97,39 @@ export async function chooseNextDesign(
 }
 
 /**
- * Averages the latest scores, with a missing interview as zero. A real interview is on a problem that is new to the
- * candidate, so neither a retake nor one that follows a look at the answer counts.
+ * Counts completed interviews for one half, and recalled deep dives for the other.
  *
- * @param interviews Newest first. `answerViewedAt` is when the learner last saw the answer, in epoch milliseconds.
- * @param designIds The problems that the learner designs elsewhere, which make poor interviews.
+ * @param completedLevels The level of each completed interview.
+ * @param deepDives The latest assessment of each.
+ * @param seenIds The problems that the learner has been asked or designs elsewhere, which make poor interviews.
  */
 export function measureInterviewing(
   level: InterviewLevel,
-  interviews: readonly (InterviewRecord & { readonly answerViewedAt?: number | undefined })[],
-  designIds: readonly string[],
+  completedLevels: readonly number[],
+  deepDives: readonly DeepDiveAssessment[],
+  seenIds: readonly string[],
 ): ReadinessArea {
-  const scored = interviews.flatMap(({ state, scorecard, at, answerViewedAt = at }) => {
-    const score = getVerifiedScore(scorecard);
-    if (score === undefined || state.history || answerViewedAt < at) return [];
-    return score > 0 || state.messageCount >= MIN_MESSAGES_WITHOUT_POINTS ? { ...state, score } : [];
+  const recalled = deepDives.filter(({ isRecalled }) => isRecalled);
+  const recalledLevels = recalled.map((one) => one.level);
+  const assessors = Object.entries(ASSESSOR_LABELS).flatMap(([assessor, label]) => {
+    const { length } = recalled.filter((one) => one.assessor === assessor);
+    return length > 0 ? `${length} ${label}` : [];
   });
-  const latest = uniqBy(scored, ({ problem }) => problem).slice(0, TARGET_INTERVIEW_COUNT);
-  const next = rankProblemsForLevel(level).find(
-    ({ id }) => !designIds.includes(id) && interviews.every(({ state }) => state.problem !== id),
-  );
-  const computeCredit = (one: (typeof latest)[number]) =>
-    (one.score / 100) * getLevelCredit(one.level, level) * (one.scope ? computeScoreCoverage(one.scope) : 1);
-  const gaps = latest.flatMap(({ scope }) => scope?.notJudged[0] ?? []);
+  const next = rankProblemsForLevel(level).find(({ id }) => !seenIds.includes(id));
   return {
     name: 'Interviewing',
-    share: sumBy(latest, computeCredit) / TARGET_INTERVIEW_COUNT,
+    share:
+      (computeShare(completedLevels, TARGET_INTERVIEW_COUNT, level) +
+        computeShare(recalledLevels, TARGET_DEEP_DIVE_COUNT, level)) /
+      2,
     evidence: [
-      `${latest.length} of ${TARGET_INTERVIEW_COUNT} scored mock interviews`,
-      latest.length > 0 ? `: ${latest.map(({ score }) => score).join(', ')} out of 100.` : '.',
-      gaps.length > 0 ? ` Some parts weren’t judged, such as ${joinWithAnd(gaps)}.` : '',
-      describeLowerLevelWork(
-        latest.map((one) => one.level),
-        level,
-      ),
+      `${completedLevels.length} of ${TARGET_INTERVIEW_COUNT} mock interviews completed, and `,
+      `${recalled.length} of ${TARGET_DEEP_DIVE_COUNT} deep dives recalled`,
+      recalled.length > 0 ? ` (${joinWithAnd(assessors)}).` : '.',
+      describeLowerLevelWork([...completedLevels, ...recalledLevels], level),
     ].join(''),
     basis:
-      'Averages your latest solo interviews on new problems, reduced for the deep dives that weren’t judged. It can’t judge your delivery.',
+      'A deep dive counts by its latest assessment, in an interview or a review. Quorum can’t verify an assessment.',
     nextStep: {
       label: next ? `Mock interview: ${next.title}` : 'Mock interview',
       actionId: crossFeatureActions.mock.solo.id({ problemId: next?.id, level }),
@@ -154,7 +150,7 @@ export function measureStories(
   const target = READINESS_TARGETS[level].principles;
   return {
     name: 'Behavioral stories',
-    share: Math.min(1, sum(levels.map((one) => getLevelCredit(one, level))) / target),
+    share: computeShare(levels, target, level),
     evidence: `${levels.length} of ${target} Leadership Principles have a full story with two follow-ups answered.${describeLowerLevelWork(levels, level)}`,
     basis: 'Measures coverage, not quality: Quorum can’t tell whether a story is good or true.',
     nextStep: {

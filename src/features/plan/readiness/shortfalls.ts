@@ -1,10 +1,10 @@
 /** Compares what a learner will have done by the end of their plan with what readiness asks for. */
 import { uniq } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
-import { getProblemCatalog, type InterviewLevel } from '../../../content/problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { getCurriculum } from '../../course/index.ts';
-import { getVerifiedScore, listFullStories } from '../../interview/index.ts';
-import { isCompletedMock, type StudyHistory } from '../history.ts';
+import { isCompletedInterview, listFullStories } from '../../interview/index.ts';
+import type { StudyHistory } from '../history.ts';
 import type { StudySchedule, StudyScheduleInput, StudyTask } from '../schedule.ts';
 import type { PlanSources } from '../services.ts';
 import { isMainLesson } from './knowledge.ts';
@@ -50,9 +50,11 @@ export function listShortfalls(
       'problems at your level',
     ],
     [
-      countFirstInterviews(level, history, listIds(planned, 'mock')),
+      sumBy(history.interviews.filter(isCompletedInterview), ({ state }) =>
+        getLevelCredit(state.level, level),
+      ) + planned.filter(({ kind }) => kind === 'mock').length,
       TARGET_INTERVIEW_COUNT,
-      'mock interviews on new problems',
+      'mock interviews',
     ],
     [principles.length, READINESS_TARGETS[level].principles, 'Leadership Principles'],
   ];
@@ -63,16 +65,3 @@ export function listShortfalls(
 
 const listIds = (tasks: readonly StudyTask[], kind: StudyTask['kind']): string[] =>
   uniq(tasks.flatMap((task) => (task.kind === kind ? task.id : [])));
-
-function countFirstInterviews(
-  level: InterviewLevel,
-  { interviews }: StudyHistory,
-  plannedIds: readonly string[],
-): number {
-  const taken = interviews.filter(isCompletedMock);
-  const scored = taken.filter(
-    ({ state, scorecard }) =>
-      !state.history && state.level >= level && getVerifiedScore(scorecard) !== undefined,
-  );
-  return scored.length + plannedIds.filter((id) => taken.every(({ state }) => state.problem !== id)).length;
-}

@@ -10,6 +10,7 @@ import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
+import { recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { getListedDesign } from '../../../support/interviews.ts';
@@ -320,6 +321,24 @@ describe('following a plan', () => {
     const before = await findPosition();
     await user.runCommand('/quiz consensus level=1 from=bank');
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
+    expect(await findPosition()).toBeLessThan(before);
+  });
+
+  it('adds a review for a missed deep dive, and moves its lesson forward', { tags: 'slow' }, async () => {
+    const user = await submitGoal({ interview: 'in 12 weeks' });
+    const findPosition = async () =>
+      (await listTasks(user)).findIndex(({ kind, id }) => kind === 'lesson' && id === 'unique-ids');
+    const before = await findPosition();
+    const miss = {
+      problemId: 'url-shortener',
+      deepDiveId: 'codes',
+      level: 3,
+      isRecalled: false,
+      key: 'miss',
+    };
+    await recordDeepDiveResult({ ...miss, assessor: 'peer' }, (await user.learner()).id, core.services);
+    expect((await loadPlan(user)).openToday.at(-1)?.title).toBe('Review 1 question');
+    expect(await findPosition()).toBeGreaterThan(0);
     expect(await findPosition()).toBeLessThan(before);
   });
 

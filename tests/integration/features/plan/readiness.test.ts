@@ -7,13 +7,13 @@ import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { getQuestionKindHandler } from '../../../../src/content/questions/index.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
-import type { BehavioralRoundState, InterviewRecord } from '../../../../src/features/interview/index.ts';
+import type { BehavioralRoundState } from '../../../../src/features/interview/index.ts';
 import {
   measureInterviewing,
   measureStories,
 } from '../../../../src/features/plan/readiness/interview-skills.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { getListedDesign, loadOwnInterview, startMockInterview } from '../../../support/interviews.ts';
+import { getListedDesign, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 
@@ -170,7 +170,7 @@ describe('shortcuts', () => {
     await startMockInterview(user, 'problem=payments');
     await user.runCommand('/mock end');
     expect(await measure(user)).toEqual([0, 0, 0, 0]);
-    expect(await user.runCommand('/progress')).toMatch(/Not counted: 1 solved with help[\s\S]*0 of 3 scored/);
+    expect(await user.runCommand('/progress')).toMatch(/Not counted: 1 solved with help[\s\S]*0 of 3 mock/);
   });
 
   it('count the same problem once', async () => {
@@ -199,41 +199,13 @@ describe('shortcuts', () => {
     expect((await measure(user))[0]).toBeLessThan(12);
   });
 
-  it('count only the first scored interview on each problem', () => {
-    const create = (problem: string, score: number | undefined, state: object = {}) =>
-      ({
-        state: { problem, level: 4, messageCount: 9, ...state },
-        scorecard: { score, checks: { passed: 1, total: 1 } },
-      }) as InterviewRecord;
-    const interviews = [
-      create('payments', 100, { history: { attemptCount: 1, seenKeys: [] } }),
-      { ...create('checkout', 100), at: 2, answerViewedAt: 1 },
-      create('chat', undefined, { format: 'pair' }),
-      create('news-feed', 0, { messageCount: 0 }),
-      create('url-shortener', 60, { level: 3 }),
-      create('payments', 60),
-    ];
-    expect(measureInterviewing(4, interviews, []).share).toBeCloseTo(0.3);
-  });
-
-  it('do not turn perfect scores on parts of problems into full readiness', async () => {
-    const user = await createUser();
-    for (const problem of ['hotel-booking', 'key-value-store', 'payments']) {
-      await startMockInterview(user, `problem=${problem}`);
-      await user.runCommand('/mock end');
-      // Earlier versions stored no scope.
-      await store.interviews.applyUpdate(
-        (await loadOwnInterview(user)).id,
-        'old',
-        ({ state, scorecard }) => ({
-          state: { ...state, scope: undefined },
-          scorecard: { ...scorecard!, score: 100 },
-          lines: [],
-        }),
-      );
-    }
-    expect((await measure(user))[2]).toBeLessThan(75);
-    expect(await user.runCommand('/progress')).toMatch(/100, 100, 100 out of 100.*weren’t judged.*search/);
+  it('give only half for interviews without recalled deep dives, and less below the level', () => {
+    const recalled = { level: 4, isRecalled: true, assessor: 'candidate' } as const;
+    expect(measureInterviewing(4, Array(9).fill(4), [{ ...recalled, isRecalled: false }], []).share).toBe(
+      0.5,
+    );
+    expect(measureInterviewing(4, [4, 4, 4], Array(6).fill(recalled), []).share).toBe(1);
+    expect(measureInterviewing(5, [4, 4, 4], Array(6).fill(recalled), []).share).toBe(0.5);
   });
 
   it('count neither filler nor one story for every principle', () => {

@@ -1,0 +1,132 @@
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
+import { getProblemCatalog, listAgendaQuestions } from '../../../../src/content/problems/index.ts';
+import type { QuestionView, QuizItemRef } from '../../../../src/features/practice/api.ts';
+import progress from '../../../../src/features/practice/commands/progress/index.ts';
+import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
+import review from '../../../../src/features/practice/commands/review/index.ts';
+import {
+  findDeepDive,
+  isDeepDiveRecalled,
+  recordDeepDiveResult,
+} from '../../../../src/features/practice/index.ts';
+import { inOrder } from '../../../support/replies.ts';
+import { DAY_MS, TEST_NOON_MS } from '../../../support/store.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+
+const codes = findDeepDive('dive/url-shortener/codes')!;
+let site: TestApp;
+let now: number;
+let ana: TestUser;
+beforeEach(async () => {
+  now = TEST_NOON_MS;
+  site = await createTestApp('file::memory:', [quiz, review, progress], () => now++);
+  ana = new TestUser(() => site, 'Ana');
+  await ana.runCommand('/review');
+});
+afterEach(async () => {
+  await site.store.close();
+  expect(site.errors).toEqual([]);
+});
+
+async function assess(changes: Partial<Parameters<typeof recordDeepDiveResult>[0]> = {}) {
+  const { id } = await ana.learner();
+  const miss = { problemId: 'url-shortener', deepDiveId: 'codes', level: 3, isRecalled: false, key: 'first' };
+  await site.store.transaction(() =>
+    recordDeepDiveResult({ ...miss, assessor: 'model', ...changes }, id, site.services),
+  );
+}
+
+const countDue = async () => site.learning.countDueReviews(await ana.learner(), now);
+const listLog = async () => site.store.answers.listByLearner((await ana.learner()).id);
+
+/** Answers the next review, and returns the event that selects all of its points. */
+async function writeAnswer(words = 'I lease ranges from a counter.') {
+  await ana.runCommand('/review');
+  await ana.fill('Answer', { words });
+  const { action, options } = ana.reply!.blocks.find((block) => block.kind === 'select')!;
+  return { kind: 'choose', action, values: options.map(({ value }) => value) };
+}
+
+it.each([
+  [3, ['id-ranges'], true],
+  [3, ['unguessable-codes', 'multi-region-writes'], false],
+  [5, ['id-ranges', 'id-ranges', 'unknown'], false],
+  [5, ['id-ranges', 'multi-region-writes'], true],
+] as const)('at level %i, counts %j as recalled: %s', (level, ids, expected) => {
+  expect(isDeepDiveRecalled(codes, level, ids)).toBe(expected);
+});
+
+it('asks a missed deep dive as an open question, once and for no points', async () => {
+  await assess();
+  await assess();
+  await ana.runCommand('/progress');
+  expect(await ana.press('Review 1 due')).toMatch(inOrder(codes.question, codes.pushback));
+  expect(ana.replyText).not.toContain(codes.answer);
+  now += DAY_MS;
+  const selection = await writeAnswer();
+  expect(ana.replyText).toMatch(inOrder('I lease ranges', codes.answer, codes.points[0]!.text));
+  expect(await ana.sendEvent(selection)).toContain('Recalled, by your own assessment');
+  await ana.sendEvent(selection);
+  expect(await listLog()).toMatchObject([
+    { score: 0, points: 0 },
+    { score: 1, points: 0 },
+  ]);
+  expect(await countDue()).toBe(0);
+  const { action } = ana.button('Undo');
+  expect(await ana.runCommand('/progress')).toContain('1 of 6 deep dives recalled (1 self-assessed)');
+  await ana.sendEvent({ kind: 'press', action });
+  expect(await ana.press('Answer again')).toContain(codes.question);
+  expect(await ana.runCommand('/progress')).toContain('0 of 6 deep dives recalled.');
+});
+
+it('keeps one card, at the latest level, until it is recalled', async () => {
+  await assess();
+  expect((await writeAnswer()).values).toHaveLength(2);
+  await assess({ level: 5, key: 'second' });
+  expect((await writeAnswer()).values).toHaveLength(3);
+  expect(await ana.press('None of these')).toContain('Not recalled yet');
+  now += DAY_MS;
+  expect(await countDue()).toBe(1);
+  await assess({ isRecalled: true, key: 'third' });
+  expect(await countDue()).toBe(0);
+});
+
+it('schedules neither a recalled deep dive nor a withdrawn one, and says who assessed each', async () => {
+  await assess({ isRecalled: true });
+  expect(site.learning.createReplayer(await ana.learner())(await listLog()).card).toBeUndefined();
+  await assess({ isRecalled: true, deepDiveId: 'takedown', assessor: 'peer' });
+  await assess({ deepDiveId: 'withdrawn' });
+  now += 100 * DAY_MS;
+  expect(await countDue()).toBe(0);
+  expect(await ana.runCommand('/progress')).toContain('(1 assessed by a partner and 1 assessed by a model)');
+});
+
+it('gives the web app the strong answer only after the learner’s own', async () => {
+  await assess();
+  const { item } = await ana.callEndpoint<{ item: QuizItemRef }>('quiz/start', { mode: 'review' });
+  const respond = (response: object) => ana.callEndpoint<QuestionView>('quiz/answer', { ...item, response });
+  expect(JSON.stringify(await ana.callEndpoint('quiz/hint', item))).not.toContain(codes.answer);
+  await expect(respond({ type: 'reveal' })).rejects.toThrow('doesn’t fit');
+  const { written } = await respond({ type: 'text', text: 'Random codes.' });
+  expect(written?.strongAnswer).toBe(codes.answer);
+  const { result } = await respond({ type: 'covered', keys: [written!.rubric![0]!.key] });
+  expect(result).toMatchObject({ outcome: 'right', points: 0 });
+});
+
+it('fits the longest deep dive and a long answer in one Discord message', { tags: 'slow' }, async () => {
+  const [longest] = getProblemCatalog()
+    .problems.flatMap((problem) =>
+      listAgendaQuestions(problem)
+        .filter(({ section }) => section === 'dive')
+        .map(({ id, question, pushback, answer, points }) => ({
+          problemId: problem.id,
+          deepDiveId: id,
+          length: [question, pushback, answer, ...points.map(({ text }) => text)].join().length,
+        })),
+    )
+    .sort((a, b) => b.length - a.length);
+  await assess({ ...longest, level: 5 });
+  await writeAnswer('word\n'.repeat(800));
+  expect(encodeDiscordReply(ana.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
+});
