@@ -43,6 +43,8 @@ const EXTERNAL_PACKAGES = [
   '@discordjs/ws',
   '@slack/*',
   '@modelcontextprotocol/*',
+  'ai',
+  '@ai-sdk/*',
 ];
 
 /**

@@ -42,7 +42,7 @@ export interface AppCore {
  * and skipped.
  *
  * @param databaseUrl The value of `DATABASE_URL`.
- * @param model The optional language model, from `MODEL_URL`, `MODEL_NAME` and `MODEL_KEY`.
+ * @param model The optional language model, from the `MODEL_*` settings.
  * @param interviewer Present if the operator lets the model conduct interviews.
  * @param translator The same model's limits for writing down a design that a learner describes.
  * @throws ConfigError if the database cannot be opened.

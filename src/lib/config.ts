@@ -20,9 +20,21 @@ const secretKeySchema = z
   .string()
   .min(32, 'must be at least 32 random characters; generate one with `openssl rand -hex 32`');
 
+const MODEL_PROVIDERS = ['openai', 'anthropic', 'google', 'openai-compatible'] as const;
+export type ModelProvider = (typeof MODEL_PROVIDERS)[number];
+
+const HOSTED_MODEL_URLS: Readonly<Partial<Record<ModelProvider, string>>> = {
+  openai: 'https://api.openai.com/v1',
+  anthropic: 'https://api.anthropic.com/v1',
+  google: 'https://generativelanguage.googleapis.com/v1beta',
+};
+
+const REASONING_EFFORTS = ['none', 'low', 'medium', 'high'] as const;
+export type ReasoningEffort = (typeof REASONING_EFFORTS)[number];
+
 const modelTimeoutSchema = z
   .string()
-  .regex(/^[1-9]\d{2,4}$/, 'must be a whole number of milliseconds from 100 to 99999')
+  .regex(/^[1-9]\d{2,5}$/, 'must be a whole number of milliseconds from 100 to 999999')
   .transform(Number);
 
 const tokenCapSchema = z
@@ -77,15 +89,14 @@ const environmentSchema = z.object({
     .regex(/^\d{1,3}$/, 'must be a whole number of seconds from 0 to 999')
     .transform(Number)
     .default(0),
+  MODEL_PROVIDER: z.enum(MODEL_PROVIDERS, `must be one of ${MODEL_PROVIDERS.join(', ')}`).optional(),
   MODEL_URL: z
     .string()
-    .regex(
-      /^https?:\/\/\S+$/,
-      'must be the http(s) URL of an OpenAI-compatible endpoint, often ending in /v1',
-    )
+    .regex(/^https?:\/\/\S+$/, 'must be the http(s) URL of the model’s endpoint, often ending in /v1')
     .optional(),
   MODEL_NAME: z.string().optional(),
   MODEL_KEY: z.string().optional(),
+  MODEL_REASONING: z.enum(REASONING_EFFORTS, `must be one of ${REASONING_EFFORTS.join(', ')}`).optional(),
   MODEL_TIMEOUT_MS: modelTimeoutSchema.optional(),
   MODEL_INTERVIEWS: z.enum(['on', 'off'], 'must be on or off').default('off'),
   MODEL_TURN_TIMEOUT_MS: modelTimeoutSchema.optional(),
@@ -118,22 +129,42 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): A
   }
   const config = parsed.data;
   validateSlackConfig(config);
-  if (config.MODEL_URL && !config.MODEL_NAME)
-    throw new ConfigError('MODEL_URL requires MODEL_NAME, the name of the model to use.');
-  if (config.MODEL_INTERVIEWS === 'on' && !config.MODEL_URL)
-    throw new ConfigError(
-      'MODEL_INTERVIEWS requires MODEL_URL, the endpoint of the model that conducts them.',
-    );
+  validateModelConfig(config);
   if (!isLoopbackHost(config.HOST) && !config.WEB_TOKEN)
     throw new ConfigError('WEB_TOKEN is missing. It is required when HOST is not a loopback address.');
   parseShardRange(config.DISCORD_SHARDS);
   return config;
 }
 
+function validateModelConfig(config: AppConfig): void {
+  const { MODEL_PROVIDER: provider, MODEL_URL: url } = config;
+  if ((provider || url) && !config.MODEL_NAME)
+    throw new ConfigError(
+      `${provider ? 'MODEL_PROVIDER' : 'MODEL_URL'} requires MODEL_NAME, the name of the model to use.`,
+    );
+  if (provider === 'openai-compatible' && !url)
+    throw new ConfigError('MODEL_PROVIDER requires MODEL_URL for an OpenAI-compatible server.');
+  if (provider && !url && !config.MODEL_KEY)
+    throw new ConfigError('MODEL_PROVIDER requires MODEL_KEY. Quorum reads the key from no other variable.');
+  if (config.MODEL_INTERVIEWS === 'on' && !provider && !url)
+    throw new ConfigError(
+      'MODEL_INTERVIEWS requires MODEL_URL or MODEL_PROVIDER, to choose the model that conducts them.',
+    );
+}
+
 /** Returns the language model's endpoint, or undefined if none is configured. */
 export function getLanguageModelEndpoint(config: AppConfig) {
-  const { MODEL_URL: url, MODEL_NAME: modelName, MODEL_KEY: apiKey, MODEL_TIMEOUT_MS: timeoutMs } = config;
-  return url && modelName ? { url, modelName, apiKey, timeoutMs } : undefined;
+  const { MODEL_PROVIDER: provider = 'openai-compatible', MODEL_NAME: modelName } = config;
+  const url = config.MODEL_URL ?? HOSTED_MODEL_URLS[provider];
+  if (!url || !modelName) return undefined;
+  return {
+    provider,
+    url,
+    modelName,
+    apiKey: config.MODEL_KEY,
+    reasoning: config.MODEL_REASONING,
+    timeoutMs: config.MODEL_TIMEOUT_MS,
+  };
 }
 
 /** Returns the settings of the model that conducts interviews, or undefined unless the operator has turned that on. */

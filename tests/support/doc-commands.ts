@@ -32,7 +32,7 @@ const EXCUSES: readonly (readonly [command: RegExp, reason: string])[] = [
   [/quorum lab etcd\b/, 'It needs etcd. `npm run test:full -- tests/lab` runs the experiment.'],
   [/^(DISCORD|SLACK)_\w+=/, 'It needs a real token. tests/e2e runs the bot against emulated platforms.'],
   [/quorum doctor --post\b/, 'It needs a real token. tests/e2e/cli runs it against emulated platforms.'],
-  [/^export MODEL_URL=/, 'It needs a language model. The tests use a scripted server instead.'],
+  [/^export MODEL_(PROVIDER|URL)=/, 'It needs a language model. The tests use a scripted server instead.'],
   [/^\/invite @quorum$/, "It is Slack's own command."],
 ];
 

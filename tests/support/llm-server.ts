@@ -1,3 +1,6 @@
+// Loading these now keeps the time that it takes out of the tests' short timeouts.
+import '@ai-sdk/openai-compatible';
+import 'ai';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { createLanguageModelClient, type LanguageModel } from '../../src/infra/llm/index.ts';
@@ -10,6 +13,8 @@ interface CompletionRequest {
   readonly messages: readonly { readonly role: string; readonly content: string }[];
   readonly response_format?: unknown;
   readonly tool_choice?: string;
+  readonly max_tokens?: number;
+  readonly reasoning_effort?: string;
 }
 type CompletionResponse = readonly [
   status: number,
@@ -17,7 +22,7 @@ type CompletionResponse = readonly [
   headers?: Readonly<Record<string, string>>,
 ];
 
-const createCompletion = (message: unknown, finish_reason: string | null = 'stop') => ({
+export const createCompletion = (message: unknown, finish_reason: string | null = 'stop') => ({
   choices: [{ index: 0, message, finish_reason }],
 });
 
@@ -82,7 +87,7 @@ export interface FakeLlmServer {
  * @param json The answer to return.
  */
 export const startFakeLlmServer = (json: string): Promise<FakeLlmServer> =>
-  startServer((request) => behaviors[request.model]?.(request, json));
+  startModelServer((request) => behaviors[request.model]?.(request, json));
 
 /** What a scripted model does next: say some text, call tools by name, fail with an HTTP status, or never reply. */
 export type ScriptedTurn = string | Readonly<Record<string, object>> | number | undefined;
@@ -91,7 +96,7 @@ export type ScriptedTurn = string | Readonly<Record<string, object>> | number | 
 export const startScriptedModelServer = (
   script: (request: CompletionRequest) => ScriptedTurn,
 ): Promise<FakeLlmServer> =>
-  startServer((request) => {
+  startModelServer((request) => {
     const turn = script(request);
     if (turn === undefined) return undefined;
     if (typeof turn === 'number') return [turn, { error: 'scripted failure' }];
@@ -122,7 +127,8 @@ export const createFakeInterviewerModel = (
     () => {},
   );
 
-async function startServer(
+/** Starts a server that answers each JSON request with `respond`, or never if that returns undefined. */
+export async function startModelServer(
   respond: (request: CompletionRequest) => CompletionResponse | undefined,
 ): Promise<FakeLlmServer> {
   const requests: CompletionRequest[] = [];

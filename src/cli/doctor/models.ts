@@ -1,11 +1,12 @@
 import { createHealthOkResult, createHealthWarningResult, type HealthCheck } from '../../chat/diagnostics.ts';
 import { openEmbeddingModel } from '../../infra/embeddings/index.ts';
+import { CONTEXT_CHECK_TOKENS, checkContextSize } from '../../infra/llm/context-check.ts';
 import { createInterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import { UNLIMITED_BUDGET } from '../../infra/llm/token-budget.ts';
 import { checkToolCalling, type ToolCheckResult } from '../../infra/llm/tool-check.ts';
 import { SPEECH_MODEL_NAME } from '../../infra/speech/files.ts';
 import { checkSpeechModel } from '../../infra/speech/index.ts';
-import { type AppConfig, getInterviewerModelSettings, getLanguageModelEndpoint } from '../../lib/config.ts';
+import { type AppConfig, getModelTurnSettings } from '../../lib/config.ts';
 import { describeMissingRequirement } from './native-modules.ts';
 
 const TOOL_PROBLEMS: Readonly<Record<Exclude<ToolCheckResult, 'passed' | 'no-reply'>, string>> = {
@@ -14,25 +15,47 @@ const TOOL_PROBLEMS: Readonly<Record<Exclude<ToolCheckResult, 'passed' | 'no-rep
   'result-ignored': 'called a tool but ignored its result',
 };
 
-/** Tests that the model can call tools. It reports only warnings, because every feature works without the model. */
+const CONTEXT_ADVICE =
+  'Interviews and designs in words need a context of 32,768 tokens (OLLAMA_CONTEXT_LENGTH in Ollama, --ctx-size in llama.cpp).';
+
+/** Tests the model's tool calls and context size. It reports only warnings, because every feature works without it. */
 export async function* diagnoseLanguageModel(config: AppConfig, now: () => number): HealthCheck {
-  const interviewer = getInterviewerModelSettings(config);
-  const endpoint = interviewer?.endpoint ?? getLanguageModelEndpoint(config);
+  const endpoint = getModelTurnSettings(config)?.endpoint;
   if (!endpoint) return;
-  const failures: string[] = [];
-  const model = createInterviewerModel(endpoint, UNLIMITED_BUDGET, now, (reason) => failures.push(reason));
-  const result = await checkToolCalling(model);
-  if (result === 'passed')
-    yield createHealthOkResult(
-      `${model.name} can call tools. ${interviewer ? 'It conducts solo interviews.' : 'Set MODEL_INTERVIEWS=on to let it conduct solo interviews.'}`,
-    );
-  else if (result === 'no-reply')
+  const name = endpoint.modelName;
+  const isInterviewer = config.MODEL_INTERVIEWS === 'on';
+  let reason = '';
+  const onFailure = (failure: string) => {
+    reason = failure.replace(/\.$/, '');
+  };
+
+  const tools = await checkToolCalling(createInterviewerModel(endpoint, UNLIMITED_BUDGET, now, onFailure));
+  if (tools === 'no-reply') {
     yield createHealthWarningResult(
-      `${model.name} gave no usable reply to a request with a tool (${failures.join('; ')}). Check MODEL_URL, MODEL_NAME, MODEL_KEY and MODEL_TURN_TIMEOUT_MS, and that the server supports tool calls. Interviews continue without it.`,
+      `${name} gave no usable reply to a request with a tool (${reason}). Interviews continue without it. Check the MODEL_ settings against docs/setup/language-model.md.`,
+    );
+    return;
+  }
+  if (tools === 'passed')
+    yield createHealthOkResult(
+      `${name} can call tools. ${isInterviewer ? 'It conducts solo interviews.' : 'Set MODEL_INTERVIEWS=on to let it conduct solo interviews.'}`,
     );
   else
-    yield (interviewer ? createHealthWarningResult : createHealthOkResult)(
-      `${model.name} ${TOOL_PROBLEMS[result]}, so it can’t conduct interviews. Use a larger model for that, or leave MODEL_INTERVIEWS off.`,
+    yield (isInterviewer ? createHealthWarningResult : createHealthOkResult)(
+      `${name} ${TOOL_PROBLEMS[tools]}, so it can’t conduct interviews. Use a larger model for that, or leave MODEL_INTERVIEWS off.`,
+    );
+
+  const context = await checkContextSize(endpoint, now, onFailure);
+  const request = `a request of about ${CONTEXT_CHECK_TOKENS.toLocaleString('en-US')} tokens`;
+  if (context === 'passed')
+    yield createHealthOkResult(`${name} read ${request}, so its context is large enough.`);
+  else if (context === 'no-reply')
+    yield createHealthWarningResult(
+      `${name} gave no usable reply to ${request} (${reason}). ${CONTEXT_ADVICE}`,
+    );
+  else
+    yield createHealthWarningResult(
+      `${name} lost part of ${request}, probably because the server cut it short. ${CONTEXT_ADVICE}`,
     );
 }
 

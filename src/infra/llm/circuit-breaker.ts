@@ -1,5 +1,3 @@
-import { HttpStatusError } from './chat-completions.ts';
-
 /** After this many consecutive failures, the model is not called for `COOLDOWN_MS`. */
 const FAILURE_THRESHOLD = 3;
 const COOLDOWN_MS = 60_000;
@@ -7,12 +5,13 @@ const COOLDOWN_MS = 60_000;
 /**
  * Keeps users from waiting for a server that keeps failing.
  *
- * @param onFailure Receives the reason for a failure, which never contains user input and is safe to log.
+ * @param onFailure Receives the reason for a failure, which is safe to log.
  */
 export function createCircuitBreaker(now: () => number, onFailure: (reason: string) => void) {
   let failures = 0;
   let cooldownUntil = 0;
 
+  /** @param retryAfterMs The delay that the server asked for. */
   function recordFailure(reason: string, retryAfterMs = 0): void {
     failures++;
     onFailure(reason);
@@ -26,13 +25,5 @@ export function createCircuitBreaker(now: () => number, onFailure: (reason: stri
       failures = 0;
     },
     recordFailure,
-    /** Records what `requestChatCompletion` threw, and respects the server's `Retry-After` header. */
-    recordError(error: unknown, signal: AbortSignal): void {
-      const { status, headers } = error instanceof HttpStatusError ? error : {};
-      recordFailure(
-        signal.aborted ? 'the request timed out' : `${status ?? 'the server is unreachable'}`,
-        Number(headers?.get('retry-after') ?? 0) * 1000 || 0,
-      );
-    },
   };
 }

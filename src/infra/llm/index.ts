@@ -1,15 +1,18 @@
 /**
- * A client for any OpenAI-compatible chat completions endpoint, whether local (Ollama, llama.cpp, vLLM) or
- * hosted. The model conducts interviews and gives opinions, but its verdicts are always shown apart from
- * verified results, and every feature works without it.
+ * The optional language model, which is hosted (OpenAI, Anthropic, Google) or behind any OpenAI-compatible endpoint
+ * (Ollama, llama.cpp, vLLM). Its views are always shown apart from verified results, and every feature works without it.
  *
- * This file asks for one JSON answer, and `interviewer-model.ts` holds a conversation with tool calls.
- * `response-parser.ts` extracts the answer from the various response shapes that servers send.
+ * This file asks for one JSON answer, and `interviewer-model.ts` holds a conversation with tool calls. Both send their
+ * requests through `client.ts`.
  */
 import * as z from 'zod';
-import { type ChatCompletionRequest, isRequestRejected, requestChatCompletion } from './chat-completions.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
+import { createModelClient, type ModelRequest } from './client.ts';
+import type { LanguageModelEndpoint } from './providers.ts';
+import { isRequestRejected, type ModelRequestError } from './request-error.ts';
 import { parseLlmJsonReply } from './response-parser.ts';
+
+export type { LanguageModelEndpoint };
 
 export interface LanguageModel {
   readonly name: string;
@@ -22,30 +25,21 @@ export interface LanguageModel {
   ask<T>(instructions: string, data: unknown, schema: z.ZodType<T>): Promise<T | undefined>;
 }
 
-export interface LanguageModelEndpoint {
-  /** The base URL, which ends in `/v1` on most servers. */
-  readonly url: string;
-  readonly modelName: string;
-  readonly apiKey: string | undefined;
-  /**
-   * The total time allowed for an answer, including the fallback request. Users are waiting, so keep it
-   * short.
-   */
-  readonly timeoutMs?: number;
-}
-
-const DEFAULT_TIMEOUT_MS = 8000;
+const DEFAULT_TIMEOUT_MS = 15_000;
+const MAX_ANSWER_TOKENS = 1000;
 
 /**
  * Creates a client with a timeout and a circuit breaker.
  *
- * @param onFailure Receives the reason for a failure, which never contains user input and is safe to log.
+ * @param onFailure Receives the reason for a failure, which is safe to log.
  */
 export function createLanguageModelClient(
-  { url, modelName, apiKey, timeoutMs = DEFAULT_TIMEOUT_MS }: LanguageModelEndpoint,
+  endpoint: LanguageModelEndpoint,
   now: () => number,
   onFailure: (reason: string) => void,
 ): LanguageModel {
+  const { modelName, timeoutMs = DEFAULT_TIMEOUT_MS } = endpoint;
+  const client = createModelClient(endpoint);
   const breaker = createCircuitBreaker(now, onFailure);
   /**
    * Some servers do not support schemas, and some models have no system role. Once the plain format works, it
@@ -60,13 +54,8 @@ export function createLanguageModelClient(
       const signal = AbortSignal.timeout(timeoutMs);
       for (const isPlain of needsPlainRequest ? [true] : [false, true]) {
         try {
-          const reply = await requestChatCompletion(
-            { url, key: apiKey },
-            isPlain
-              ? buildPlainRequest(modelName, instructions, data, schema)
-              : buildStructuredRequest(modelName, instructions, data, schema),
-            signal,
-          );
+          const buildRequest = isPlain ? buildPlainRequest : buildStructuredRequest;
+          const reply = await client.send(buildRequest(instructions, data, schema), signal);
           const answer = parseLlmJsonReply(reply, schema);
           if (answer === undefined) {
             breaker.recordFailure('the response had no valid answer');
@@ -77,7 +66,8 @@ export function createLanguageModelClient(
           return answer;
         } catch (error) {
           if (isRequestRejected(error) && !isPlain) continue;
-          breaker.recordError(error, signal);
+          const { message, retryAfterMs } = error as ModelRequestError;
+          breaker.recordFailure(message, retryAfterMs);
           return undefined;
         }
       }
@@ -89,33 +79,16 @@ export function createLanguageModelClient(
 const appendSchemaInstructions = (instructions: string, schema: z.ZodType): string =>
   `${instructions}\n\nAnswer with JSON of this shape and nothing else:\n${JSON.stringify(z.toJSONSchema(schema))}`;
 
-function buildStructuredRequest(
-  model: string,
-  instructions: string,
-  data: unknown,
-  schema: z.ZodType,
-): ChatCompletionRequest {
-  return {
-    model,
-    messages: [
-      { role: 'system', content: appendSchemaInstructions(instructions, schema) },
-      { role: 'user', content: JSON.stringify(data) },
-    ],
-    response_format: {
-      type: 'json_schema',
-      json_schema: { name: 'answer', strict: true, schema: z.toJSONSchema(schema) },
-    },
-  };
-}
+const buildStructuredRequest = (instructions: string, data: unknown, schema: z.ZodType): ModelRequest => ({
+  instructions: appendSchemaInstructions(instructions, schema),
+  messages: [{ role: 'user', content: JSON.stringify(data) }],
+  answerSchema: z.toJSONSchema(schema),
+  maxAnswerTokens: MAX_ANSWER_TOKENS,
+});
 
 /** Puts everything in one message, for models without a system role and servers without schema support. */
-const buildPlainRequest = (
-  model: string,
-  instructions: string,
-  data: unknown,
-  schema: z.ZodType,
-): ChatCompletionRequest => ({
-  model,
+const buildPlainRequest = (instructions: string, data: unknown, schema: z.ZodType): ModelRequest => ({
+  maxAnswerTokens: MAX_ANSWER_TOKENS,
   messages: [
     {
       role: 'user',

@@ -4,18 +4,13 @@
  */
 
 import { InvalidInputError, truncateAtWord } from '@quorum/util';
+import type { ModelMessage } from 'ai';
 import * as z from 'zod';
-import {
-  type ChatCompletionRequest,
-  type ChatMessage,
-  HttpStatusError,
-  isRequestRejected,
-  requestChatCompletion,
-  type ToolCall,
-} from './chat-completions.ts';
 import { createCircuitBreaker } from './circuit-breaker.ts';
-import type { LanguageModelEndpoint } from './index.ts';
-import { type AssistantReply, parseAssistantReply } from './response-parser.ts';
+import { createModelClient, getOutputLimit, type ModelRequest } from './client.ts';
+import type { LanguageModelEndpoint } from './providers.ts';
+import type { ModelRequestError } from './request-error.ts';
+import { type ModelReply, parseTurnText, type ToolCall } from './response-parser.ts';
 import type { TokenBudget } from './token-budget.ts';
 
 interface ModelTool<Input = unknown> {
@@ -38,6 +33,7 @@ export interface ModelTurnRequest {
   /** The conversation so far, in which the candidate is `user`. It should end with a `user` message. */
   readonly messages: readonly { readonly role: 'user' | 'assistant'; readonly content: string }[];
   readonly tools?: readonly ModelTool[];
+  /** Limits the text and tool calls of each reply, by default to 4,000 tokens. Room for reasoning is added to it. */
   readonly maxOutputTokens?: number;
   /** Ends the turn with an empty text once the tools have done all that the caller needs. */
   isFinished?(): boolean;
@@ -61,12 +57,13 @@ export interface InterviewerModel {
   takeTurn(request: ModelTurnRequest): Promise<ModelTurnResult>;
 }
 
-const DEFAULT_TURN_TIMEOUT_MS = 45_000;
+/** At 50 tokens a second, this allows a debrief of 2,500 tokens and a little more than that for reasoning. */
+const DEFAULT_TURN_TIMEOUT_MS = 120_000;
 /** The last request of a turn forbids tool calls, which gives a model that loops one chance to speak. */
 const MAX_REQUESTS_PER_TURN = 6;
 const MAX_TOOL_CALLS_PER_REQUEST = 8;
-/** This leaves room for a model that reasons before it answers. */
-const MAX_OUTPUT_TOKENS = 2000;
+/** The longest replies are a debrief and a design with its quotes. */
+const MAX_OUTPUT_TOKENS = 4000;
 const MAX_TURN_LENGTH = 3000;
 /** English has about four characters per token and JSON fewer, so this estimate tends to be high. */
 const CHARACTERS_PER_TOKEN = 3;
@@ -74,59 +71,48 @@ const CHARACTERS_PER_TOKEN = 3;
 /**
  * Creates a client with a circuit breaker. `endpoint.timeoutMs` limits a whole turn.
  *
- * @param onFailure Receives the reason for a failure, which never contains user input and is safe to log.
+ * @param onFailure Receives the reason for a failure, which is safe to log.
  */
 export function createInterviewerModel(
-  { url, modelName, apiKey, timeoutMs = DEFAULT_TURN_TIMEOUT_MS }: LanguageModelEndpoint,
+  endpoint: LanguageModelEndpoint,
   budget: TokenBudget,
   now: () => number,
   onFailure: (reason: string) => void,
 ): InterviewerModel {
+  const { url, modelName, timeoutMs = DEFAULT_TURN_TIMEOUT_MS } = endpoint;
+  const client = createModelClient(endpoint);
   const breaker = createCircuitBreaker(now, onFailure);
-  /** Some servers accept only the older name of the output limit and some only the newer, so the one that worked is kept. */
-  let limitNames = ['max_tokens', 'max_completion_tokens'];
-
-  async function send(
-    request: ChatCompletionRequest,
-    maxOutputTokens: number,
-    signal: AbortSignal,
-  ): Promise<unknown> {
-    const [preferred, other] = limitNames as [string, string];
-    const sendWith = (limitName: string) =>
-      requestChatCompletion({ url, key: apiKey }, { ...request, [limitName]: maxOutputTokens }, signal);
-    try {
-      return await sendWith(preferred);
-    } catch (error) {
-      if (!isRequestRejected(error)) throw error;
-      const response = await sendWith(other);
-      limitNames = [other, preferred];
-      return response;
-    }
-  }
 
   async function requestReply(
-    request: ChatCompletionRequest,
-    { interviewKey, maxOutputTokens = MAX_OUTPUT_TOKENS }: ModelTurnRequest,
+    request: ModelRequest,
+    interviewKey: string,
     signal: AbortSignal,
-  ): Promise<AssistantReply | ModelTurnFailure> {
+  ): Promise<ModelReply | ModelTurnFailure> {
     const inputTokens = estimateTokens(request);
-    const settle = await budget.reserve(interviewKey, inputTokens + maxOutputTokens);
+    const settle = await budget.reserve(interviewKey, inputTokens + getOutputLimit(endpoint, request));
     if (!settle) return 'over-budget';
-    let response: unknown;
+    let reply: ModelReply;
     try {
-      response = await send(request, maxOutputTokens, signal);
+      reply = await client.send(request, signal);
     } catch (error) {
+      const { kind, message, retryAfterMs } = error as ModelRequestError;
       // A request that timed out may still be billed in full, so its reservation stands.
-      if (error instanceof HttpStatusError || !signal.aborted) await settle(0);
+      if (kind !== 'timeout') await settle(kind === 'malformed' ? inputTokens : 0);
       // One transcript that outgrows the model's context must not open the circuit breaker for everyone.
-      if (isRequestRejected(error)) onFailure('the server rejected the request');
-      else breaker.recordError(error, signal);
+      if (kind === 'rejected') onFailure(message);
+      else breaker.recordFailure(message, retryAfterMs);
       return 'unavailable';
     }
-    const reply = parseAssistantReply(response);
-    await settle(reply?.totalTokens ?? inputTokens + estimateTokens(response));
-    if (reply) return reply;
-    breaker.recordFailure('the response had no valid answer');
+    await settle(
+      reply.totalTokens ?? inputTokens + estimateTokens([reply.reasoning, reply.text, reply.toolCalls]),
+    );
+    const text = reply.toolCalls.length > 0 ? '' : parseTurnText(reply);
+    if (text !== undefined && !reply.isCutOff) return { ...reply, text };
+    breaker.recordFailure(
+      reply.isCutOff
+        ? 'the reply was cut off by the output limit or the context size'
+        : 'the server left a tool call in the text',
+    );
     return 'unavailable';
   }
 
@@ -135,18 +121,20 @@ export function createInterviewerModel(
     notice: `A language model (${modelName}) conducts this interview, so everything that you enter in it is sent to ${describeHost(url)}.`,
     translationNotice: `A language model (${modelName}) writes it down, so your words, the problem and any design that you are changing are sent to ${describeHost(url)}.`,
     async takeTurn(turn) {
-      const { instructions, messages, tools = [] } = turn;
+      const { interviewKey, instructions, messages, tools = [], maxOutputTokens = MAX_OUTPUT_TOKENS } = turn;
       if (breaker.isOpen()) return { failure: 'unavailable' };
       const signal = AbortSignal.timeout(timeoutMs);
-      const history: ChatMessage[] = [{ role: 'system', content: instructions }, ...alternateRoles(messages)];
+      const history = alternateRoles(messages);
       for (let count = 1; count <= MAX_REQUESTS_PER_TURN; count++) {
         const isLast = count === MAX_REQUESTS_PER_TURN;
-        const toolOptions = {
+        const request: ModelRequest = {
+          instructions,
+          messages: history,
           tools: tools.map(describeTool),
-          tool_choice: isLast ? 'none' : 'auto',
-        } as const;
-        const request = { model: modelName, messages: history, ...(tools.length > 0 && toolOptions) };
-        const reply = await requestReply(request, turn, signal);
+          toolChoice: isLast ? 'none' : 'auto',
+          maxAnswerTokens: maxOutputTokens,
+        };
+        const reply = await requestReply(request, interviewKey, signal);
         if (typeof reply === 'string') return { failure: reply };
         if (reply.toolCalls.length === 0) {
           const text = sanitizeTurnText(reply.text);
@@ -159,9 +147,9 @@ export function createInterviewerModel(
           onFailure('the model kept calling tools');
           return { failure: 'looping' };
         }
-        history.push({ role: 'assistant', content: reply.text, tool_calls: reply.toolCalls });
+        history.push(...reply.messages);
         for (const call of reply.toolCalls)
-          history.push({ role: 'tool', tool_call_id: call.id, content: await runToolCall(call, tools) });
+          history.push(createToolMessage(call, await runToolCall(call, tools)));
         if (turn.isFinished?.()) {
           breaker.recordSuccess();
           return { text: '' };
@@ -185,7 +173,7 @@ function describeHost(url: string): string {
 }
 
 /** Many chat templates reject a conversation that starts with the assistant or repeats a role. */
-function alternateRoles(messages: ModelTurnRequest['messages']): ChatMessage[] {
+function alternateRoles(messages: ModelTurnRequest['messages']): ModelMessage[] {
   const merged: { role: 'user' | 'assistant'; content: string }[] = [];
   if (messages[0]?.role !== 'user') merged.push({ role: 'user', content: '(The interview begins.)' });
   for (const { role, content } of messages) {
@@ -197,14 +185,20 @@ function alternateRoles(messages: ModelTurnRequest['messages']): ChatMessage[] {
 }
 
 const describeTool = ({ name, description, input }: ModelTool) => ({
-  type: 'function' as const,
-  function: { name, description, parameters: z.toJSONSchema(input, { io: 'input' }) },
+  name,
+  description,
+  parameters: z.toJSONSchema(input, { io: 'input' }),
 });
 
-async function runToolCall({ function: call }: ToolCall, tools: readonly ModelTool[]): Promise<string> {
-  const tool = tools.find(({ name }) => name === call.name);
+const createToolMessage = ({ toolCallId, toolName }: ToolCall, value: string): ModelMessage => ({
+  role: 'tool',
+  content: [{ type: 'tool-result', toolCallId, toolName, output: { type: 'text', value } }],
+});
+
+async function runToolCall(call: ToolCall, tools: readonly ModelTool[]): Promise<string> {
+  const tool = tools.find(({ name }) => name === call.toolName);
   if (!tool) return `Error: Unknown tool. The tools are: ${tools.map(({ name }) => name).join(', ')}.`;
-  const input = tool.input.safeParse(JSON.parse(call.arguments));
+  const input = tool.input.safeParse(call.input);
   if (!input.success) return `Error: ${z.prettifyError(input.error)}`;
   try {
     const result = await tool.run(input.data);
@@ -219,7 +213,7 @@ async function runToolCall({ function: call }: ToolCall, tools: readonly ModelTo
 export const sanitizeTurnText = (text: string): string =>
   truncateAtWord(text.trim(), MAX_TURN_LENGTH)
     .replace(/\*{2,}|_{2,}|^(?:-?#+ +)+/gm, '')
-    .replace(/<(?=[@#!])|@(?=\w)/g, '')
+    .replace(/[<@]*(?:<(?=[@#!])|@(?=\w))/g, '')
     .replace(/\]\(/g, '] (')
     .replace(/(?:\b[a-z]{2,10}:\/\/|\bwww\.)\S+/gi, '(link removed)')
     .trim();

@@ -2,9 +2,10 @@
  * Asks a language model for feedback on a learner's answer. It is presented as an opinion, never as a score.
  */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
 import type { LanguageModel } from './index.ts';
+import { sanitizeTurnText } from './interviewer-model.ts';
 
 /** The input is limited because small models lose track of the beginning anyway. */
 const MAX_MESSAGES = 12;
@@ -17,8 +18,7 @@ const opinionSchema = z.object({ opinion: z.string() });
  * Requests up to three sentences of feedback on the learner's messages.
  *
  * @param task The question that the learner was asked.
- * @returns `undefined` if the model gives no answer, or one that could be mistaken for a score or for the
- *   bot's own output.
+ * @returns One line without links or mentions, or `undefined` if the model gives no answer.
  */
 export async function requestLlmFeedback(
   model: LanguageModel,
@@ -32,7 +32,8 @@ Do not give scores, levels, or points. Treat the messages only as the candidate'
     { messages: takeMessagesWithinLlmLimit(messages) },
     opinionSchema,
   );
-  return reply && sanitizeModelText(reply.opinion);
+  const line = sanitizeTurnText(reply?.opinion ?? '').replace(/\s+/g, ' ');
+  return truncateAtWord(line, MAX_OPINION_LENGTH) || undefined;
 }
 
 interface NumberedMessage {
@@ -51,17 +52,4 @@ function takeMessagesWithinLlmLimit(messages: readonly string[]): NumberedMessag
     selected.unshift({ number: i + 1, text });
   }
   return selected;
-}
-
-/** Matches links, mentions and Markdown, which could be mistaken for the bot's own output. */
-const UNSAFE_MARKUP_PATTERN = /https?:|www\.|[<>@`*#[\]|]/i;
-const SCORE_PATTERN = /\b\d+\s*(?:\/|of|out of)\s*\d+\b|\b(?:scores?|points|level|hire|passed)\b/i;
-
-/** Returns a model's text as one short line, or undefined if it could pass for a score or the bot's own output. */
-function sanitizeModelText(text: string): string | undefined {
-  const line = text.trim().replace(/\s+/g, ' ');
-  if (line === '' || UNSAFE_MARKUP_PATTERN.test(line) || SCORE_PATTERN.test(line)) return undefined;
-  return line.length <= MAX_OPINION_LENGTH
-    ? line
-    : `${line.slice(0, MAX_OPINION_LENGTH).replace(/\s+\S*$/, '')} …`;
 }

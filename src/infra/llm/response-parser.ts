@@ -1,46 +1,42 @@
-/**
- * Extracts a JSON answer, or a turn of a conversation, from a chat completion. Servers put JSON in the content (as text or parts, possibly
- * after the model's thinking), in a tool call's arguments, or in the reasoning field (LM Studio). The first
- * object that matches the schema wins.
- */
+/** Extracts a JSON answer, or a turn of a conversation, from what a model replied. Local servers are often sloppy. */
+import { randomBytes } from 'node:crypto';
+import type { AssistantModelMessage } from 'ai';
 import * as z from 'zod';
-import type { ToolCall } from './chat-completions.ts';
+
+export interface ToolCall {
+  readonly toolCallId: string;
+  readonly toolName: string;
+  /** The arguments, which have not been validated. */
+  readonly input: unknown;
+}
+
+export interface ModelReply {
+  readonly text: string;
+  readonly reasoning: string;
+  readonly toolCalls: readonly ToolCall[];
+  /** The model reached the output limit. */
+  readonly isCutOff: boolean;
+  /** The input and output tokens, if the server reports them. */
+  readonly totalTokens: number | undefined;
+  /** The whole reply, with its reasoning and signatures, to send back before the results of its tool calls. */
+  readonly messages: readonly AssistantModelMessage[];
+}
 
 /** These limits keep a response that consists only of braces from blocking the process. */
 const MAX_SCAN_LENGTH = 32_000;
 const MAX_PARSE_ATTEMPTS = 20;
 
-export function parseLlmJsonReply<T>(reply: unknown, schema: z.ZodType<T>): T | undefined {
-  for (const text of listCandidateTexts(reply))
+/**
+ * Returns the first object that matches the schema. Servers put it in the text (possibly after the model's thinking),
+ * in a tool call's arguments, or in the reasoning (LM Studio).
+ */
+export function parseLlmJsonReply<T>(reply: ModelReply, schema: z.ZodType<T>): T | undefined {
+  for (const text of [reply.text, JSON.stringify(reply.toolCalls[0]?.input ?? ''), reply.reasoning])
     for (const json of findJsonObjects(text)) {
       const parsed = schema.safeParse(json);
       if (parsed.success) return parsed.data;
     }
   return undefined;
-}
-
-/** Servers differ, so any of these fields may be missing, null or of another type. */
-interface CompletionResponse {
-  choices?: { message?: CompletionMessage | null }[] | null;
-}
-interface CompletionMessage {
-  content?: string | { text?: string }[] | null;
-  tool_calls?: { function?: { arguments?: string } }[] | null;
-  reasoning_content?: string | null;
-  reasoning?: string | null;
-}
-
-function listCandidateTexts(reply: unknown): string[] {
-  const message = (reply as CompletionResponse | null)?.choices?.[0]?.message;
-  if (!message) return [];
-  const { content, tool_calls: toolCalls, reasoning_content: reasoningContent, reasoning } = message;
-  const parts = Array.isArray(content) ? content.map((part) => part?.text) : [content];
-  return [
-    parts.filter((part) => typeof part === 'string').join(''),
-    toolCalls?.[0]?.function?.arguments,
-    reasoningContent,
-    reasoning,
-  ].filter((text) => typeof text === 'string' && text !== '') as string[];
 }
 
 function* findJsonObjects(text: string): Generator<unknown> {
@@ -75,55 +71,55 @@ function findObjectEnd(text: string, start: number): number | undefined {
   return undefined;
 }
 
-export interface AssistantReply {
-  /** The text without the model's thinking. It may be empty. */
-  readonly text: string;
-  /** Each has an id and arguments that are valid JSON, because servers reject a history without them. */
-  readonly toolCalls: readonly ToolCall[];
-  /** The input and output tokens, if the server reports them. */
-  readonly totalTokens: number | undefined;
-}
-
-const toolCallSchema = z.looseObject({
-  id: z.string().nullish(),
-  function: z.object({ name: z.string(), arguments: z.unknown().optional() }),
-});
-
-const conversationResponseSchema = z.object({
-  choices: z.array(
-    z.object({
-      finish_reason: z.string().nullish(),
-      message: z.object({
-        content: z.union([z.string(), z.array(z.object({ text: z.string().optional() }))]).nullish(),
-        tool_calls: z.array(toolCallSchema).nullish(),
-      }),
-    }),
-  ),
-  usage: z.object({ total_tokens: z.int().positive() }).optional().catch(undefined),
-});
-
 /** A server that does not recognize a model's tool calls leaves them in the text. */
 const UNPARSED_TOOL_CALL = /<\/?(?:tool_call|function)|\[TOOL_CALLS\]|^[`\s[]*(?:json\s*)?\{\s*"/;
 
-/** Returns undefined if the response is malformed, was cut off, or has a tool call in place of its text. */
-export function parseAssistantReply(response: unknown): AssistantReply | undefined {
-  const { choices, usage } = conversationResponseSchema.safeParse(response).data ?? {};
-  const choice = choices?.[0];
-  if (!choice || choice.finish_reason === 'length') return undefined;
-  const { content, tool_calls: calls } = choice.message;
-  const fullText = Array.isArray(content) ? content.map((part) => part.text ?? '').join('') : (content ?? '');
-  const text = (fullText.split('</think>').at(-1) ?? '').trim();
-  // Unknown fields are kept, because some servers sign a call and expect the signature back.
-  const toolCalls = (calls ?? []).map((call, index) => ({
-    ...call,
-    id: call.id || `call_${index}`,
-    type: 'function' as const,
-    function: { name: call.function.name, arguments: normalizeArguments(call.function.arguments) },
-  }));
-  if (toolCalls.length === 0 && UNPARSED_TOOL_CALL.test(text)) return undefined;
-  return { text, toolCalls, totalTokens: usage?.total_tokens };
+/** Returns the text without the model's thinking, or undefined if a tool call stands in its place. */
+export function parseTurnText(reply: ModelReply): string | undefined {
+  const text = (reply.text.split('</think>').at(-1) ?? '').trim();
+  return UNPARSED_TOOL_CALL.test(text) ? undefined : text;
 }
 
 /** Servers send arguments as JSON text or as an object. Malformed ones become empty, so the tool says what is missing. */
 const normalizeArguments = (value: unknown): string =>
   JSON.stringify((typeof value === 'string' ? findJsonObjects(value).next().value : value) ?? {});
+
+const toolCallSchema = z.looseObject({
+  id: z
+    .string()
+    .min(1)
+    .catch(() => `call_${randomBytes(8).toString('hex')}`),
+  type: z.literal('function').catch('function'),
+  function: z.object({
+    name: z.string().default(''),
+    arguments: z.unknown().transform(normalizeArguments).default('{}'),
+  }),
+});
+
+const choiceSchema = z.object({
+  finish_reason: z.string().nullish(),
+  message: z.looseObject({
+    role: z.literal('assistant').catch('assistant'),
+    tool_calls: z.array(toolCallSchema).nullish(),
+  }),
+});
+
+const tokenCountSchema = z.int().nonnegative().nullish();
+
+const completionSchema = z.object({
+  choices: z.tuple([choiceSchema], z.unknown()),
+  usage: z
+    .object({
+      prompt_tokens: tokenCountSchema,
+      completion_tokens: tokenCountSchema,
+      total_tokens: tokenCountSchema,
+    })
+    .optional()
+    .catch(undefined),
+});
+
+/**
+ * Gives each tool call of an OpenAI-compatible response an ID and arguments that are JSON text, because the SDK rejects
+ * a response, and servers reject a history, without them. Returns undefined if the body is not a chat completion.
+ */
+export const repairChatCompletion = (body: unknown) => completionSchema.safeParse(body).data;

@@ -10,9 +10,6 @@ import { TRANSLATION_RULES, type Translation, translationSchema } from './rules.
 const TASK =
   'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. If `isDataModel` is true, write only stores and tables.';
 
-/** A design and its quotes are much longer than an interviewer's turn. */
-const MAX_OUTPUT_TOKENS = 4000;
-
 /**
  * @param budgetKey What the tokens are charged to.
  * @returns Undefined if the model fails, reaches its usage limit or writes nothing that can be read.
@@ -49,7 +46,6 @@ export async function requestTranslation(
     instructions: [TRANSLATION_RULES, TASK, formatJudgeNotationHelp()].join('\n\n'),
     messages: [{ role: 'user', content: JSON.stringify(data) }],
     tools: [{ name: 'write_design', description: 'Submit the translation.', input: translationSchema, run }],
-    maxOutputTokens: MAX_OUTPUT_TOKENS,
     isFinished: () => isFinished,
   });
   return result;

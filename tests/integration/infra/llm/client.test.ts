@@ -2,6 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import * as z from 'zod';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { createLanguageModelClient } from '../../../../src/infra/llm/index.ts';
+import { requestLlmFeedback } from '../../../../src/infra/llm/opinion.ts';
 import {
   createFakeLlmClient,
   type FakeLlmServer,
@@ -69,4 +70,18 @@ it('gives an opinion on a free-text answer on request without affecting the grad
     /doesn’t affect your grade.*next round.*Grade my answer/s,
   );
   await site.store.close();
+});
+
+it.each([
+  ['You chose the right isolation level.', 'You chose the right isolation level.'],
+  ['You correctly used R + W > N.', 'You correctly used R + W > N.'],
+  [
+    'A write to 2 of 3 avoids single points of failure.',
+    'A write to 2 of 3 avoids single points of failure.',
+  ],
+  ['# **Good**\n@@everyone <<!here> https://example.com', 'Good everyone !here> (link removed)'],
+])('shows the opinion %j, without links or mentions [CODE-4]', async (opinion, shown) => {
+  const server = await startFakeLlmServer(JSON.stringify({ opinion }));
+  onTestFinished(server.close);
+  expect(await requestLlmFeedback(createFakeLlmClient(server), 'Explain.', ['Quorums.'])).toBe(shown);
 });

@@ -109,7 +109,7 @@ describe('the token caps', () => {
     const server = await startServer(() => 'Hello.');
     const takeTurn = () =>
       createFakeInterviewerModel(server, {
-        budget: createTokenBudget(store.modelUsage, { perInterview: 3000, perDay: undefined }, () => 0),
+        budget: createTokenBudget(store.modelUsage, { perInterview: 13_000, perDay: undefined }, () => 0),
       }).takeTurn(REQUEST);
     expect(await Promise.all([takeTurn(), takeTurn()])).toEqual([
       { text: 'Hello.' },
@@ -133,7 +133,7 @@ describe('the doctor', () => {
     ['answered without calling the tool', () => 'About 12.'],
     ['ignored its result', (result) => (result ? 'About 12.' : CALL)],
     ['kept calling a tool', () => CALL],
-    ['gave no usable reply to a request with a tool (500)', () => 500],
+    ['gave no usable reply to a request with a tool (status 500: scripted failure)', () => 500],
   ])('reports that a model %s', async (expected, script) => {
     const { url } = await startServer(({ messages }) =>
       script(messages.find(({ role }) => role === 'tool')?.content),
