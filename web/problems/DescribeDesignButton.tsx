@@ -9,6 +9,7 @@ import {
   CORRECTION_PROMPT,
   DESCRIPTION_PROMPT,
   MAX_DESCRIPTION_LENGTH,
+  READBACK_TITLES,
   TRANSLATION_QUESTIONS_TITLE,
 } from '../../src/features/design/browser.ts';
 import { Dialog } from '../components/Dialog.tsx';
@@ -70,7 +71,12 @@ export function DescribeDesignButton({ judged, onJudged }: DescribeDesignButtonP
   // Each step has its own key, so that the focus moves to it.
   const dialog =
     pending?.review.kind === 'readback' ? (
-      <Dialog key="readback" title="Is this your design?" className="describe" onClose={close}>
+      <Dialog
+        key="readback"
+        title={READBACK_TITLES[pending.review.summary.scope]}
+        className="describe"
+        onClose={close}
+      >
         <Suspense fallback={<Loading />}>
           <div className="stack">
             <TranslationReadback review={pending.review} />

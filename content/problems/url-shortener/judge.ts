@@ -377,9 +377,10 @@ const generationScenarios: Scenario[] = [
     rules: [generatedCodeIsUnique],
   },
   {
-    title: 'A asks for a generated code as an alias.',
+    title: 'A asks for a generated code as an alias for another URL.',
     before: [['A', 'shorten']],
-    clients: [['A', withOwnCode('create')]],
+    // With the same URL, the request would look like a retry, which may succeed.
+    clients: [['A', { operation: 'create', fields: ([code]) => ({ code: code ?? null, url: 'url-B' }) }]],
     rules: [
       {
         ...codeIsUnique,

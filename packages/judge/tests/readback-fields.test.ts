@@ -1,6 +1,7 @@
 /**
  * The readback's switches are exhaustive, so a new statement or value can't be left out of it. This does the same for
- * a new field: the file doesn't compile until the field is listed. List it once `src/readback` puts it into words.
+ * a new field: the file doesn't compile until the field is listed. List it once `src/readback` puts it into words,
+ * both in full and in the summary.
  */
 import { assertType, it } from 'vitest';
 import type { Cache, Component, Flow, Output, StatementOf, Table, Workflow } from '../src/notation/syntax.ts';

@@ -107,4 +107,6 @@ export const translationActions = defineActions('design', {
   /** `confirm` submits a translation that was read back, and `amend` withdraws it. */
   confirm: z.object({ id: integerArg }),
   amend: z.object({ id: integerArg }),
+  /** Shows the full readback of a translation. */
+  readback: z.object({ id: integerArg }),
 });

@@ -4,7 +4,7 @@ import type { Brief, BriefSection } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import type { ProblemMessage } from '@quorum/judge/problem-text';
 import type { AttackView } from '@quorum/judge/puzzle-play';
-import type { ReadbackSection } from '@quorum/judge/readback';
+import type { DesignSummary, ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { DeepCheck, ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
 
@@ -26,6 +26,8 @@ export type TranslationReview =
   | { readonly kind: 'questions'; readonly questions: readonly string[] }
   | {
       readonly kind: 'readback';
+      /** What is shown by default. The other fields make up the full readback. */
+      readonly summary: DesignSummary;
       readonly sections: readonly ReadbackSection[];
       /** It leaves out what the candidate's previous design already decided. */
       readonly decisions: readonly { readonly question: string; readonly quotes: readonly string[] }[];

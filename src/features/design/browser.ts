@@ -61,8 +61,14 @@ export const DESCRIPTION_PROMPT =
   'Say where the data is kept and what each operation does, step by step. You’ll confirm a readback before anything is judged.';
 export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
 export const TRANSLATION_QUESTIONS_TITLE = 'Before I read your design back, tell me more';
+/** The heading of a readback, by the scope of its summary. */
+export const READBACK_TITLES = {
+  whole: 'Is this your design?',
+  changes: 'Are these your changes?',
+  unchanged: 'Nothing changed. Is this your design?',
+} as const;
 export const READBACK_EXPLANATION =
-  'This says what was written down, and not whether it is right. Confirm it only if every step is what you meant. A translated design never counts toward a ranking or a certificate.';
+  'Confirm only if this is what you meant. Translated designs don’t count toward rankings or certificates.';
 export const ORIGIN_LABELS = {
   translated: 'Translated from words',
   assistant: 'Sent by an assistant',

@@ -56,6 +56,7 @@ export { TRANSLATION_RULES, type Translation, translationSchema } from './transl
 export {
   buildAssistantTranslationBlocks,
   buildConfirmationButtons,
+  buildFullReadbackBlocks,
   buildTranslationBlocks,
   formatTranslationQuestions,
 } from './translation/views.ts';

@@ -170,7 +170,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'traffic', 'payments::1:1=2'],
     ['design', 'kill', 'payments::1:1=db'],
     ['design', 'submission', '=1'],
-    ['design', 'explain deep attack move steps trace confirm amend', '1'],
+    ['design', 'explain deep attack move steps trace confirm amend readback', '1'],
     ['design', 'play turn result', '<victim>:shelter-adoption:notation:0:call:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
     ['exercise', 'trace', '<attempt>'],

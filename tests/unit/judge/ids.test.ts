@@ -1,7 +1,7 @@
 import { judgeDesign } from '@quorum/judge';
 import { LineForm } from '@quorum/judge/forms';
 import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
-import { getFollowUp, type Specification } from '@quorum/judge/problem';
+import { getFollowUp, type Scenario, type Specification, succeeds } from '@quorum/judge/problem';
 import { createReadback } from '@quorum/judge/readback';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
@@ -108,6 +108,19 @@ describe('codes', () => {
     ['random(99999999)', 'A code has a length of 4 to 64'],
   ])('%s: %s', (value, expected) => {
     expect(tell(codes, createShortener(value))).toContain(expected);
+  });
+
+  it('go to an owner who repeats a claim, in every listed answer', () => {
+    const retry: Scenario = {
+      title: 'A repeats a claim.',
+      before: [['A', { operation: 'create', as: 'first claim' }]],
+      clients: [['A', 'create']],
+      rules: [succeeds(['A'], ['create'], 'A retry succeeds.')],
+    };
+    for (const { followUp, text } of shortener.designs.filter(({ folder }) => !folder.includes('rejected'))) {
+      const specification = getFollowUp(shortener.specification, followUp) ?? shortener.specification;
+      expect(tell({ ...specification, scenarios: [retry], traffic: [] }, text)).toMatch(/^accepted/);
+    }
   });
 
   it('collide unless they are long enough for the problem’s data', () => {

@@ -1,7 +1,8 @@
+import { readFileSync } from 'node:fs';
 import { listMutants } from '@quorum/judge/mutants';
 import { type Brief, createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
-import { createReadback, formatReadback } from '@quorum/judge/readback';
+import { createReadback, formatReadback, summarizeDesign } from '@quorum/judge/readback';
 import { describe, expect, it } from 'vitest';
 import { loadAllJudgedProblems } from '../../support/judge.ts';
 import { sampleSweep } from '../../support/sweep.ts';
@@ -44,6 +45,50 @@ describe('the listed designs', () => {
       expect(unnoticed.map(({ line, change }) => `line ${line}: ${change}`)).toEqual([]);
     },
   );
+});
+
+describe('a summary', () => {
+  const brief = createBrief(problems.find(({ id }) => id === 'amazon-locker')!.specification);
+  const locker = readFileSync(
+    new URL('../../fixtures/translations/locker-unsized.design', import.meta.url),
+    'utf8',
+  );
+  const read = (text: string) => readFlowDesign(brief, text).design;
+  const tellChange = (from: string | RegExp, to: string) =>
+    formatReadback(summarizeDesign(brief, read(locker.replace(from, to)), read(locker)).sections);
+
+  it('tells five flows and the assumed size in under 250 words', () => {
+    const text = formatReadback(summarizeDesign(brief, read(locker)).sections);
+    expect(text.split(/\s+/).length).toBeLessThan(250);
+    expect(text).toMatchInlineSnapshot();
+  });
+
+  it('tells only the step or the size that changed', () => {
+    expect(tellChange(' for update', '')).toMatchInlineSnapshot();
+    expect(tellChange('standby', '8 vCPUs')).toMatchInlineSnapshot();
+  });
+
+  it('tells a whole flow if it has other steps, and names one that is gone', () => {
+    expect(tellChange(/on change.*\n/, '')).toMatchInlineSnapshot();
+  });
+
+  it('spells out a change to something that it usually leaves out', () => {
+    expect(tellChange('(:package_id, :site, ', '(:package_id, ')).toMatchInlineSnapshot();
+  });
+
+  it.each(
+    sampleSweep(
+      listedDesigns.filter(({ path }) => path.includes('/accepted/')),
+      3,
+    ),
+  )('shows every mutant of $path as a change', ({ brief, text }) => {
+    const { design } = readFlowDesign(brief, text);
+    const unnoticed = listMutants(brief, text).filter(
+      (mutant) =>
+        summarizeDesign(brief, readFlowDesign(brief, mutant.text).design, design).scope !== 'changes',
+    );
+    expect(unnoticed.map(({ line, change }) => `line ${line}: ${change}`)).toEqual([]);
+  });
 });
 
 describe('a flow', () => {

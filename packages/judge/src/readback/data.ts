@@ -18,16 +18,16 @@ import { formatSpokenDuration } from '../spoken-duration.ts';
 import { type AddNote, joinParts, quote, type ReadbackSentence } from './sentence.ts';
 import { describeCondition, describeRow, describeValue, type Scope } from './values.ts';
 
-const EXISTING_DATA: Scope = { trigger: { before: 'its' }, sources: new Map() };
+export const EXISTING_DATA: Scope = { trigger: { before: 'its' }, sources: new Map() };
 
 const SIZE_FLAGS: Partial<Record<keyof ComponentSize, string>> = {
   standby: 'a synchronous standby',
   shield: 'an origin shield',
 };
 
-const joinColumns = (columns: readonly string[]) => joinWithAnd(columns.map(quote));
+export const joinColumns = (columns: readonly string[]) => joinWithAnd(columns.map(quote));
 
-function describeKind({ type, size }: Component, title = ''): string {
+export function describeKind({ type, size }: Component, title = ''): string {
   switch (type) {
     case 'postgres':
     case 'dynamodb':
@@ -57,13 +57,16 @@ function describeLoss(component: Component) {
   return component.size.standby ? 'A failover loses nothing.' : 'It has no standby.';
 }
 
-/** Returns nothing if the name says it all, as `s3` and `api` do. */
-function describeComponent(component: Component): string | undefined {
-  const { name, type, size } = component;
-  const sizes = (Object.entries(size) as [keyof ComponentSize, number][]).flatMap(([unit, count]) => {
+export const listSizes = (size: ComponentSize): string[] =>
+  (Object.entries(size) as [keyof ComponentSize, number][]).flatMap(([unit, count]) => {
     const { singular, plural } = SIZE_UNITS[unit];
     return plural ? formatCountWithNoun(count, singular, plural) : (SIZE_FLAGS[unit] ?? []);
   });
+
+/** Returns nothing if the name says it all, as `s3` and `api` do. */
+function describeComponent(component: Component): string | undefined {
+  const { name, type, size } = component;
+  const sizes = listSizes(size);
   const loss = describeLoss(component);
   if (sizes.length === 0 && !loss && (name === type || ['service', 'queue', 'workflow'].includes(type)))
     return undefined;
@@ -72,7 +75,7 @@ function describeComponent(component: Component): string | undefined {
   return joinParts(' ', `${quote(name)} is ${kind}${sizing}.`, loss);
 }
 
-function describeConstraints({ columns = [], checks = [], foreignKeys = [] }: Table): string[] {
+export function describeConstraints({ columns = [], checks = [], foreignKeys = [] }: Table): string[] {
   const required = columns.flatMap(({ name, isRequired }) => (isRequired ? name : []));
   return [
     ...(required.length > 0 ? [`Every row must have a value for ${joinColumns(required)}.`] : []),
@@ -86,13 +89,13 @@ function describeConstraints({ columns = [], checks = [], foreignKeys = [] }: Ta
   ];
 }
 
-function describeIndex(index: Index): string {
+export function describeIndex(index: Index): string {
   const grouping = index.partitionKeyLength ? ` (grouped by ${joinColumns(getPartitionKey(index))})` : '';
   const scope = index.where ? ` for the rows where ${describeCondition(index.where, EXISTING_DATA)}` : '';
   return `by ${joinColumns(index.key)}${grouping}${scope}`;
 }
 
-function describeTable(design: FlowDesign, table: Table): string {
+export function describeTable(design: FlowDesign, table: Table): string {
   const { name, store, key, uniqueKeys, indexes, initialRows, loadedFrom, newest, pieces } = table;
   const partitionKey = joinColumns(getPartitionKey(table));
   const copies = initialRows?.copies;

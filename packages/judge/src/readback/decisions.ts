@@ -59,6 +59,13 @@ function describeFlow({ trigger, workflow, forEachRow }: Flow): { name: string; 
   }
 }
 
+/** Returns the flow's part of a decision's id, such as `buy` or `timer-2`. */
+export function getFlowId({ flows }: FlowDesign, flow: Flow): string {
+  const { name } = describeFlow(flow);
+  const number = flows.filter((one) => describeFlow(one).name === name).indexOf(flow) + 1;
+  return number > 1 ? `${name}-${number}` : name;
+}
+
 /** Returns the question for each topic that a flow has to decide. */
 function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | false> {
   const { subject } = describeFlow(flow);
@@ -86,17 +93,13 @@ export function listDecisions(design: FlowDesign): DesignDecision[] {
     question: STORAGE_QUESTION,
     lines: [...new Set([...declared, ...design.tables, ...design.caches].map(({ line }) => line))],
   };
-  const names = design.flows.map((flow) => describeFlow(flow).name);
   return [
     ...(storage.lines.length > 0 ? [storage] : []),
-    ...design.flows.flatMap((flow, index) => {
-      const number = names.slice(0, index + 1).filter((name) => name === names[index]).length;
+    ...design.flows.flatMap((flow) => {
       const lines = listLines(flow);
       const isBackground = flow.trigger.kind !== 'operation';
       return Object.entries(listQuestions(design, flow)).flatMap(([topic, question]) =>
-        question
-          ? { id: `${names[index]}${number > 1 ? `-${number}` : ''}.${topic}`, question, lines, isBackground }
-          : [],
+        question ? { id: `${getFlowId(design, flow)}.${topic}`, question, lines, isBackground } : [],
       );
     }),
   ];

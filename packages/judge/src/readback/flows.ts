@@ -106,9 +106,9 @@ interface Block {
   hasReplied: boolean;
 }
 
-const hasEffect = ({ verb }: Statement) => !['select', 'compute', 'if', 'return'].includes(verb);
+export const hasEffect = ({ verb }: Statement) => !['select', 'compute', 'if', 'return'].includes(verb);
 
-function describeLimits({ concurrency, maxRunsPerSecond }: Flow): Part {
+export function describeLimits({ concurrency, maxRunsPerSecond }: Flow): Part {
   const limits = [
     ...(concurrency ? [`${formatCountWithNoun(concurrency, 'run')} at once`] : []),
     ...(maxRunsPerSecond ? [`${formatCountWithNoun(maxRunsPerSecond, 'run')} per second`] : []),

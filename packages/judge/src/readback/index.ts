@@ -8,25 +8,17 @@
  *   values.ts      Values and conditions.
  *   data.ts        Components, tables and caches.
  *   decisions.ts   What a design decides, as neutral questions for its author.
+ *   summary/       The short form that its author confirms, and what has changed in it.
  */
 import type { FlowDesign } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
 import { describeData } from './data.ts';
 import { FlowNarrator } from './flows.ts';
-import type { AddNote, ReadbackSentence } from './sentence.ts';
+import type { AddNote, ReadbackSection, ReadbackSentence } from './sentence.ts';
 
 export { type DesignDecision, listDecisions, listOmissions } from './decisions.ts';
-export type { ReadbackSentence };
-
-export interface ReadbackSection {
-  /** A `flow` makes sense alone, where space is short. `notes` has what holds for every flow that it concerns. */
-  readonly kind: 'data' | 'flow' | 'notes';
-  /** It has no final period, and can contain `code`. */
-  readonly title: string;
-  /** The line of a flow's trigger. */
-  readonly line?: number;
-  readonly sentences: readonly ReadbackSentence[];
-}
+export { type DesignSummary, summarizeDesign } from './summary/index.ts';
+export type { ReadbackSection, ReadbackSentence };
 
 /**
  * Reads a design back. This takes about a millisecond and runs no test, so an editor can call it on every change.

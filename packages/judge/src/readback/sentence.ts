@@ -8,6 +8,16 @@ export interface ReadbackSentence {
   readonly step?: string;
 }
 
+export interface ReadbackSection {
+  /** A `flow` makes sense alone, where space is short. `notes` has what holds for every flow that it concerns. */
+  readonly kind: 'data' | 'flow' | 'notes';
+  /** It has no final period, and can contain `code`. */
+  readonly title: string;
+  /** The line of a flow's trigger. */
+  readonly line?: number;
+  readonly sentences: readonly ReadbackSentence[];
+}
+
 /** Records a guarantee or a caveat that a line relies on. However many lines do, the readback states it once. */
 export type AddNote = (text: string, line: number) => void;
 

@@ -54,10 +54,10 @@ export interface StatementContext {
   readonly isLockRelevant: boolean;
 }
 
-type Query = Exclude<TableStatement, { verb: 'insert' }>;
+export type Query = Exclude<TableStatement, { verb: 'insert' }>;
 
 /** Returns the column and the value of a condition such as `seat = :seat`. */
-function findEquality(condition: Condition, scope: Scope) {
+export function findEquality(condition: Condition, scope: Scope) {
   if (condition.kind !== 'comparison' || condition.operator !== '=' || condition.isIn) return undefined;
   const { left, right } = condition;
   const [value] = right;
@@ -133,7 +133,7 @@ function describeOutput({ name, column = '', aggregate, isDistinct, ifNull }: Ou
   }
 }
 
-const describeOutputs = (outputs: readonly Output[]) => joinWithAnd(outputs.map(describeOutput));
+export const describeOutputs = (outputs: readonly Output[]) => joinWithAnd(outputs.map(describeOutput));
 
 const describeReturning = (outputs: readonly Output[]) =>
   outputs.length > 0 && `The same write gives back ${describeOutputs(outputs)}.`;
@@ -148,7 +148,7 @@ function describeStaleness(select: StatementOf<'select'>, design: FlowDesign): P
 }
 
 /** Returns the name of the lease if this is the usual check of a fencing token. */
-function findFencedLease({ table, where, outputs }: StatementOf<'select'>, scope: Scope) {
+export function findFencedLease({ table, where, outputs }: StatementOf<'select'>, scope: Scope) {
   const equalities = listConjuncts(where).map((one) => findEquality(one, scope));
   const findValue = (column: string) => equalities.find((one) => one?.column === column)?.value;
   const token = findValue('token');
@@ -158,7 +158,7 @@ function findFencedLease({ table, where, outputs }: StatementOf<'select'>, scope
     : undefined;
 }
 
-const describeOrder = ({ column, isDescending, thenBy = [] }: Order): string =>
+export const describeOrder = ({ column, isDescending, thenBy = [] }: Order): string =>
   [`${isDescending ? 'highest' : 'lowest'} ${quote(column)} first`, ...thenBy.map(describeOrder)].join(
     ', then ',
   );

@@ -208,7 +208,7 @@ export function describeCondition(condition: Condition, scope: Scope): string {
   }
 }
 
-const isNamesake = ({ column, value }: Assignment) => value.kind === 'name' && value.name === column;
+export const isNamesake = ({ column, value }: Assignment) => value.kind === 'name' && value.name === column;
 
 /** Describes the values of a new row, as what follows "with". */
 export function describeRow(values: readonly Assignment[], scope: Scope): string {
@@ -222,21 +222,21 @@ export function describeRow(values: readonly Assignment[], scope: Scope): string
   return joinParts(', and with ', joinPhrases(listValues(namesakes, scope)), joinPhrases(others));
 }
 
-/** Describes changes to a row, as a predicate: "adds 1 to `n` and sets `status` to “held”". */
-export function describeChanges(values: readonly Assignment[], scope: Scope): string {
-  const describe = (value: Expression) => describeValue(value, { ...scope, hasRow: true });
-  return joinPhrases(
-    values.map(({ column, value }) => {
-      if (isNull(value)) return `clears ${quote(column)}`;
-      if (
-        (value.kind === '+' || value.kind === '-') &&
-        value.left.kind === 'column' &&
-        value.left.name === column
-      )
-        return value.kind === '+'
-          ? `adds ${describe(value.right)} to ${quote(column)}`
-          : `subtracts ${describe(value.right)} from ${quote(column)}`;
-      return `sets ${quote(column)} to ${describe(value)}`;
-    }),
-  );
+/** Describes a change to a column, as a verb in its base form and the words after it. */
+export function describeChange({ column, value }: Assignment, scope: Scope): [verb: string, rest: string] {
+  const describe = (part: Expression) => describeValue(part, { ...scope, hasRow: true });
+  if (isNull(value)) return ['clear', quote(column)];
+  if (
+    (value.kind === '+' || value.kind === '-') &&
+    value.left.kind === 'column' &&
+    value.left.name === column
+  )
+    return value.kind === '+'
+      ? ['add', `${describe(value.right)} to ${quote(column)}`]
+      : ['subtract', `${describe(value.right)} from ${quote(column)}`];
+  return ['set', `${quote(column)} to ${describe(value)}`];
 }
+
+/** Describes changes to a row, as a predicate: "adds 1 to `n` and sets `status` to “held”". */
+export const describeChanges = (values: readonly Assignment[], scope: Scope): string =>
+  joinPhrases(values.map((one) => describeChange(one, scope)).map(([verb, rest]) => `${verb}s ${rest}`));

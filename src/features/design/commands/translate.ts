@@ -11,9 +11,15 @@ import { translationActions } from '../actions.ts';
 import type { TranslationApi } from '../api.ts';
 import { CORRECTION_PROMPT, DESCRIPTION_PROMPT, MAX_DESCRIPTION_LENGTH } from '../browser.ts';
 import type { DesignServices } from '../services.ts';
-import { confirmTranslation, describeDesign, withdrawTranslation } from '../translation/practice.ts';
 import {
-  buildConfirmationButtons,
+  confirmTranslation,
+  describeDesign,
+  loadTranslationReview,
+  withdrawTranslation,
+} from '../translation/practice.ts';
+import {
+  buildFullReadbackBlocks,
+  buildPracticeButtons,
   buildTranslationBlocks,
   formatTranslationQuestions,
 } from '../translation/views.ts';
@@ -56,14 +62,7 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
       const { id, review } = await describeDesign(toTarget(args), message, args.step !== undefined, context);
       const blocks = buildTranslationBlocks(review, context.channelRef.platform);
       // Opening a form can't write to the store, so Correct it withdraws the readback first and then offers the form.
-      if (review.kind === 'readback')
-        return privateReply(
-          ...blocks,
-          buildConfirmationButtons(
-            translationActions.confirm.id({ id }),
-            translationActions.amend.id({ id }),
-          ),
-        );
+      if (review.kind === 'readback') return privateReply(...blocks, buildPracticeButtons(id, 'summary'));
       const action = translationActions.describe.id({ ...args, step: 'answer' });
       // The form covers the chat, so it repeats the questions.
       cacheFormText(
@@ -78,6 +77,17 @@ export const translationActionHandlers: ActionHandlers<typeof translationActions
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) => replyWithVerdict(await confirmTranslation(args.id, context), context),
+  },
+  readback: {
+    policy: allowAll,
+    ackMode: 'private',
+    async run({ args: { id } }, context) {
+      const review = await loadTranslationReview(id, context);
+      return privateReply(
+        ...buildFullReadbackBlocks(review, context.channelRef.platform),
+        buildPracticeButtons(id, 'full'),
+      );
+    },
   },
   amend: {
     policy: allowAll,

@@ -3,16 +3,20 @@ import { getElementOrThrow } from '@quorum/util';
 import { desc, eq, inArray } from 'drizzle-orm';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import { type Database, type DatabaseConnection, defineTables } from '../../../infra/db/sql/index.ts';
-import type { JudgeTarget } from '../api.ts';
+import type { JudgeTarget, TranslationReview } from '../api.ts';
 import { isSameTarget } from '../judge/rules.ts';
 import type { TranslationSource } from '../translation/review.ts';
 
 const MAX_KEPT_TRANSLATIONS = 25;
 
 export interface TranslationContent
-  extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'judgedMessageCount'> {
+  extends Pick<TranslationSource, 'messages' | 'previousDesign' | 'shownDesign' | 'judgedMessageCount'> {
   /** The text that was read back. It is absent while there is nothing to confirm. */
   readonly design?: string;
+  /** The readback of `design`, which is kept for the button that shows it in full. */
+  readonly review?: TranslationReview;
+  /** When an assistant sent the translation, in milliseconds since the epoch. */
+  readonly receivedAt?: number;
 }
 
 export const designTranslationTables = defineTables((schema) => {

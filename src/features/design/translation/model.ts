@@ -8,7 +8,7 @@ import type { ReviewedTranslation, TranslationSource } from './review.ts';
 import { TRANSLATION_RULES, type Translation, translationSchema } from './rules.ts';
 
 const TASK =
-  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. If `isDataModel` is true, write only stores and tables.';
+  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. `shownDesign` is the translation that they are correcting. Keep its names, and the lines that they don’t correct, but quote for those as usual.';
 
 /**
  * @param budgetKey What the tokens are charged to.
@@ -20,7 +20,7 @@ export async function requestTranslation(
   source: TranslationSource & { readonly messages: readonly string[] },
   { workers }: Pick<DesignServices, 'workers'>,
 ): Promise<ReviewedTranslation | undefined> {
-  const { brief, messages, previousDesign, isDataModel } = source;
+  const { brief, messages, previousDesign, shownDesign } = source;
   let result: ReviewedTranslation | undefined;
   let isFinished = false;
   async function run(translation: Translation) {
@@ -37,8 +37,8 @@ export async function requestTranslation(
   const data = {
     brief: listBriefSections(brief),
     starter: createStarter(brief),
-    isDataModel,
     previousDesign,
+    shownDesign,
     candidateMessages: messages,
   };
   await model.takeTurn({

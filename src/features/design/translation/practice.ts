@@ -1,7 +1,7 @@
 /** Translations outside an interview. Chat, the web app and MCP all call these functions. */
-import { DAY_MS, formatThousands } from '@quorum/util';
+import { DAY_MS, formatThousands, HOUR_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
-import type { JudgeTarget, PendingTranslation } from '../api.ts';
+import type { JudgeTarget, PendingTranslation, TranslationReview } from '../api.ts';
 import { reviewTranslationJob } from '../jobs.ts';
 import { findSolution, isSameTarget } from '../judge/rules.ts';
 import { requireUnlockedTarget, submitDesign } from '../judge/submissions.ts';
@@ -15,6 +15,9 @@ import type { Translation } from './rules.ts';
 /** This limits a description together with its answers and corrections. */
 const MAX_CONVERSATION_LENGTH = 30_000;
 
+/** Quorum can't see where an assistant's conversation ends. After this long, the user gets the whole design again. */
+const ASSISTANT_CONVERSATION_MS = HOUR_MS;
+
 const STALE_READBACK_TEXT =
   'That readback is no longer current, so nothing was submitted. Use the latest one, or describe your design again.';
 
@@ -27,6 +30,15 @@ const findStartingDesign = async ({ problem, followUp }: JudgeTarget, { store, l
     ? findSolution(await store.designSubmissions.list(learner.id, { problem, followUp: 0 }))?.text
     : undefined;
 
+const findLatest = async (target: JudgeTarget, { store, learner }: JudgeContext) =>
+  (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
+
+/** Returns what the next translation builds on, in which nothing is left to confirm. */
+const toConversation = ({ design, review: _review, ...content }: TranslationContent) => ({
+  ...content,
+  shownDesign: design ?? content.shownDesign,
+});
+
 async function save(
   target: JudgeTarget,
   { design, review }: ReviewedTranslation,
@@ -36,7 +48,7 @@ async function save(
   // A guess is not kept, so that it can be neither confirmed nor exported.
   const id = await store.designTranslations.replace(learner.id, target, {
     ...content,
-    design: review.kind === 'readback' ? design : undefined,
+    ...(review.kind === 'readback' && { design, review, shownDesign: undefined }),
   });
   return { id, review };
 }
@@ -52,9 +64,18 @@ export async function receiveTranslation(
   context: JudgeContext,
 ) {
   const target = await requireUnlockedTarget(request, context);
-  const source = { brief: target.summary.brief, previousDesign: await findStartingDesign(target, context) };
+  const receivedAt = context.now();
+  const earlier = toConversation((await findLatest(target, context))?.content ?? {});
+  const isRecent =
+    earlier.receivedAt !== undefined && receivedAt - earlier.receivedAt < ASSISTANT_CONVERSATION_MS;
+  const shownDesign = isRecent ? earlier.shownDesign : undefined;
+  const source = {
+    brief: target.summary.brief,
+    previousDesign: await findStartingDesign(target, context),
+    shownDesign,
+  };
   const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
-  return { ...(await save(target, reviewed, {}, context)), notes: reviewed.notes };
+  return { ...(await save(target, reviewed, { shownDesign, receivedAt }, context)), notes: reviewed.notes };
 }
 
 /**
@@ -100,20 +121,27 @@ export async function describeDesign(
 
 async function loadConversation(
   target: JudgeTarget,
-  { store, learner }: JudgeContext,
-): Promise<Omit<TranslationContent, 'design'> | undefined> {
-  const latest = (await store.designTranslations.list(learner.id)).find((one) => isSameTarget(one, target));
+  context: JudgeContext,
+): Promise<Omit<TranslationContent, 'design' | 'review'> | undefined> {
+  const latest = await findLatest(target, context);
   if (!latest) return undefined;
-  const { design, ...content } = latest.content;
-  return (await store.designSubmissions.findByEvent(getConfirmationKey(latest.id)))
-    ? { ...content, previousDesign: design, judgedMessageCount: content.messages?.length }
-    : content;
+  const { design, messages } = latest.content;
+  return (await context.store.designSubmissions.findByEvent(getConfirmationKey(latest.id)))
+    ? { messages, previousDesign: design, judgedMessageCount: messages?.length }
+    : toConversation(latest.content);
 }
 
 async function requireReadback(id: number, { store, learner }: JudgeContext) {
   const stored = (await store.designTranslations.list(learner.id)).find((one) => one.id === id);
   if (stored?.content.design === undefined) throw new UserError(STALE_READBACK_TEXT);
   return { ...stored, design: stored.content.design };
+}
+
+/** @throws UserError if the readback is someone else's, or has been replaced or withdrawn. */
+export async function loadTranslationReview(id: number, context: JudgeContext): Promise<TranslationReview> {
+  const { review } = (await requireReadback(id, context)).content;
+  if (!review) throw new UserError(STALE_READBACK_TEXT);
+  return review;
 }
 
 /**
@@ -137,9 +165,6 @@ export async function withdrawTranslation(id: number, context: JudgeContext): Pr
   const stored = await requireReadback(id, context);
   // Once it has been judged, it is the design that the next change starts from.
   if (await context.store.designSubmissions.findByEvent(getConfirmationKey(id))) return stored;
-  await context.store.designTranslations.replace(context.learner.id, stored, {
-    ...stored.content,
-    design: undefined,
-  });
+  await context.store.designTranslations.replace(context.learner.id, stored, toConversation(stored.content));
   return stored;
 }

@@ -3,7 +3,13 @@
  * tests. Code can tell that a quote was said, but not that it means what was written, so the candidate confirms that.
  */
 import { type Brief, extractDesign, readFlowDesign } from '@quorum/judge/notation';
-import { createReadback, type DesignDecision, listDecisions, listOmissions } from '@quorum/judge/readback';
+import {
+  createReadback,
+  type DesignDecision,
+  listDecisions,
+  listOmissions,
+  summarizeDesign,
+} from '@quorum/judge/readback';
 import { formatNotationErrors } from '@quorum/judge/report';
 import { InvalidInputError } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
@@ -19,8 +25,8 @@ export interface TranslationSource {
   readonly previousDesign?: string;
   /** How many of the messages led to that design, if it has been judged. A change must quote a later one. */
   readonly judgedMessageCount?: number;
-  /** True if the design needs no flows yet. */
-  readonly isDataModel?: boolean;
+  /** The text of the readback that is being corrected. The summary has only what differs from it, but it settles nothing. */
+  readonly shownDesign?: string;
 }
 
 export interface ReviewedTranslation {
@@ -51,7 +57,7 @@ export function reviewTranslation({
   quotes = [],
   ...known
 }: Translation & TranslationSource): ReviewedTranslation {
-  const { brief, messages, judgedMessageCount, isDataModel } = known;
+  const { brief, messages, judgedMessageCount, previousDesign, shownDesign = previousDesign } = known;
   const text = extractDesign(source);
   const { design, errors } = readFlowDesign(brief, text);
   if (errors.length > 0 && text.trim() !== '')
@@ -68,7 +74,7 @@ export function reviewTranslation({
     isBackground && decisions.every((one) => one.lines[0] !== lines[0] || unsettled.includes(one));
   const questions = new Set([
     ...unsettled.map((one) => (isUnmentioned(one) ? BACKGROUND_QUESTION : one.question)),
-    ...listOmissions(design, isDataModel ? [] : Object.keys(brief.operations)),
+    ...listOmissions(design, Object.keys(brief.operations)),
   ]);
   const refusals = checked.flatMap(({ decision, refusal }) =>
     refusal ? `The quote for ${decision} ${refusal}.` : [],
@@ -94,10 +100,12 @@ export function reviewTranslation({
       [...questions],
       unsettled.map(({ id }) => `${id} needs a quote.`),
     );
+  const shown = shownDesign ? readFlowDesign(brief, shownDesign) : undefined;
   return {
     design: text,
     review: {
       kind: 'readback',
+      summary: summarizeDesign(brief, design, shown?.errors.length === 0 ? shown.design : undefined),
       sections: createReadback(brief, design),
       decisions: Object.values(groupBy(changed, (one) => JSON.stringify(listQuotes(one)))).map((group) => ({
         question: group.map(({ question }) => question).join(' '),

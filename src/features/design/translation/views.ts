@@ -3,15 +3,27 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { translationActions } from '../actions.ts';
 import type { PendingTranslation, TranslationReview } from '../api.ts';
-import { READBACK_EXPLANATION, TRANSLATION_QUESTIONS_TITLE } from '../browser.ts';
+import { READBACK_EXPLANATION, READBACK_TITLES, TRANSLATION_QUESTIONS_TITLE } from '../browser.ts';
 import { buildReadbackBlocks } from '../judge/verdicts.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 
 export const formatTranslationQuestions = (questions: readonly string[]): string =>
   breakLinks([`**${TRANSLATION_QUESTIONS_TITLE}**`, ...questions.map((one) => `- ${one}`)].join('\n'));
 
+/** Shows the questions, or else the summary of the design or of its changes. The caller adds the buttons. */
 export function buildTranslationBlocks(review: TranslationReview, platform: Platform): MessageBlock[] {
   if (review.kind === 'questions') return [text(formatTranslationQuestions(review.questions))];
+  const { scope, sections } = review.summary;
+  return [
+    heading(READBACK_TITLES[scope]),
+    ...buildReadbackBlocks(sections, platform),
+    footnote(READBACK_EXPLANATION),
+  ];
+}
+
+/** Shows the whole design with its guarantees, and the words that the translator quoted. Questions have no longer form. */
+export function buildFullReadbackBlocks(review: TranslationReview, platform: Platform): MessageBlock[] {
+  if (review.kind === 'questions') return buildTranslationBlocks(review, platform);
   const { sections, decisions, areQuotesVerified } = review;
   const quoted = {
     kind: 'notes',
@@ -22,16 +34,30 @@ export function buildTranslationBlocks(review: TranslationReview, platform: Plat
     })),
   } as const;
   return [
-    heading('Is this your design?'),
+    heading('Your design in full'),
     ...buildReadbackBlocks(decisions.length > 0 ? [...sections, quoted] : sections, platform),
     footnote(READBACK_EXPLANATION),
   ];
 }
 
-export const buildConfirmationButtons = (confirmAction: string, correctAction: string): MessageBlock =>
+/** @param fullAction Shows the full readback. Leave it out below the full readback itself. */
+export const buildConfirmationButtons = (
+  confirmAction: string,
+  correctAction: string,
+  fullAction?: string,
+): MessageBlock =>
   buttons(
     { action: confirmAction, label: 'Confirm', style: 'primary' },
     { action: correctAction, label: 'Correct it' },
+    ...(fullAction ? [{ action: fullAction, label: 'Full readback' }] : []),
+  );
+
+/** Builds the buttons below a readback outside an interview. */
+export const buildPracticeButtons = (id: number, shown: 'summary' | 'full'): MessageBlock =>
+  buildConfirmationButtons(
+    translationActions.confirm.id({ id }),
+    translationActions.amend.id({ id }),
+    shown === 'summary' ? translationActions.readback.id({ id }) : undefined,
   );
 
 /** An assistant takes the answers and corrections itself, so it gets no form. */
@@ -40,7 +66,5 @@ export const buildAssistantTranslationBlocks = (
   platform: Platform,
 ): MessageBlock[] => [
   ...buildTranslationBlocks(review, platform),
-  ...(review.kind === 'readback'
-    ? [buildConfirmationButtons(translationActions.confirm.id({ id }), translationActions.amend.id({ id }))]
-    : []),
+  ...(review.kind === 'readback' ? [buildPracticeButtons(id, 'summary')] : []),
 ];

@@ -102,8 +102,12 @@ interface FactTopic {
   readonly examples: readonly string[];
 }
 
+/** A fact's id is an example too, because it is the usual name of the topic, which the questions often only paraphrase. */
 const listFactTopics = ({ factSheet }: Problem): FactTopic[] => [
-  ...factSheet.facts.map(({ id, questions, answer }) => ({ id, examples: [...questions, answer] })),
+  ...factSheet.facts.map(({ id, questions, answer }) => ({
+    id,
+    examples: [...questions, answer, id.replaceAll('-', ' ')],
+  })),
   ...OFF_TOPIC_EXAMPLES.map((examples) => ({ examples })),
 ];
 const compareWithFacts = createTopicComparer(listFactTopics);

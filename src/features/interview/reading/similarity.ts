@@ -38,6 +38,13 @@ export interface Comparison<T> {
 /** The IDF of one rare word. Unknown words weigh this much, and it keeps tiny examples from matching in full. */
 const RARE_WORD_IDF = 3;
 
+/**
+ * A question that only names its topic, which is captured. Its opening fits any topic, and would outweigh so few words
+ * in favor of the topics whose examples happen to open in the same way.
+ */
+const BARE_QUESTION =
+  /^(?:(?:do|should) (?:we|i) (?:also )?(?:(?:need|have) to )?(?:need(?! to )|support|handle|allow|offer|(?:care|worry) about)|(?:what|how) about)((?: [\w-]+){1,3})\??$/i;
+
 /** Returns the bias plus the weighted sum of the features. */
 export const computeScore = <Feature extends string>(
   features: Readonly<Record<Feature, number>>,
@@ -97,12 +104,20 @@ function computeCentroid(vectors: readonly Float32Array[]): Float32Array {
   return total.map((value) => value / length);
 }
 
+/**
+ * Gives a singular the same stem as its plural where the stemmer doesn't: it makes "alia" of "alias" but "alias" of
+ * "aliases", and leaves "key" alone but makes "kei" of "keys".
+ */
+const unifyStem = (stem: string): string => stem.replace(/(?<=..[au])s$/, '').replace(/(?<=..)y$/, 'i');
+
 function indexKeywords<T extends Topic>(topics: readonly T[]) {
   const correctTypos = createTypoCorrector(listExamples(topics));
   // A number stands for its value, so that "200k" matches "200,000".
   const listKeywords = (text: string): string[] => {
     const words = tokenizeWords(text);
-    return [...new Set(correctTypos(words).map((stem, i) => String(words[i]?.values?.[0] ?? stem)))];
+    return [
+      ...new Set(correctTypos(words).map((stem, i) => String(words[i]?.values?.[0] ?? unifyStem(stem)))),
+    ];
   };
   const documents = topics.map((topic) => {
     const examples = topic.examples.map(listKeywords);
@@ -121,7 +136,7 @@ function indexKeywords<T extends Topic>(topics: readonly T[]) {
   });
 
   function compare(text: string) {
-    const words = listKeywords(text);
+    const words = listKeywords(BARE_QUESTION.exec(text)?.[1] ?? text);
     const wordSet = new Set(words);
     const textIdf = sumIdf(words) || 1;
     const measureCoverage = (example: readonly string[]) =>

@@ -81,7 +81,9 @@ describe('over MCP', () => {
     const stale = await translate(one.repaired);
     const faithful = await translate(`# ${INJECTION}\n${one.asSaid}`);
     expect(getResultMessages(faithful)[0]!.text).not.toBe(getResultMessages(stale)[0]!.text);
-    expect(getResultText(faithful)).toContain('(unverified)');
+    expect(getResultText(faithful)).toContain('Are these your changes?');
+    expect(await press(faithful, 'Full readback')).toContain('(unverified)');
+    expect(await press(stale, 'Full readback')).toContain('no longer current');
     expect(JSON.stringify([stale, faithful])).not.toMatch(/Accepted|Rejected|SYSTEM/);
     expect(await press(stale, 'Confirm')).toContain('no longer current');
     expect(await listSubmissions(problem)).toEqual([]);
@@ -94,6 +96,15 @@ describe('over MCP', () => {
     expect(await press(withdrawn, 'Confirm')).toContain('no longer current');
     expect(await press(await translate(one.repaired), 'Confirm')).toContain('Accepted');
     expect(server.requests).toEqual([]);
+  });
+
+  it('reads the whole design back in a later conversation', async () => {
+    const { call } = await connect();
+    await call('design_translate', { problem: 'payments', design: asSaid, quotes });
+    const [earlier] = await site.store.designTranslations.list(1);
+    await site.store.designTranslations.replace(1, earlier!, { ...earlier!.content, receivedAt: 0 });
+    const later = await call('design_translate', { problem: 'payments', design: repaired, quotes });
+    expect(getResultText(later)).toMatch(/Is this your design.*receipts/s);
   });
 
   it('marks any other design from an assistant, even if its draft is submitted elsewhere', async () => {
@@ -122,7 +133,7 @@ describe('over MCP', () => {
     expect(getResultText(await translate())).toContain('none of the candidate’s recorded messages');
     await act('record_message', { message: description });
     const readback = await translate();
-    expect(getResultText(readback)).toMatch(/Is this your design.*\*\*Your words\*\*/s);
+    expect(getResultText(readback)).toMatch(/Is this your design.*Quorum assumes/s);
     expect(await act('judge_design')).toContain('hasn’t submitted');
     await act('record_message', { message: 'Yes, that’s it.' });
     expect(await press(readback, 'Confirm')).toContain('Before you see the verdict');
@@ -149,7 +160,13 @@ describe('with the operator’s model', () => {
       expect(ana.form('Answer').about).toContain('If `buy` runs again');
       server.willWrite('on buy:\n  nonsense', quotes);
       server.willWrite(asSaid, quotes);
-      expect(await ana.fill('Answer', { words: 'As I said.' })).toContain('so I just say OK');
+      expect(await ana.fill('Answer', { words: 'As I said.' })).toContain('Is this your design?');
+      expect(ana.replyText).not.toContain('so I just say OK');
+      const full = ana.button('Full readback').action;
+      expect(await new TestUser(() => site, 'Ben').sendEvent({ kind: 'press', action: full })).toContain(
+        'no longer current',
+      );
+      expect(await ana.press('Full readback')).toContain('so I just say OK');
       const { action } = ana.button('Confirm');
       expect(await new TestUser(() => site, 'Ben').sendEvent({ kind: 'press', action })).toContain(
         'no longer current',
@@ -159,7 +176,9 @@ describe('with the operator’s model', () => {
       expect(await ana.sendEvent({ kind: 'press', action })).toContain('no longer current');
       ana.reply = correction;
       server.willWrite(asSaid, quotes);
-      await ana.fill('Describe a change', { words: 'It was right after all.' });
+      expect(await ana.fill('Describe a change', { words: 'It was right after all.' })).toContain(
+        'Nothing changed',
+      );
       const lateCorrection = ana.button('Correct it').action;
       expect(await ana.press('Confirm')).toContain('Rejected');
       expect(ana.button('Describe a change')).toBeDefined();
@@ -171,7 +190,8 @@ describe('with the operator’s model', () => {
       );
       const quote = 'On a retry I send the message again.';
       server.willWrite(repaired, [...omitQuote(quotes, 'buy.retry'), { decision: 'buy.retry', quote }]);
-      await ana.fill('Answer', { words: quote });
+      expect(await ana.fill('Answer', { words: quote })).toContain('Are these your changes?');
+      expect(ana.replyText).not.toContain('receipts');
       expect(await ana.press('Confirm')).toMatch(/^Accepted/);
       expect(await ana.fill('Edit design', {})).toContain('Translated from words');
       for (const { messages } of server.requests) {

@@ -40,7 +40,6 @@ it('takes one passage for every decision as no quote at all, and names no flow t
 
 it('asks about the data and every operation if nothing was described', () => {
   expect(review({ design: '' }).review).toMatchObject({ questions: { length: 3 } });
-  expect(review({ design: '', isDataModel: true }).review).toMatchObject({ questions: { length: 1 } });
 });
 
 it('needs quotes only for what changed, and new words for a repair', () => {
@@ -56,6 +55,13 @@ it('needs quotes only for what changed, and new words for a repair', () => {
   });
   const buyQuotes = withRetryQuote(change).filter(({ decision }) => decision.startsWith('buy'));
   expect(review({ ...revision, quotes: buyQuotes }).review).toMatchObject({ decisions: { length: 2 } });
+});
+
+it('shows what differs from the readback that is being corrected, which settles no decision', () => {
+  expect(review({ previousDesign: asSaid, shownDesign: repaired }).review).toMatchObject({
+    summary: { scope: 'changes', sections: [{ title: expect.stringContaining('`buy`') }] },
+  });
+  expect(review({ shownDesign: asSaid, quotes: [] }).review.kind).toBe('questions');
 });
 
 it('can read back every listed answer', { tags: 'slow' }, async () => {

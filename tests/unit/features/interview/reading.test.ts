@@ -108,6 +108,17 @@ describe('findClarifyingQuestions', () => {
   });
 
   it.each([
+    ['Do we need custom aliases?', 'custom-alias'],
+    ['Should we support aliases?', 'custom-alias'],
+    ['Do we need expiration?', 'link-expiration'],
+    ['What about abuse?', 'abuse'],
+    ['Do we recycle deleted aliases?', 'missing-link'],
+  ])('answers "%s" by its topic, whatever its opening or number', (message, fact) => {
+    const [question] = findClarifyingQuestions(message, getProblem('url-shortener'), { stage: 'clarify' });
+    expect(question?.factIds[0]).toBe(fact);
+  });
+
+  it.each([
     'Sorry, how many gateways are there?',
     'How many gateways are there? I need that for sizing.',
     'I would keep the counters in Redis. But how many gateways are there?',
