@@ -2,17 +2,9 @@
 
 import { requireDefined } from '@quorum/util';
 import type { Button, Reply } from '../../src/chat/index.ts';
-import {
-  getProblemCatalog,
-  INTERVIEW_STAGE_IDS,
-  type InterviewStageId,
-  type Problem,
-} from '../../src/content/problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../src/content/problems/index.ts';
 import { type ListedDesign, loadJudgedProblem } from '../../src/content/problems/judged.ts';
-import { OPTION_LETTERS } from '../../src/content/questions/index.ts';
-import { getChoiceQuestion } from '../../src/features/interview/conversation/questions.ts';
-import type { InterviewState } from '../../src/features/interview/interview.ts';
-import { listExpectedPoints } from '../../src/features/interview/stages.ts';
+import { getTopic } from '../../src/features/interview/agenda.ts';
 import type { FakePlatform } from './daily.ts';
 import { TestUser } from './test-app.ts';
 
@@ -28,21 +20,12 @@ export async function getListedDesign(problemId: string, folder: ListedDesign['f
 /** Returns a requirement that a candidate should ask about, with a question that asks for it and the answer. */
 export function getRequirement(problemId: string, index = 0) {
   const problem = getProblem(problemId);
-  const point = listExpectedPoints(problem, 'clarify', problem.level)[index]!;
+  const point = getTopic(problem, 'clarify').points[index]!;
   const { id, questions, answer } = problem.factSheet.facts.find((fact) => fact.id === point.facts[0])!;
   return { point, factId: id, question: questions.find((one) => one.endsWith('?'))!, answer };
 }
 
-/** Returns the letter of a right or a wrong option of the open multiple-choice question. */
-export function findOptionLetter(interview: InterviewState, isCorrect: boolean): string {
-  const question = requireDefined(
-    getChoiceQuestion(interview, getProblem(interview.problem)),
-    'an open check',
-  );
-  return OPTION_LETTERS.charAt(question.options.findIndex((option) => option.isCorrect === isCorrect));
-}
-
-/** An answer that is long enough to be followed by a check, but makes no rubric point. */
+/** An answer that is long enough to be followed by the pushback, but makes no rubric point. */
 export const VAGUE_ANSWER = 'Well, I suppose that I would go about it in the most ordinary way imaginable.';
 
 /** Starts an interview and opens its thread, as a platform with threads would. */
@@ -90,16 +73,8 @@ export const writeInThread = (user: TestUser, text: string): Promise<string> =>
 export const loadOwnInterview = async (user: TestUser) =>
   (await user.site().store.interviews.listByLearner((await user.learner()).id, 1))[0]!;
 
-/** Presses Next section until the stage begins, and returns the reply that opens it. */
-export async function skipToStage(user: TestUser, stage: InterviewStageId): Promise<string> {
-  const { state } = await loadOwnInterview(user);
-  for (let i = INTERVIEW_STAGE_IDS.indexOf(state.stage); i < INTERVIEW_STAGE_IDS.indexOf(stage); i++)
-    await user.press('Next section');
-  return user.replyText;
-}
-
-/** Answers the predictions about a design that was submitted, and returns the reply with its verdict. */
-export async function finishPredictions(user: TestUser): Promise<string> {
-  while ((await loadOwnInterview(user)).state.isVerdictHeld) await user.press('Not sure');
+/** Presses Move on until a topic such as `design` is open, and returns the reply that opens it. */
+export async function skipToTopic(user: TestUser, topic: string): Promise<string> {
+  while ((await loadOwnInterview(user)).state.topic !== topic) await user.press('Move on');
   return user.replyText;
 }

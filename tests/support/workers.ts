@@ -13,8 +13,7 @@ import {
 import { designTextJobHandlers } from '../../src/features/design/text-handlers.ts';
 import { examBudgetJob, examImageJob, examJudgeJob } from '../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../src/features/exam/text-handlers.ts';
-import { probeDesignJob } from '../../src/features/interview/design/jobs.ts';
-import { scorecardRenderJob } from '../../src/features/interview/jobs.ts';
+import { probeDesignJob, votesRenderJob } from '../../src/features/interview/jobs.ts';
 import { interviewTextJobHandlers } from '../../src/features/interview/text-handlers.ts';
 import { puzzleJobHandlers } from '../../src/features/puzzles/worker.ts';
 import { roundImageJob, roundPuzzleJob } from '../../src/features/rounds/jobs.ts';
@@ -153,7 +152,7 @@ export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): 
     .stub(extendRunJob, (config) => extendRunPastReaction(scenarios.get(config.scenario), config) ?? config)
     .stub(roundPuzzleJob, (request) => generateRoundPuzzle(request, scenarios))
     .stub(roundImageJob, (scene) => ({ picture, alt: buildRoundImageView(scene, scenarios, {}).alt }))
-    .stub(scorecardRenderJob, () => picture)
+    .stub(votesRenderJob, () => picture)
     .stub(examImageJob, () => picture)
     .stub(timelineViewRenderJob, () => picture)
     .stub(sequenceRenderJob, () => picture)

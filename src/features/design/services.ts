@@ -31,7 +31,6 @@ interface DesignStore extends TransactionalStore {
   /** Interviews, exams and weeks build on this feature, so these describe the few queries that are needed from them. */
   readonly interviews: {
     findActive(learner: number): Promise<{ readonly state: { readonly problem: string } } | undefined>;
-    isInScoredInterview(learner: number): Promise<boolean>;
   };
   readonly weekEntries: { hasJoinedWeekOf(problem: string, learner: number): Promise<boolean> };
   readonly exams: { isTakingExam(learner: number, now: number): Promise<boolean> };

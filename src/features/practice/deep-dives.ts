@@ -35,12 +35,12 @@ interface DeepDiveResult extends DeepDiveAssessment {
 /** A card's id is `dive/<problem>/<deep dive>`. A session adds `#<level>`, which decides the points that are expected. */
 export const isDeepDiveId = (id: string): boolean => id.startsWith('dive/');
 
-const listExpectedPoints = ({ points }: AgendaQuestion, level: InterviewLevel) =>
+const listExpectedPoints = ({ points }: Pick<AgendaQuestion, 'points'>, level: InterviewLevel) =>
   points.filter((point) => point.level <= level);
 
 /** Whether the candidate made all of the `must` points and at least half of all the points at or below their level. */
 export const isDeepDiveRecalled = (
-  question: AgendaQuestion,
+  question: Pick<AgendaQuestion, 'points'>,
   level: InterviewLevel,
   madePointIds: readonly string[],
 ): boolean => hasMadeEnoughPoints(listExpectedPoints(question, level), ({ id }) => madePointIds.includes(id));

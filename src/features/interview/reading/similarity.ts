@@ -8,7 +8,6 @@ import { sum } from 'es-toolkit/math';
 import type { Problem } from '../../../content/problems/index.ts';
 import { createTypoCorrector, tokenizeWords } from '../../../content/questions/index.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../../infra/embeddings/index.ts';
-import type { MatchingMethod } from '../interview.ts';
 
 /** How much one text resembles one topic. */
 interface Similarity {
@@ -30,7 +29,7 @@ export interface Topic {
 
 export interface Comparison<T> {
   /** It is `keywords` if the embedding model is missing, busy or broken. */
-  readonly method: MatchingMethod;
+  readonly method: 'embeddings' | 'keywords';
   /** Compares one of the texts with every topic, in the order of the topics. */
   compare(text: string): (Similarity & { readonly topic: T })[];
 }
