@@ -105,7 +105,7 @@ function offerMockInterview(subject: string, { channelRef }: CourseContext): Rep
     ? `I can interview you on **${problem.title}**.`
     : `${admitNoMatch(subject, 'a problem')}I can pick a system design problem and interview you, or you can choose one from \`/mock problems\`.`;
   return offer(
-    `${introduction} You’ll get a scorecard at the end.`,
+    `${introduction} You’ll get a debrief at the end.`,
     createStartInterviewButton(mock.solo.id({ problemId: problem?.id }), 'Start now', channelRef),
     { action: mock.pair.id(), label: 'Find a partner' },
   );
