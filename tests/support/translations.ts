@@ -78,8 +78,7 @@ export async function startStrictModelServer() {
     if (!data) return 400;
     if (data.tools[0]?.function.name === 'write_design') return translations.shift() ?? 500;
     if (data.messages.at(-1)?.role === 'tool') return 'I see.';
-    const calls = translations.length > 0 ? ['translate_design'] : ['move_on', 'draw_check'];
-    return Object.fromEntries(calls.map((name) => [name, {}]));
+    return { [translations.length > 0 ? 'translate_design' : 'next_question']: {} };
   });
   const willWrite = (design: string, quotes: readonly object[]) =>
     void translations.push({ write_design: { design, quotes } });

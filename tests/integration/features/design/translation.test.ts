@@ -1,4 +1,6 @@
 /** Designs that are described in words. The judge and the clients are real, and the translators are scripted. */
+
+import { readFileSync } from 'node:fs';
 import type { CallToolResult } from '@modelcontextprotocol/client';
 import { type Brief, createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
@@ -9,25 +11,18 @@ import type { PendingTranslation } from '../../../../src/features/design/api.ts'
 import design from '../../../../src/features/design/commands/index.ts';
 import { TRANSLATION_RULES } from '../../../../src/features/design/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { getChoiceQuestion } from '../../../../src/features/interview/conversation/questions.ts';
 import {
-  asksForDesign,
-  type InterviewState,
-  isInterviewOver,
-} from '../../../../src/features/interview/interview.ts';
-import { findRubricPoint } from '../../../../src/features/interview/stages.ts';
-import {
-  findOptionLetter,
-  getListedDesign,
-  getProblem,
-  getRequirement,
   loadOwnInterview,
-  skipToStage,
+  skipToTopic,
   startMockInterview,
   VAGUE_ANSWER,
   writeInThread,
 } from '../../../support/interviews.ts';
-import { createFakeInterviewerModel } from '../../../support/llm-server.ts';
+import {
+  createFakeInterviewerModel,
+  type ScriptedTurn,
+  startScriptedModelServer,
+} from '../../../support/llm-server.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../../support/mcp-client.ts';
 import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
@@ -123,23 +118,26 @@ describe('over MCP', () => {
     const { call, press } = await connect();
     const act = async (action: string, args = {}) =>
       getResultText(await call('interviewer', { action, ...args }));
-    const loadState = async () => (await site.store.interviews.findActive(1))!.state;
+
     const translate = () => call('design_translate', { design: asSaid, quotes });
     await act('start', { problem: 'payments' });
-    expect(getResultText(await translate())).toContain('only in these sections');
-    for (let i = 0; i < 4; i++) await act('move_on');
+    expect(getResultText(await translate())).toContain('from the Design section');
+    for (let i = 0; i < 3; i++) {
+      await act('record_message', { message: VAGUE_ANSWER });
+      await act('next_question');
+    }
     expect(await act('get_design_brief')).toContain(TRANSLATION_RULES);
     await act('record_message', { message: 'Sure, what you said.', previousTurn: description });
     expect(getResultText(await translate())).toContain('none of the candidate’s recorded messages');
     await act('record_message', { message: description });
     const readback = await translate();
-    expect(getResultText(readback)).toMatch(/Is this your design.*Quorum assumes/s);
-    expect(await act('judge_design')).toContain('hasn’t submitted');
+    expect(getResultText(readback)).toContain('Is this your design');
+    expect(await press(readback, 'Full readback')).toContain('Quorum assumes');
+    expect(await listSubmissions()).toEqual([]);
     await act('record_message', { message: 'Yes, that’s it.' });
-    expect(await press(readback, 'Confirm')).toContain('Before you see the verdict');
-    expect(await press(readback, 'Confirm')).toContain('no longer current');
-    for (let i = 0; i < 10 && (await loadState()).isVerdictHeld; i++)
-      await act('record_message', { message: 'not sure' });
+    expect(await press(readback, 'Confirm')).toContain('Can you still promise');
+    expect(await press(readback, 'Confirm')).toContain('no longer open');
+    expect(await act('record_message', { message: 'not sure' })).toContain('Rejected');
     expect(await listSubmissions()).toMatchObject([
       { origin: 'translated', verdict: { verdict: 'rejected' } },
     ]);
@@ -245,12 +243,10 @@ describe('with the operator’s model', () => {
 
   it('keeps an interview’s design open through a failure, a guess and obsolete readbacks', async () => {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'data');
+    await skipToTopic(ana, 'design');
     server.willWrite(asSaid, quotes);
     await writeInThread(ana, description);
-    const forTables = ana.button('Confirm').action;
-    await ana.press('Next section');
-    expect(await ana.sendEvent({ kind: 'press', action: forTables })).toContain('no longer current');
+    const first = ana.button('Confirm').action;
     server.translations.push(500);
     expect(await writeInThread(ana, 'Take what I said.')).toContain('Everything that you said is kept');
     server.willWrite(
@@ -263,52 +259,47 @@ describe('with the operator’s model', () => {
     await writeInThread(ana, 'Try again.');
     const { action } = ana.button('Confirm');
     await ana.press('Correct it');
-    expect(await ana.sendEvent({ kind: 'press', action })).toContain('no longer current');
+    server.willWrite(asSaid, quotes);
+    expect(await writeInThread(ana, 'A retry sends nothing.')).toContain('Are these your changes?');
+    for (const obsolete of [first, action])
+      expect(await ana.sendEvent({ kind: 'press', action: obsolete })).toContain('no longer open');
     expect((await loadOwnInterview(ana)).state).toMatchObject({
-      stage: 'design',
-      submissions: [],
-      checks: [],
+      topic: 'design',
+      design: { submissions: [] },
     });
   });
 
-  it('gives full marks to a strong candidate who only talks', { tags: 'slow' }, async () => {
-    const problem = getProblem('ticket-sales');
-    const spokenTasks: string[] = [];
-    async function talkThroughDesign(kind: string) {
-      const isFollowUp = kind === 'follow-up';
-      const whole = await getListedDesign(problem.id, isFollowUp ? 'follow-up' : 'accepted');
-      const text = kind === 'tables' ? whole.slice(0, whole.indexOf('\non ')) : whole;
-      const brief = createBrief((await requireJudgedTarget(problem.id, Number(isFollowUp))).specification);
-      const said = listDecisions(readFlowDesign(brief, text).design).map(({ id }) => ({
-        decision: id,
-        quote: `For the ${kind}, this settles ${id} as follows.`,
-      }));
-      server.willWrite(text, said);
-      await writeInThread(ana, said.map(({ quote }) => quote).join(' '));
-      await ana.press('Confirm');
-      spokenTasks.push(kind);
-    }
-    function chooseAnswer(state: InterviewState): string {
-      const { openQuestion: question, stage } = state;
-      if (getChoiceQuestion(state, problem)) return findOptionLetter(state, true);
-      if (question?.kind === 'estimate')
-        return findRubricPoint(problem, question.point)!.estimates[question.index]!.calculation;
-      return stage === 'clarify'
-        ? [0, 1, 2].map((i) => getRequirement(problem.id, i).question).join(' ')
-        : VAGUE_ANSWER;
-    }
-    await startMockInterview(ana, problem.id);
-    for (let turn = 0; turn < 60; turn++) {
-      const { state } = await loadOwnInterview(ana);
-      if (isInterviewOver(state)) break;
-      if (asksForDesign(state.openQuestion)) await talkThroughDesign(state.openQuestion!.kind);
-      else await writeInThread(ana, chooseAnswer(state));
-    }
-    expect(spokenTasks).toEqual(['tables', 'design', 'follow-up']);
-    expect(await loadOwnInterview(ana)).toMatchObject({
-      scorecard: { score: 100 },
-      state: { modelReview: { failures: 0 } },
-    });
-    expect(await ana.press('My scorecard')).toContain('translated from');
+  it('reads a spoken design back briefly, with its assumed size, and discusses it after the verdict', async () => {
+    const text = readFileSync(
+      new URL('../../../fixtures/translations/locker-unsized.design', import.meta.url),
+      'utf8',
+    );
+    const brief = createBrief((await requireJudgedTarget('amazon-locker')).specification);
+    const said = listDecisions(readFlowDesign(brief, text).design).map(({ id }) => ({
+      decision: id,
+      quote: `This settles ${id} as follows.`,
+    }));
+    await startMockInterview(ana, 'amazon-locker');
+    expect(await skipToTopic(ana, 'design')).not.toContain('on reserve:');
+    server.willWrite(text, said);
+    expect(await writeInThread(ana, said.map(({ quote }) => quote).join(' '))).toContain('2 vCPUs');
+    // A candidate describes these five flows in about 150 words.
+    expect(ana.replyText.split(/\s+/).length).toBeLessThanOrEqual(300);
+    expect(await ana.press('Confirm')).toMatch(/Accepted.*\?.*Design · /s);
+    expect(await listSubmissions('amazon-locker')).toMatchObject([{ origin: 'translated' }]);
+  });
+
+  it('translates in the same turn in which the model opens the design', async () => {
+    const script: ScriptedTurn[] = [
+      { next_question: {} },
+      { translate_design: {} },
+      { write_design: { design: asSaid, quotes } },
+    ];
+    const eager = await startScriptedModelServer(() => script.shift() ?? 500);
+    onTestFinished(eager.close);
+    Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(eager) });
+    await startMockInterview(ana, 'payments');
+    await skipToTopic(ana, 'api');
+    expect(await writeInThread(ana, description)).toContain('Is this your design?');
   });
 });

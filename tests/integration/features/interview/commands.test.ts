@@ -5,8 +5,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
+import { listEstimates } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { listExpectedPoints } from '../../../../src/features/interview/stages.ts';
 import {
   getProblem,
   getRequirement,
@@ -49,42 +49,46 @@ const createUser = (name: string) => new TestUser(() => site, name);
 it('offers a button for each number in a hedged estimate', async () => {
   const ana = createUser('Ana');
   await startMockInterview(ana, problem.id);
-  await ana.press('Next section');
+  await ana.press('Move on');
   await writeInThread(ana, 'I would like to go one number at a time.');
   expect(await writeInThread(ana, 'Maybe 3 per second, or one hundred per second.')).toContain(
-    'Which of these',
+    'Which is your answer',
   );
-  expect(await ana.press('B')).toContain('That’s right');
+  const press = { kind: 'press', action: ana.button('100 per second').action };
+  expect(await ana.sendEvent(press)).toContain('That’s right');
+  await ana.sendEvent(press);
+  expectRejection(ana.reply, 'moved on');
 });
 
-it('runs an interview from the first question to a scorecard and a transcript', async () => {
+it('runs an interview from the first question to a debrief and a transcript', async () => {
   const ana = createUser('Ana');
   await startMockInterview(ana, problem.id);
   expect(ana.replyText).toContain(problem.prompt);
   expect(ana.replyText).toContain('5 minutes left in this section, 45 min overall');
 
   expect(await writeInThread(ana, requirement.question)).toContain(requirement.answer);
-  expect(await writeInThread(ana, 'Nothing else.')).toMatch(/Capacity estimation.*Here are the figures/s);
+  expect(await writeInThread(ana, 'Nothing else.')).toMatch(/Estimation.*figures/s);
 
   now += 3 * MINUTE_MS;
   expect(await writeInThread(ana, 'Can I get a hint?')).toMatch(
-    /Hint 1 of 3.*still earn 75%.*1 minute left in this section, 42 min overall/s,
+    /Hint:.*1 minute left in this section, 42 min overall/s,
   );
-  const { calculation, name } = listExpectedPoints(problem, 'estimate', problem.level)[0]!.estimates[0]!;
+  const { calculation, name } = listEstimates(problem)[0]!;
   await ana.fill('Answer', { words: 'I would like to go one number at a time.' });
   expect(ana.replyText).toMatch(/^> I would like to go one number at a time/);
   expect(await writeInThread(ana, calculation)).toMatch(/^That’s right/);
 
-  expect(await ana.press('End interview')).toContain('Your scorecard is private');
-  const card = await ana.press('My scorecard');
-  for (const title of [requirement.factId.replaceAll('-', ' '), name])
-    expect(card).toMatch(new RegExp(`✓ (Asked about|Estimated): .*${title}`));
-  expect(card).toMatch(/1 hint used.*Depth: Not assessed.*Next steps.*Mentions were matched by keywords/s);
+  await ana.press('More');
+  await ana.press('End interview');
+  const card = await ana.press('My debrief');
+  for (const title of [requirement.point.term, name])
+    expect(card).toMatch(new RegExp(`✓ (Asked about|Estimated correctly): .*${title}`));
+
   expect(ana.reply?.private).toBe(true);
 
   await ana.press('Transcript');
   expect(ana.file('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
-  expect(await ana.runCommand('/mock history')).toMatch(/\*\* [1-9]\d? out of 100/);
+  expect(await ana.runCommand('/mock history')).toContain('not completed');
   // The thread is now an ordinary thread again.
   expect(await writeInThread(ana, 'Who wants a coffee?')).toBe('');
 });
@@ -119,7 +123,7 @@ it('survives a long outage and refunds the time even if the candidate speaks fir
   await mock.onTick?.(getServices());
   now += 100 * MINUTE_MS;
   await writeInThread(ana, requirement.question);
-  await ana.press('Next section');
+  await ana.press('Move on');
   for (let i = 0; i < 3; i++) {
     await mock.onTick?.(getServices());
     now += MINUTE_MS;
@@ -127,7 +131,7 @@ it('survives a long outage and refunds the time even if the candidate speaks fir
   ana.reply = posts[0];
   // One minute passed before the outage and three after it, all three in the new section.
   expect(await ana.press('Restore lost time')).toMatch(
-    /Capacity estimation · 1 minute left in this section, 41 min overall/,
+    /Estimation · 1 minute left in this section, 41 min overall/,
   );
 });
 
@@ -168,12 +172,13 @@ it('announces when time is up and ends an abandoned interview', async () => {
   ]);
   ana.reply = posts[0];
   expect(await ana.press('Add 5 minutes')).toContain('4 minutes left in this section, 44 min overall');
+  await ana.press('More');
   await ana.press('Pause');
   await advanceMinutes(60);
   expect(posts).toHaveLength(1);
   await ana.press('Resume');
   await advanceMinutes(80);
-  expect(toPlainText(posts.at(-1)!.blocks)).toContain('[My scorecard]');
+  expect(toPlainText(posts.at(-1)!.blocks)).toContain('[My debrief]');
 });
 
 it('responds to invalid requests with helpful messages', async () => {

@@ -1,5 +1,6 @@
 /** Plays each script twice, with and without crashes, and expects the same replies and the same stored data. */
-import { memoize, omit } from 'es-toolkit';
+
+import { memoize } from 'es-toolkit';
 import { afterEach, expect, it, vi } from 'vitest';
 import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, type Reply, toPlainText } from '../../../../src/chat/index.ts';
@@ -11,8 +12,9 @@ import {
   getListedDesign,
   getRequirement,
   loadOwnInterview,
-  skipToStage,
+  skipToTopic,
   startMockInterview,
+  VAGUE_ANSWER,
   writeInThread,
 } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
@@ -20,7 +22,6 @@ import { createTestApp, type TestApp, TestUser } from '../../../support/test-app
 
 const REPOSITORIES = ['interviews', 'behavioralRounds', 'threads', 'designSubmissions', 'drafts'] as const;
 const REJECTED_DESIGN = await getListedDesign('payments', 'rejected');
-const TABLE = 'table payments in dynamodb, key (purchase_id)';
 
 const sites: TestApp[] = [];
 afterEach(async () => {
@@ -64,21 +65,11 @@ async function handleWithCrashes(site: TestApp, event: ChatEvent) {
   }
 }
 
-/** Stores replies as earlier versions did, with their text alone. */
-function stopSavingEffects({ store: { interviews } }: TestApp): void {
-  const { applyUpdate } = interviews;
-  interviews.applyUpdate = (id, event, decide) =>
-    applyUpdate(id, event, (record) => {
-      const update = decide(record);
-      return { ...update, lines: update.lines.map((line) => omit(line, ['effects'])) };
-    });
-}
-
 type Script = (ana: TestUser, ben: TestUser) => Promise<unknown>;
 
-async function play(script: Script, hasCrashes: boolean, prepare?: (site: TestApp) => void) {
+async function play(script: Script, hasCrashes: boolean) {
   const site = await openSite();
-  prepare?.(site);
+
   const replies: string[] = [];
   async function handle(event: ChatEvent) {
     const reply = await (hasCrashes ? handleWithCrashes(site, event) : site.bot.handle(event));
@@ -109,18 +100,22 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     await writeInThread(ana, getRequirement((await loadOwnInterview(ana)).state.problem).question);
     await writeInThread(ana, 'end');
   },
-  async 'a table that is prose in one section and a design in the next'(ana) {
+  async 'a hedged estimate, an answer and its ticks'(ana) {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'api');
-    while ((await loadOwnInterview(ana)).state.stage === 'api') await writeInThread(ana, `${TABLE}\nskip`);
-    await ana.fill('Enter design', { text: TABLE, next: ['check'] });
-    await ana.fill('Answer', { words: TABLE });
+    await skipToTopic(ana, 'estimate');
+    await writeInThread(ana, VAGUE_ANSWER);
+    await writeInThread(ana, 'Maybe 2 per second, or 230 per second.');
+    await ana.press('230 per second');
+    await skipToTopic(ana, 'api');
+    await ana.fill('Answer', { words: VAGUE_ANSWER });
+    await ana.press('Move on');
+    await ana.press('None of these');
   },
-  async 'a typed design whose verdict is held until the end'(ana) {
+  async 'a typed design and the answer that releases its verdict'(ana) {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'design');
+    await skipToTopic(ana, 'design');
     await writeInThread(ana, REJECTED_DESIGN);
-    await ana.press('Not sure');
+    await writeInThread(ana, VAGUE_ANSWER);
     await ana.runCommand('/mock end');
   },
   async 'a pair that the interviewer starts and ends'(ana, ben) {
@@ -128,6 +123,8 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     Object.assign(ben, { thread: ana.thread, reply: ana.reply });
     await ben.press('Join as interviewer');
     await ben.press('Start interview');
+    await ben.press('Interviewer guide');
+    await ben.press('None of these');
     await writeInThread(ben, 'What would you like to know?');
     await writeInThread(ben, 'end');
   },
@@ -148,13 +145,6 @@ it.each(Object.entries(SCRIPTS))(
     expect(await play(script, true)).toEqual(await play(script, false));
   },
 );
-
-it('shows the brief and judges a held design if an earlier version saved the reply', async () => {
-  const script = SCRIPTS['a typed design whose verdict is held until the end']!;
-  const result = await play(script, false, stopSavingEffects);
-  expect(result).toEqual(await play(script, false));
-  expect(result.records[0]!.state.submissions).toHaveLength(1);
-});
 
 it.each(['payments', 'behavioral'])(
   'does not start %s again if it has ended by the recovery',
@@ -178,13 +168,14 @@ it('waits for the database when it restarts while the thread is being opened', a
   expect((await loadOwnInterview(ana)).channelRef.thread).toBe(ana.thread);
 });
 
-it('moves on by one section if the same Next section button is pressed twice', async () => {
+it('moves on by one section if the same Move on button is pressed twice', async () => {
   const site = await openSite();
   const ana = new TestUser(() => site, 'Ana');
   await startMockInterview(ana, 'payments');
-  const press = { kind: 'press', action: ana.button('Next section').action };
+  const press = { kind: 'press', action: ana.button('Move on').action };
   await ana.sendEvent(press);
-  expect(await ana.sendEvent(press)).toMatch(/another section.*Capacity estimation.*left in this section/s);
-  expect((await loadOwnInterview(ana)).state.stage).toBe('estimate');
-  expect(await ana.press('Next section')).toContain('**API**');
+  expect(await ana.sendEvent(press)).toContain('already moved on');
+  expect((await loadOwnInterview(ana)).state.topic).toBe('estimate');
+  await ana.runCommand('/mock status');
+  expect(await ana.press('Move on')).toContain('**API**');
 });

@@ -83,7 +83,7 @@ it('pauses when the bot is removed, ends after a week and keeps the transcript',
   await advanceMinutes(1);
   const [record] = await site.store.interviews.listByLearner(learner, 1);
   expect(record?.state.clock).toMatchObject({ status: 'over', endReason: 'left' });
-  expect(record?.scorecard?.score).toBeGreaterThan(0);
+  expect(record?.state.askedFacts).toContain(requirement.factId);
   expect((await site.store.interviews.getTranscript(record!.id)).map(({ text }) => text)).toContain(
     requirement.question,
   );

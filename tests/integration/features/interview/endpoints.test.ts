@@ -1,4 +1,5 @@
 /** Tests the endpoints of the problem pages and the interview room. */
+
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import type { AccountApi } from '../../../../src/features/account/api.ts';
@@ -6,15 +7,14 @@ import privacy from '../../../../src/features/account/commands/privacy/index.ts'
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getCardPosts } from '../../../../src/features/interview/interview.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import {
-  finishPredictions,
   getListedDesign,
   getProblem,
   getRequirement,
-  loadOwnInterview,
-  skipToStage,
+  skipToTopic,
   startMockInterview,
   TeamMember,
 } from '../../../support/interviews.ts';
@@ -113,7 +113,7 @@ it('describes every problem without facts or rubric points [API-4]', async () =>
   await expect(call(ana, 'mock/problem', { problem: 'tickt-sales' })).rejects.toThrow('Did you mean');
 });
 
-it('withholds the model answer during an interview on that problem, and then reports the score [API-4]', async () => {
+it('withholds the model answer during an interview on that problem, and then counts the attempt [API-4]', async () => {
   await startMockInterview(ana, 'problem=ticket-sale');
   await expect(call(ana, 'mock/model-answer', { problem: 'ticket-sale' })).rejects.toThrow(
     'being interviewed',
@@ -131,11 +131,9 @@ it('withholds the model answer during an interview on that problem, and then rep
   await ana.fill('Answer', { words: getRequirement('ticket-sales').question });
   await ana.runCommand('/mock end');
   expect((await call(ana, 'mock/model-answer', { problem: 'ticket-sale' })).sections).toHaveLength(10);
-  const bestScore = (await loadOwnInterview(ana)).scorecard?.score;
-  expect(bestScore).toBeGreaterThan(0);
+
   expect(await call(ana, 'mock/problem', { problem: 'ticket-sales' })).toMatchObject({
     attempts: 1,
-    bestScore,
   });
   expect(await call(createUser('Ben'), 'mock/problem', { problem: 'ticket-sales' })).toMatchObject({
     attempts: 0,
@@ -152,20 +150,21 @@ it('gives each role in a panel only what chat gives it [API-2]', async () => {
     createUser('Eva'),
   ];
   await ana.press('Start interview');
-  await skipToStage(ana, 'design');
+  await skipToTopic(ana, 'design');
   const access: Record<string, boolean[]> = {};
   for (const user of [ana, ...others]) await saveDraft(user, user.name);
   for (const user of [ana, ...others])
     access[(await call(user, 'mock/room', ROOM)).role] = [
       await isAllowed(call(user, 'mock/kit', ROOM)),
+      await isAllowed(call(user, 'mock/tick', { ...ROOM, topic: 'design', index: 0, isHeard: true })),
       await isAllowed(call(user, 'mock/submit-design', { ...ROOM, text: DESIGN })),
     ];
   expect(access).toEqual({
-    candidate: [false, true],
-    interviewer: [true, false],
-    'bar-raiser': [true, false],
-    observer: [true, false],
-    onlooker: [false, false],
+    candidate: [false, false, true],
+    interviewer: [true, true, false],
+    'bar-raiser': [true, true, false],
+    observer: [true, false, false],
+    onlooker: [false, false, false],
   });
   expect((await call(createUser('Eva'), 'mock/room', ROOM)).draft).toEqual({
     text: 'Ana',
@@ -203,32 +202,31 @@ it('keeps a private behavioral round private [API-2]', async () => {
   );
 });
 
-it('accepts a design, and reveals the brief, only from the data model stage on', async () => {
+it('accepts a design, and reveals the brief, only from the Design section on', async () => {
   await startMockInterview(ana, 'payments');
   expect(await call(ana, 'mock/room', ROOM)).toMatchObject({ brief: undefined, draft: { text: '' } });
   await expect(call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN })).rejects.toThrow(
-    'only in these sections',
+    'from the Design section',
   );
-  await skipToStage(ana, 'design');
+  await skipToTopic(ana, 'design');
   const { brief, draft } = await call(ana, 'mock/room', ROOM);
   expect(brief?.operations).toHaveProperty('buy');
-  expect(draft.text).toBe(ana.form('Enter design').fields[0]?.value);
+  expect(draft.text).toBe(ana.form('Write it down').fields[0]?.value);
   await call(ana, 'mock/submit-design', { ...ROOM, text: 'Nonsense' });
   expect((await call(ana, 'mock/room', ROOM)).submission).toBeUndefined();
   await call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN });
-  expect(toPlainText(listPosts().at(-1)?.blocks ?? [])).toContain('Before you see the verdict');
-  expect(await call(ana, 'mock/room', ROOM)).toMatchObject({ acceptsDesign: false, submission: undefined });
-  expect(await ana.runCommand('/mock status')).toContain('Does your design meet');
-  expect(await finishPredictions(ana)).toContain('Rejected by');
+  expect(toPlainText(listPosts().at(-1)?.blocks ?? [])).toContain('[Show result]');
+  expect(await call(ana, 'mock/room', ROOM)).toMatchObject({ isVerdictHeld: true, submission: undefined });
+  await ana.runCommand('/mock status');
+  expect(await ana.press('Show result')).toContain('Rejected by');
   expect(await call(ana, 'mock/room', ROOM)).toMatchObject({
-    submission: { text: DESIGN, result: 'rejected', verdict: { verdict: 'rejected' }, isDisputed: false },
-    submissionNote: expect.stringContaining('1 submission has been rejected'),
+    submission: { text: DESIGN, verdict: { verdict: 'rejected' }, isDisputed: false },
   });
 });
 
 it('opens the form in chat with the room’s draft, and keeps an edit that the form did not see', async () => {
   await startMockInterview(ana, 'payments');
-  await skipToStage(ana, 'design');
+  await skipToTopic(ana, 'design');
   const listTexts = async () =>
     (await call(ana, 'settings/draft', { name: DRAFT_NAME })).versions.map(({ text }) => text);
   const check = (action: string, text: string) => {
@@ -236,8 +234,8 @@ it('opens the form in chat with the room’s draft, and keeps an edit that the f
     return ana.sendEvent({ kind: 'submit', action, fields: { text, next: 'check' } });
   };
   await saveDraft(ana, '# From the room');
-  expect(ana.form('Enter design').fields[0]?.value).toBe('# From the room');
-  await check(ana.form('Enter design').action, '# From the form');
+  expect(ana.form('Write it down').fields[0]?.value).toBe('# From the room');
+  await check(ana.form('Write it down').action, '# From the form');
   expect(await listTexts()).toEqual(['# From the form']);
   expect((await call(ana, 'mock/room', ROOM)).draft).toEqual({
     text: '# From the form',
@@ -254,7 +252,7 @@ it('opens the form in chat with the room’s draft, and keeps an edit that the f
 
 it('makes a design that is sent as a message the newest version of the room’s draft', async () => {
   await startMockInterview(ana, 'payments');
-  await skipToStage(ana, 'design');
+  await skipToTopic(ana, 'design');
   await saveDraft(ana, '# From the room');
   await ana.sendEvent({ kind: 'message', text: DESIGN, overheard: true });
   const { versions } = await call(ana, 'settings/draft', { name: DRAFT_NAME });
@@ -265,6 +263,7 @@ it('stops the clock during a pause and at the end', async () => {
   await startMockInterview(ana, 'payments');
   const readings = [];
   for (const label of ['Pause', 'Resume', 'End interview']) {
+    await ana.runCommand('/mock status');
     await ana.press(label);
     now += 30_000;
     const { status, elapsedMs } = (await call(ana, 'mock/room', ROOM)).clock;
@@ -280,12 +279,12 @@ it('stops the clock during a pause and at the end', async () => {
 it('opens the room of a Discord interview for a linked account, and exports and erases the draft', async () => {
   const onDiscord = createUser('Ana on Discord', 'discord');
   await startMockInterview(onDiscord, 'payments');
-  await skipToStage(onDiscord, 'design');
+  await skipToTopic(onDiscord, 'design');
   await onDiscord.linkAccount(/\w{4}-\w{4}/.exec(await ana.runCommand('/settings link'))![0]);
   expect((await call(ana, 'mock/room', ROOM)).venue).toEqual({ platformName: 'Discord' });
   await onDiscord.runCommand('/mock status');
   await saveDraft(ana, 'my unfinished draft');
-  expect(onDiscord.form('Enter design').fields[0]?.value).toBe('my unfinished draft');
+  expect(onDiscord.form('Write it down').fields[0]?.value).toBe('my unfinished draft');
   expect((await call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN })).message).toContain('thread');
   expect(listPosts()).toHaveLength(1);
   await ana.runCommand('/privacy export');
@@ -303,7 +302,10 @@ it('seats an interviewer who is named in the web chat', { tags: 'slow' }, async 
   await (await joinWebAppOverHttp(origin, 'Ben Ali', 'general')).sendOnce('/mock start payments');
   await vi.waitUntil(() => site.store.interviews.get(1), 30_000);
   await (await joinWebAppOverHttp(origin, 'Ana', 'general')).sendOnce('/mock start payments with=@ben ali');
-  await vi.waitUntil(async () => (await site.store.interviews.get(2))?.state.cardPosts?.count, 30_000);
+  await vi.waitUntil(async () => {
+    const record = await site.store.interviews.get(2);
+    return record && getCardPosts(record.state).count;
+  }, 30_000);
   expect(await site.store.interviews.listParticipants(2)).toMatchObject([{ name: 'Ben Ali' }]);
 });
 

@@ -7,7 +7,6 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { getVerifiedScore } from '../../../../src/features/interview/index.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import {
@@ -83,8 +82,8 @@ it('posts the card again when time is up, and edits it for any other change', as
 it('posts one card for two presses at once, and replaces a card that it can’t edit', async () => {
   const { platform, ana, ben, readCard } = await startPair();
   const { length } = platform.posts;
-  await Promise.all([ana.press('Next section'), ben.press('Next section')]);
-  expect(readCard()).toContain('Capacity estimation');
+  await Promise.all([ana.press('Move on'), ben.press('Move on')]);
+  expect(readCard()).toContain('Estimation');
   expect(platform.posts).toHaveLength(length + 1);
   vi.spyOn(platform, 'edit').mockRejectedValueOnce(new Error('Unknown Message'));
   await ben.press('Pause');
@@ -105,10 +104,10 @@ it.each([true, false])(
         { ...site.services, store, outbox: () => injector.wrap(platform) },
         silentLog,
       );
-      const event = { ...ben.lastEvent, id: 'next', action: ben.button('Next section').action } as ChatEvent;
+      const event = { ...ben.lastEvent, id: 'next', action: ben.button('Move on').action } as ChatEvent;
       await dying.handle(event);
       await site.bot.handle({ ...event, crashedAttemptCount: 1 });
-      expect(readCard()).toContain('Capacity estimation');
+      expect(readCard()).toContain('Estimation');
       expect(platform.posts).toHaveLength(length + 1);
       if (!injector.dead) return;
     }
@@ -151,9 +150,7 @@ it.each(['text', 'attachment'])('holds no unread %s against a solo candidate', a
     'can’t read',
   );
   await ana.runCommand('/mock end');
-  expect(await ana.press('My scorecard')).toContain('partly read, not scored');
-  expect(ana.replyText).not.toMatch(/Missed|Next steps|Requirements\*\* · 0 of/);
-  expect(getVerifiedScore((await loadOwnInterview(ana)).scorecard)).toBeUndefined();
+  expect(await ana.press('My debrief')).not.toMatch(/✗|Assessed/);
 });
 
 const FIXTURE = join(import.meta.dirname, '../../../fixtures/upgrade/31389c2e-panel');
@@ -172,16 +169,16 @@ it.skipIf(process.env.TEST_ENGINE === 'postgres')(
 
     expect(await press(ana, 'mock:card:1')).not.toMatch(/Missed|Next steps/);
     await passMinutes(1);
-    expect(readCard()).toMatch(/High-level design.*Ben.*Eva.*interviewing.*Ana.*18:14 UTC/s);
+    expect(readCard()).toMatch(/Design.*Ben.*Eva.*interviewing.*Ana.*18:14 UTC/s);
     for (const action of oldActions.filter((one) => one.startsWith('mock:') && one !== 'mock:end:2'))
       expect(await press(/^mock:(answer|draw):/.test(action) ? ana : ben, action), action).toMatch(
-        /already|another section|One more step|Interviewer guide|Edit design|Notation help/,
+        /already|One more step|Tick what you hear|Edit design|Notation help/,
       );
     expect(readCard()).toContain('Deep dive');
     expect(await press(ben, 'mock:verdict:2')).toContain('Rejected by');
     await press(ben, 'mock:end:2');
     expect(await ben.press('Score candidate')).toContain('You are scoring');
-    expect(await ana.press('My scorecard')).toContain('Asked about');
+    expect(await ana.press('My debrief')).toContain('Asked about');
     expect(JSON.stringify(await site.store.interviews.getTranscript(2))).toContain('How many seats');
   },
 );

@@ -1,24 +1,30 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
+import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import review from '../../../../src/features/practice/commands/review/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
-import { getLiveCard, getRequirement, TeamMember, writeInThread } from '../../../support/interviews.ts';
+import {
+  getLiveCard,
+  getProblem,
+  getRequirement,
+  skipToTopic,
+  TeamMember,
+  writeInThread,
+} from '../../../support/interviews.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
 let now: number;
 let outbox: FakePlatform;
-const listDebriefs = () =>
+const listVotePosts = () =>
   outbox.posts.map(({ reply }) => reply).filter(({ dedupeKey }) => dedupeKey?.startsWith('mock-'));
 beforeEach(async () => {
   now = Date.parse('2026-12-17T18:00:00Z');
   outbox = new FakePlatform(() => now);
   site = await createTestApp(
     'file::memory:',
-    [mock, quiz, review],
+    [mock],
     () => now,
     () => outbox,
   );
@@ -49,7 +55,7 @@ async function gatherInThread(line: string, ...names: string[]): Promise<TestUse
   return users;
 }
 
-/** Submits levels, a vote and a supporting quote, and returns the debrief or else the card. */
+/** Submits levels, a vote and a supporting quote, and returns the votes or else the card. */
 async function submitScores(
   user: TestUser,
   endMessageViewer: TestUser,
@@ -62,7 +68,7 @@ async function submitScores(
   const { fields } = user.form('Enter ratings');
   await user.fill('Enter ratings', Object.fromEntries(fields.map(({ name }) => [name, level])));
   expect(await user.fill('Vote', { hire, because })).not.toMatch(/hire/);
-  return toPlainText((listDebriefs().at(-1) ?? getLiveCard(user))!.blocks);
+  return toPlainText((listVotePosts().at(-1) ?? getLiveCard(user))!.blocks);
 }
 
 it("gives a pair's interviewer a kit that the candidate cannot see, while the bot stays silent", async () => {
@@ -75,11 +81,12 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expectRejection(ana.reply, 'candidate');
   expect(await ben.press('Join as interviewer')).toMatch(inOrder('@Ana @Ben', 'Ben', 'interviewing', 'Ana'));
   expect((await site.store.interviews.get(1))?.state.clock.status).toBe('waiting');
-  expect(await ben.press('Start interview')).toMatch(inOrder('Requirements', '2026-12-17 18:05 UTC'));
+  await ben.press('Start interview');
+  const startReply = getLiveCard(ben)!;
+  expect(toPlainText(startReply.blocks)).toMatch(inOrder('Requirements', '2026-12-17 18:05 UTC'));
   await eva.press('Join as interviewer');
   expectRejection(eva.reply, 'full');
 
-  const startReply = ben.reply;
   ana.reply = startReply;
   await ana.press('Interviewer guide');
   expectRejection(ana.reply, 'interviewers', 'observers');
@@ -90,27 +97,25 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expect(await writeInThread(ana, `Let me clarify first. ${asked.question}`)).toBe('');
   expect(await ben.sendEvent({ kind: 'message', text: 'Take your time.' })).toBe('');
   ben.reply = startReply;
-  let kit = await ben.press('Interviewer guide');
+  const kit = await ben.press('Interviewer guide');
   expect(ben.reply?.private).toBe(true);
-  while (ben.replyText.includes('[More ▶]')) kit += await ben.press('More ▶');
-  for (const line of [`✓ ${asked.point.text}`, `Ask: ${missed.point.followUp![0]}`, `- ${missed.answer}`])
-    expect(kit).toContain(line);
+  for (const line of [asked.point.text, missed.point.text, missed.answer]) expect(kit).toContain(line);
+  expect(await ben.press('All facts')).toContain(getProblem('ticket-sales').factSheet.facts[0]!.answer);
 
-  await ben.press('Next section');
-  expect(ben.replyText).toMatch(/^\*\*Capacity estimation\*\*.*18:04 UTC/s);
+  await ben.press('Move on');
+  expect(toPlainText(getLiveCard(ben)!.blocks)).toMatch(/^\*\*Estimation\*\*.*18:04 UTC/s);
   await ben.press('End interview');
   ana.reply = ben.reply;
   await ana.press('Score candidate');
   expectRejection(ana.reply, 'yourself');
   const result = await submitScores(ben, ben, '3', 'yes', '“Let me clarify first”, before anything else');
   expect(result).toMatch(
-    /^Hire, 1 to 0\n[\s\S]*Requirements: 3 of 4, Clarified scale[\s\S]*: hire\. “Let me clarify.*\(message 1\)/,
+    /^The votes: Hire, 1 to 0\n[\s\S]*Requirements: 3 of 4, Clarified scale[\s\S]*: hire\. “Let me clarify.*\(message 1\)/,
   );
-  // The automatic feedback is public only if the candidate shares it.
-  expect(result).not.toMatch(/checks? passed|Next steps/);
-  await ben.press('Share scorecard');
+  expect(result).not.toMatch(/Asked about|Practice next/);
+  await ben.press('My debrief');
   expectRejection(ben.reply, 'someone else');
-  expect(await ana.press('Share scorecard')).toMatch(/scored by the interviewers.*checks? passed/s);
+  expect(await ana.press('My debrief')).toMatch(/Asked about.*Practice next/s);
   const exportVotes = async (user: TestUser) =>
     (await site.store.learners.exportData((await user.learner()).id)).interviewVotesReceived;
   expect(await exportVotes(ana)).toMatchObject([
@@ -132,7 +137,7 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
   expectRejection(ben.reply, '1 more interviewer');
   for (const user of [eva, tom]) await user.press('Join as interviewer');
   await ina.press('Join as observer');
-  const startReply = await ben.press('Start interview');
+  const startReply = await ana.press('Start interview');
   expect(startReply.match(/is the bar raiser/g)).toHaveLength(1);
   for (const name of ['Requirements', 'Estimation', 'Design', 'Depth', 'Failure and operations'])
     expect(startReply).toContain(name);
@@ -149,7 +154,7 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
   await ben.press('Score candidate');
   expectRejection(ben.reply, 'already');
   await submitScores(ina, endMessageViewer, '1', 'no', 'for practice');
-  expect(listDebriefs()).toEqual([]);
+  expect(listVotePosts()).toEqual([]);
   await submitScores(
     eva,
     endMessageViewer,
@@ -158,7 +163,7 @@ it('assigns panel members their areas and a bar raiser, and reveals scores once 
     'Requirements: “worse to charge twice”\nEstimation:\nDepth: none',
   );
   const result = await submitScores(tom, endMessageViewer, '4', 'yes', 'z');
-  expect(result).toMatch(/^Hire, 2 to 1\n/);
+  expect(result).toMatch(/^The votes: Hire, 2 to 1\n/);
   expect(result).toMatch(/agreed on 3 of 5[\s\S]*Estimation: 2 of 4.*\(Ben 2, Eva 4\)/);
   expect(result).toMatch(/\*\*Ina\*\* \(observer\): no hire\. for practice$/m);
   expect(result).not.toMatch(/Ina 1/);
@@ -178,23 +183,23 @@ it('reveals scores without a missing interviewer only after a waiting period, an
   now += 3_600_000;
   expect(await submitScores(ben, endMessageViewer, '3', 'yes', 'x')).toContain('From 2026-12-17 19:15 UTC');
   const waitingCard = getLiveCard(eva);
-  await eva.press('Show debrief now');
+  await eva.press('Show the votes now');
   expectRejection(eva.reply, 'own scores');
   ben.reply = waitingCard;
   now += 14 * 60_000;
-  await ben.press('Show debrief now');
+  await ben.press('Show the votes now');
   expectRejection(ben.reply, 'Eva', '2026-12-17 19:15 UTC');
   now += 60_000;
   for (const isRepeat of [false, true]) {
     ben.reply = waitingCard;
-    expect(await ben.press('Show debrief now')).toMatch(/^Hire, 1 to 0\n/);
+    expect(await ben.press('Show the votes now')).toMatch(/^The votes: Hire, 1 to 0\n/);
     expect(ben.reply?.private ?? false).toBe(isRepeat);
   }
   expect(await submitScores(eva, endMessageViewer, '1', 'no', 'late')).not.toMatch(/No hire/);
-  expect(listDebriefs()).toEqual([]);
+  expect(listVotePosts()).toEqual([]);
 });
 
-it('lets candidates rate the interview and score themselves privately, and adds missed points to their reviews', async () => {
+it('lets candidates rate the interview', async () => {
   const [ana, ben] = (await gatherInThread('/mock start pair problem=payments', 'Ben')) as [
     TestUser,
     TestUser,
@@ -202,39 +207,51 @@ it('lets candidates rate the interview and score themselves privately, and adds 
   await ben.press('Join as interviewer');
   await ben.press('Start interview');
   await ana.press('End interview');
-  const endReply = ana.reply;
+
   await ana.press('More');
   ben.reply = ana.reply;
   await ben.press('4');
   expectRejection(ben.reply, 'someone else');
   expect(await ana.press('4')).toContain('4 out of 5');
-  ana.reply = endReply;
-  await ana.press('My scorecard');
-  expect(ana.replyText).not.toContain('self-assessment:');
-  const { fields } = ana.form('Self-assessment');
-  await ana.fill('Self-assessment', Object.fromEntries(fields.map(({ name }) => [name, '3'])));
-  expect(await ana.press('My scorecard')).toMatch(/Design: Not assessed \(self-assessment: 3\)/);
-  expect(await submitScores(ben, { reply: endReply } as TestUser, '2', 'no', 'x')).not.toContain(
-    'self-assessment:',
+  expect(JSON.stringify(await site.store.learners.exportData((await ana.learner()).id))).toContain(
+    '"stars":4',
   );
+});
 
-  const { interviews, learners } = site.store;
-  const { id } = await ana.learner();
-  const [record] = await interviews.listByLearner(id, 1);
-  expect(record).toMatchObject({ selfAssessment: { 0: 3 } });
-  expect(JSON.stringify(await learners.exportData(id))).toContain('"stars":4');
+it('gives a partner each question in private, and shows their ticks only in the candidate’s debrief', async () => {
+  const [ana, ben, ina] = (await gatherInThread('/mock start pair url-shortener', 'Ben', 'Ina')) as [
+    TestUser,
+    TestUser,
+    TestUser,
+  ];
+  const { question, pushback, answer, points } = getTopic(getProblem('url-shortener'), 'codes');
+  const secrets = [pushback!, answer!, ...points.map(({ text }) => text)];
+  await ben.press('Join as interviewer');
+  await ina.press('Join as observer');
+  await ben.press('Start interview');
+  const guide = await skipToTopic(ben, 'codes');
+  for (const part of [question, ...secrets]) expect(guide).toContain(part);
+  expect(ben.reply?.private).toBe(true);
 
-  expect(await ana.runCommand('/review')).toContain('nothing to review yet');
-  const question = site.learning.bank.filter({})[0]!.id;
-  await interviews.applyUpdate(record!.id, 'a question that this bank has', ({ state, scorecard }) => ({
-    // Only a solo interview has missed points.
-    state: { ...state, format: undefined },
-    scorecard: { ...scorecard!, nextSteps: [{ point: 'x', question }] },
-    lines: [],
-  }));
-  expect(await ana.runCommand('/review')).not.toContain('nothing to review yet');
-  await ana.press('I don’t know');
-  expect((await site.store.cards.listByLearner(id)).map((card) => card.question)).toEqual([question]);
+  const postsBefore = JSON.stringify(outbox.posts);
+  const tick = { kind: 'press', action: ben.buttons[0]!.action };
+  for (const user of [ana, ina]) {
+    await user.sendEvent(tick);
+    expectRejection(user.reply, 'interviewers');
+  }
+  for (let press = 0; press < 2; press++) expect(await ben.sendEvent(tick)).toContain('[✓ 1.');
+  expect([ben.reply?.private, JSON.stringify(outbox.posts)]).toEqual([true, postsBefore]);
+
+  await ana.runCommand('/mock end');
+  await ana.sendEvent({ kind: 'press', action: 'mock:reassess:1:codes' });
+  expectRejection(ana.reply, 'interviewer');
+  expect(await ana.press('My debrief')).toMatch(
+    inOrder('by your interviewer', `✓ ${points[0]!.term}`, `✗ ${points[1]!.term}`),
+  );
+  await submitScores(ben, ben, '3', 'yes', 'x');
+  await ben.sendEvent({ kind: 'press', action: 'mock:transcript:1' });
+  for (const secret of [...secrets, 'Assessed by'])
+    expect(JSON.stringify(outbox.posts) + ben.file('.txt')).not.toContain(secret);
 });
 
 it('rotates roles between panels regardless of the order in which people join', async () => {

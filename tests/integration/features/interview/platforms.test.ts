@@ -1,4 +1,5 @@
 /** Tests what an interview promises against the real Discord and Slack clients. */
+
 import { ChannelType, PermissionFlagsBits } from 'discord.js';
 import { sum, sumBy } from 'es-toolkit/math';
 import ICAL from 'ical.js';
@@ -7,8 +8,8 @@ import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, type ChatUser, reply, text } from '../../../../src/chat/index.ts';
+import { listTopicIds } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { INTERVIEW_STAGES } from '../../../../src/features/interview/stages.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
@@ -21,7 +22,7 @@ import { createTestApp } from '../../../support/test-app.ts';
 const START = '/mock start problem=ticket-sales';
 const OPENING = /interview takes 45 minutes/;
 const requirement = getRequirement('ticket-sales');
-const ANSWERED = /Ask me anything else/;
+const ANSWERED = /Anything else/;
 const DIAGRAM: TestUpload = { name: 'design.txt', bytes: new TextEncoder().encode('client -> api') };
 
 /** Starts the bot for the duration of a test. `connect` gives it a platform's outbox. */
@@ -188,12 +189,10 @@ describe.each([
     const lobby = await waitForMatch(bo, OPENING);
     await bo.press(lobby, 'Join as interviewer');
     await bo.press(await waitForMatch(bo, /The interview is ready/), 'Start interview');
-    await bo.press(await waitForMatch(bo, /This section ends/), 'Interviewer guide');
-    // The guide is longer than one Discord message, and its buttons are on the last.
-    await bo.press(await waitForMatch(bo, /marks the points that seem to have come up/), 'Next section');
-    expect((await waitForMatch(bo, /Interviewer guide: Capacity estimation/)).private).toBe(true);
+    await bo.press(await waitForMatch(bo, /Tick what you hear/), 'Move on');
+    expect((await waitForMatch(bo, /Estimation \W*2 of/)).private).toBe(true);
     const inThread = { private: false, thread: lobby.thread };
-    expect(await waitForMatch(ada, /Capacity estimation/)).toMatchObject(inThread);
+    expect(await waitForMatch(ada, /Estimation/)).toMatchObject(inThread);
     await ada.command('/mock end');
     expect(await waitForMatch(bo, /waiting for \W*Bo/)).toMatchObject(inThread);
   });
@@ -224,7 +223,7 @@ describe.each([
         input: endpoint === 'mock/interviews' ? {} : { interviewId: 1 },
       });
 
-    expect(await pressForged(platform, 'Cy', 'mock:brief:1')).toContain('no brief at this point');
+    expect(await pressForged(platform, 'Cy', 'mock:brief:1')).toContain('no design brief at this point');
     expect(await callAsGuest('mock/room')).toMatchObject({ output: { role: 'observer' } });
     expect(await callAsGuest('mock/interviews')).toMatchObject({
       output: { invitations: [{ roomId: '1' }] },
@@ -326,15 +325,17 @@ describe.each([
     await expect
       .poll(() => loadCandidateMessages(platform), { timeout: 30_000 })
       .toHaveLength(canRead ? 2 : 0);
-    for (const [stage, { title }] of Object.entries(INTERVIEW_STAGES)) {
-      let card = await see(new RegExp(`^\\W*${title}.*This section ends`, 's'));
-      if (stage === 'design') {
-        await ada.press(card, 'Enter design');
+    const { state } = (await platform.site.store.interviews.get(1))!;
+    for (const [index, topic] of listTopicIds(state).entries()) {
+      let card = await see(new RegExp(`This is question ${index + 1} of`));
+      if (topic === 'design') {
+        await ada.press(card, 'Write it down');
         await ada.getOpenForm();
         await ada.submit({ text: await getListedDesign('ticket-sales', 'rejected'), next: 'submit' });
+        await bo.press(await see(/Can you still promise.*This is question/s), 'Show result');
         card = await see(/Rejected by/);
       }
-      await bo.press(card, stage === 'wrap' ? 'Finish' : 'Next section');
+      await bo.press(card, topic === 'operations' ? 'Finish' : 'Move on');
     }
     for (const rater of [bo, cy]) {
       await rater.press(await see(/I’m waiting for/), 'Score candidate');
@@ -355,11 +356,11 @@ describe.each([
     expect(sum([...longest.values()])).toBeLessThanOrEqual(500);
     expect(all.filter(({ text }) => /can’t read|ref `|not found/.test(text))).toEqual([]);
 
-    await ada.press(await see(/end of the interview/), 'My scorecard');
-    await waitForMatch(ada, /nothing said on a call/);
+    await ada.press(await see(/end of the interview/), 'My debrief');
+    await waitForMatch(ada, /Practice next/);
     const seen = (await ada.waitForMessages(() => true)).map(({ text }) => text).join('\n');
-    expect(seen).not.toMatch(/Missed|Next steps|also discusses/);
-    expect(seen.includes('3 of 3')).toBe(canRead);
+    expect(seen).not.toMatch(/missed|Assessed by/);
+    expect(seen.includes('Asked about')).toBe(canRead);
   });
 
   it('seats and mentions the people who are named at the start', { tags: 'slow' }, async () => {
@@ -425,7 +426,8 @@ it('asks for an invitation to a Slack channel that it has not joined, where its 
   await ada.command(START, elsewhere);
   const opening = await waitForMatch(ada, /Only the Answer button works here.*\/invite @quorum/);
   expect(opening.text).not.toContain('Reply here');
-  await ada.press(opening, 'End interview');
+  await ada.press(opening, 'More');
+  await ada.press(await waitForMatch(ada, /interview started/), 'End interview');
   await ada.press(await waitForMatch(ada, /That’s the end of the interview/), '5 (great)');
   expect((await waitForMatch(ada, /5 out of 5/)).private).toBe(true);
   await ada.command('/mock schedule', elsewhere);

@@ -5,7 +5,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import {
   loadOwnInterview,
-  skipToStage,
+  skipToTopic,
   startMockInterview,
   writeInThread,
 } from '../../../support/interviews.ts';
@@ -25,54 +25,15 @@ afterEach(async () => {
 
 const loadState = async () => (await loadOwnInterview(ana)).state;
 
-it('keeps a spoken design and its section, and says once how to write it down', async () => {
-  await skipToStage(ana, 'design');
-  const first =
-    'Reserve is one transaction: insert the booking as held with a ten minute expiry, and decrement inventory only if rooms is above zero.';
-  const others = [
-    'On pay I authorize the card, flip held to confirmed with a conditional update, and capture off the change stream. If the flip fails I void.',
-    'And a sweeper expires holds every minute and gives the room back in the same transaction.',
-    'When a guest cancels, I give the room back.',
-    'The row may be there already. Skip it. Done.',
-    'I’m not sure. Maybe a lock.',
-    'One table.',
-    'That’s all.',
-  ];
-  expect(await writeInThread(ana, first)).toMatch(/written down.*Menus.*SQL.*An example/s);
-  expect(await ana.press('Notation help')).toContain('on like:');
-  for (const message of others) expect(await writeInThread(ana, message), message).toMatch(/^Noted/);
-  const { id, state } = await loadOwnInterview(ana);
-  expect(state).toMatchObject({ stage: 'design', openQuestion: { kind: 'design' } });
-  const transcript = await site.store.interviews.getTranscript(id);
-  expect(transcript.flatMap(({ speaker, text }) => (speaker === 'candidate' ? text : []))).toEqual([
-    first,
-    ...others,
-  ]);
-  await writeInThread(ana, 'That’s my design. Let’s move on.');
-  expect((await loadState()).stage).toBe('dive');
-});
-
-it('stays in every section, however much is said', async () => {
-  for (const stage of ['clarify', 'estimate', 'api', 'data', 'design', 'dive', 'failure', 'wrap'] as const) {
-    await skipToStage(ana, stage);
-    for (let i = 0; i < 4; i++) await writeInThread(ana, 'I would go about it in the most ordinary way.');
-    expect(await loadState()).toMatchObject({ stage, checks: [] });
-  }
-});
-
-it('answers a question about the notation with its help, and takes tables in SQL', async () => {
-  await skipToStage(ana, 'data');
+it('answers a question about the notation with its help', async () => {
+  await skipToTopic(ana, 'design');
   for (const question of [
     "What's the format for that? I've never used your notation.",
     'Can I just use SQL?',
     'I don’t know how to write that.',
   ])
-    expect(await writeInThread(ana, question), question).toMatch(
-      /^Here is how.*Design notation.*What do you store/s,
-    );
-  expect(await writeInThread(ana, 'CREATE TABLE bookings (id BIGINT PRIMARY KEY);')).toContain(
-    'Your design now has `bookings`',
-  );
+    expect(await writeInThread(ana, question), question).toMatch(/Design notation/);
+  expect((await loadState()).step.kind).toBe('question');
 });
 
 it('goes on to the estimates after a recap, but only once the candidate is ready', async () => {
@@ -82,18 +43,46 @@ it('goes on to the estimates after a recap, but only once the candidate is ready
     'I’ll do the math later.',
   ]) {
     await writeInThread(ana, message);
-    expect((await loadState()).stage, message).toBe('clarify');
+    expect((await loadState()).topic, message).toBe('clarify');
   }
   await writeInThread(
     ana,
     "Cool, I think I've got what I need. So to recap: search can be stale, booking has to be strongly consistent, reads dominate. Let me do some quick numbers.",
   );
-  expect((await loadState()).stage).toBe('estimate');
+  expect((await loadState()).topic).toBe('estimate');
 });
 
 it.each(['clarify', 'design'] as const)('answers an indirect question in the %s stage', async (stage) => {
-  await skipToStage(ana, stage);
+  await skipToTopic(ana, stage);
   expect(
     await writeInThread(ana, "You didn't say how many hotels there are. And how far ahead can people book?"),
   ).toMatch(/500,000 hotels.*365 days/s);
+});
+
+it('never takes a question for an answer', async () => {
+  await skipToTopic(ana, 'design');
+  for (const question of [
+    'why 13% and not 6%? its 1 of 16',
+    'wait i thought pricing was out of scope?',
+    'how so',
+  ]) {
+    await writeInThread(ana, question);
+    const { step, discussions } = await loadState();
+    expect([step.kind, discussions.design?.answer], question).toEqual(['question', '']);
+  }
+});
+
+it('stays in the design when an answer only contains a word such as “skip”', async () => {
+  await skipToTopic(ana, 'design');
+  const message = 'The row may be there already. Skip it. Done.';
+  await writeInThread(ana, message);
+  expect(await loadState()).toMatchObject({ topic: 'design', discussions: { design: { answer: message } } });
+  await writeInThread(ana, 'That’s my design. Let’s move on.');
+  expect((await loadState()).step.kind).toBe('self-assessment');
+});
+
+it('keeps a guess that starts with “I’m not sure”', async () => {
+  await skipToTopic(ana, 'design');
+  await writeInThread(ana, 'I’m not sure. Maybe a lock.');
+  expect(await loadState()).toMatchObject({ topic: 'design', step: { kind: 'pushback' } });
 });

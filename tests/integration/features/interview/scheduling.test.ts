@@ -111,7 +111,7 @@ it('matches two people, reminds them, opens a thread and swaps their roles halfw
   expect(await ben.press('Check in')).toMatch(
     inOrder('Requirements', '@Ana @Ben', '**Ben** is interviewing **Ana**', '[Interviewer guide]'),
   );
-  expect(await ben.press('Interviewer guide')).toContain('Interviewer guide:');
+  expect(await ben.press('Interviewer guide')).toContain('Tick what you hear');
 
   await ana.runCommand('/mock end');
   expect(ana.replyText).toMatch(inOrder('Ben', 'candidate', '[Swap roles]'));

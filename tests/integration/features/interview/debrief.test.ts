@@ -1,0 +1,139 @@
+import { MINUTE_MS } from '@quorum/util';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+import { getTopic } from '../../../../src/features/interview/agenda.ts';
+import mock from '../../../../src/features/interview/commands/index.ts';
+import progress from '../../../../src/features/practice/commands/progress/index.ts';
+import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
+import review from '../../../../src/features/practice/commands/review/index.ts';
+import {
+  getListedDesign,
+  getProblem,
+  loadOwnInterview,
+  skipToTopic,
+  startMockInterview,
+  VAGUE_ANSWER,
+  writeInThread,
+} from '../../../support/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+
+const problem = getProblem('url-shortener');
+const codes = getTopic(problem, 'codes');
+
+let site: TestApp;
+let now: number;
+let ana: TestUser;
+let ben: TestUser;
+beforeEach(async () => {
+  now = 1_800_000_000_000;
+  site = await createTestApp('file::memory:', [mock, quiz, review, progress], () => now++);
+  ana = new TestUser(() => site, 'Ana');
+  ben = new TestUser(() => site, 'Ben');
+});
+afterEach(async () => {
+  await site.store.close();
+  expect(site.errors).toEqual([]);
+});
+
+const press = (user: TestUser, action: string) => user.sendEvent({ kind: 'press', action });
+
+function tickAll(user: TestUser): Promise<string> {
+  const { action, options } = user.reply!.blocks.find((block) => block.kind === 'select')!;
+  return user.sendEvent({ kind: 'choose', action, values: options.map(({ value }) => value) });
+}
+
+/** Answers every open question in words, ticks every point outside `missedTopics`, and returns the debrief. */
+async function takeInterview(user: TestUser, ...missedTopics: string[]): Promise<string> {
+  await startMockInterview(user, problem.id);
+  await skipToTopic(user, 'api');
+  while (!user.replyText.includes('[My debrief]')) {
+    const { id, answer, pushback } = getTopic(problem, (await loadOwnInterview(user)).state.topic);
+    now += 3 * MINUTE_MS;
+    expect(await writeInThread(user, VAGUE_ANSWER)).toContain(pushback);
+    expect(await writeInThread(user, VAGUE_ANSWER)).toMatch(inOrder(VAGUE_ANSWER, answer!));
+    await (missedTopics.includes(id) ? user.press('None of these') : tickAll(user));
+  }
+  return user.press('My debrief');
+}
+
+it('credits a question about custom aliases, in a debrief that only the candidate gets, and only afterward', async () => {
+  await startMockInterview(ana, problem.id);
+  const { answer } = problem.factSheet.facts.find(({ id }) => id === 'custom-alias')!;
+  expect(await writeInThread(ana, 'Do we need custom aliases?')).toContain(answer);
+  const actions = ['mock:card:1', 'mock:review:1:clarify', 'mock:reassess:1:clarify', 'mock:quiz:1'];
+  for (const action of actions) expect(await press(ana, action)).toContain('after the interview');
+  expect(await ana.runCommand('/mock end')).not.toContain('alias');
+  expect(await ana.press('My debrief')).toMatch(/Asked about: .*alias/);
+  for (const action of actions) {
+    await press(ben, action);
+    expectRejection(ben.reply, 'someone else');
+    await press(ana, action);
+    expect([ana.reply?.private, ana.reply?.isRejection], action).toEqual([true, undefined]);
+  }
+});
+
+it('agrees with /progress about a pasted answer, and rates nothing that wasn’t asked', async () => {
+  await press(ana, `mock:section:${problem.id}:4`);
+  await startMockInterview(ana, problem.id);
+  await skipToTopic(ana, 'design');
+  await writeInThread(ana, await getListedDesign(problem.id, 'accepted'));
+  await writeInThread(ana, 'No monitoring needed, DynamoDB never fails.');
+  await ana.runCommand('/mock end');
+  expect(await ana.press('My debrief')).toContain('with help');
+  expect(ana.replyText).not.toMatch(/out of 100|Operations|Assessed by/);
+  expect(await ana.runCommand('/progress')).toMatch(/1 solved with help.*0 of \d+ mock interviews/s);
+});
+
+it('advises the largest gap, and brings a missed deep dive back in /review and /progress', async () => {
+  const { term, advice } = codes.points[0]!;
+  expect(await takeInterview(ana, 'api', 'codes')).toMatch(inOrder('Assessed by you', `✗ ${term}`, advice));
+  expect(await ana.runCommand('/progress')).toMatch(/1 of \d+ mock interviews.*\(2 self-assessed\)/);
+  expect(await ana.runCommand('/review')).toContain(codes.question);
+});
+
+it('follows the ticks however often they change afterward', async () => {
+  await takeInterview(ana, 'codes');
+  for (const isRecalled of [true, false, false, true]) {
+    await press(ana, 'mock:review:1:codes');
+    await (isRecalled ? tickAll(ana) : ana.press('None of these'));
+    expect(await ana.runCommand('/progress')).toContain(`(${isRecalled ? 3 : 2} self-assessed)`);
+  }
+});
+
+it('advises writing the design down if nothing was missed, and gives the same points either way', async () => {
+  expect(await takeInterview(ana)).toMatch(/Practice next:\W*Write/);
+  await takeInterview(ben, 'api', 'design', 'codes');
+  const listPoints = async (user: TestUser) =>
+    (await site.store.answers.listByLearner((await user.learner()).id)).flatMap(({ points }) => points || []);
+  expect(await listPoints(ana)).toHaveLength(1);
+  expect(await listPoints(ben)).toEqual(await listPoints(ana));
+});
+
+it('offers a quiz with checks and then what-ifs, which asks for no size or cost and records nothing', async () => {
+  await startMockInterview(ana, problem.id);
+  await skipToTopic(ana, 'design');
+  await writeInThread(ana, await getListedDesign(problem.id, 'accepted'));
+  await ana.runCommand('/mock end');
+  await ana.press('My debrief');
+  const loadResults = async () => [await loadOwnInterview(ana), await site.store.answers.listByLearner(1)];
+  const before = await loadResults();
+  await ana.press('Optional quiz');
+  for (const isCorrect of [true, false, true, false, true]) {
+    const { correct, wrong, explanation } = problem.rubric.points.find(
+      ({ check }) => check && ana.replyText.includes(check.question),
+    )!.check!;
+    const option = isCorrect ? correct : wrong[0]!.option;
+    const { label } = ana.buttons.find((button) =>
+      ana.replyText.includes(`**${button.label}.** ${option}\n`),
+    )!;
+    expect(await ana.press(label)).toMatch(inOrder(isCorrect ? 'Correct' : wrong[0]!.why, explanation));
+  }
+  expect(ana.buttons).not.toEqual([]);
+  while (ana.buttons.length > 0) {
+    expect(ana.replyText).not.toMatch(/largest table|costs? the most/);
+    await ana.press('A');
+  }
+  expect(ana.replyText).toContain('end of the quiz');
+  expect(await press(ana, 'mock:quiz:1:0:stale:0')).toContain('expired');
+  expect(await loadResults()).toEqual(before);
+});
