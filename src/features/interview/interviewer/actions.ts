@@ -103,6 +103,7 @@ export const INTERVIEWER_ACTIONS: Readonly<Record<string, InterviewerAction>> = 
   check_estimate: checkEstimate,
 };
 
+/** The lists have defaults because the MCP adapter takes an empty one for an omitted argument. */
 const debriefInput = z.object({
   summary: z
     .string()
@@ -115,12 +116,14 @@ const debriefInput = z.object({
   points: z
     .array(z.object({ id: z.string().max(100), isMade: z.boolean(), quote: quoteSchema.optional() }))
     .max(50)
+    .default([])
     .describe(
       'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative at any time, without being told. Leave out any that your questions gave them no reason to make.',
     ),
   errors: z
     .array(z.object({ quote: quoteSchema, correction: z.string().trim().min(1).max(350) }))
     .max(5)
+    .default([])
     .describe(
       'Their false claims and design bugs, the most serious first. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
     ),
