@@ -88,7 +88,6 @@ async function takeTurn(
   );
   const { text, failure } = await model.takeTurn({ ...request, isFinished: () => needsTranslation });
   if (failure) return failure;
-  if (needsTranslation) return translate(model, record, problem, context);
   const { interview, effects } = copy;
   if (isInterviewOver(interview)) return { interview, effects: [...say(text), ...effects] };
   // The central question is asked whatever the model goes on to say.
@@ -96,6 +95,11 @@ async function takeTurn(
   const introduction = opensCentral
     ? say(`**Deep dive: ${getTopic(problem, interview.topic).question}**`)
     : effects;
+  if (needsTranslation)
+    return prependEffects(
+      introduction,
+      await translate(model, { ...record, state: interview }, problem, context),
+    );
   return { interview, effects: [...introduction, ...say(text)] };
 }
 
