@@ -69,6 +69,8 @@ export interface Discussion {
   readonly answer: string;
   readonly hintCount: number;
   readonly assessment?: Assessment;
+  /** How often the ticks have changed since the interview ended. */
+  readonly revisionCount?: number;
 }
 
 /** An opinion on a topic's points, by their ids. A point that is in neither list is not rated. */

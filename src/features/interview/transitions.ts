@@ -1,5 +1,6 @@
 /** Moves an interview along its agenda, and words what is being asked. */
 
+import { isDeepStrictEqual } from 'node:util';
 import { getElementOrThrow } from '@quorum/util';
 import type { Problem } from '../../content/problems/index.ts';
 import { listJudgedProblemIds } from '../../content/problems/judged.ts';
@@ -119,7 +120,14 @@ export function recordTicks(
   const missed = points.flatMap(({ id, level }) =>
     level <= interview.level && !made.includes(id) ? id : [],
   );
-  return updateDiscussion(interview, { assessment: { assessor, made, missed } }, topic);
+  const assessment = { assessor, made, missed };
+  const { assessment: before, revisionCount = 0 } = getDiscussion(interview, topic);
+  const isRevision = isInterviewOver(interview) && !isDeepStrictEqual(before, assessment);
+  return updateDiscussion(
+    interview,
+    { assessment, ...(isRevision && { revisionCount: revisionCount + 1 }) },
+    topic,
+  );
 }
 
 /** Shows the trace that was held back for the candidate's prediction, if there is one. */

@@ -38,8 +38,13 @@ export async function recordDeepDiveResults(
   if (!problem) return;
   for (const result of listDeepDiveResults(state, problem))
     await recordDeepDiveResult(
-      // A tick that changes the result afterward is recorded too.
-      { ...result, problemId: problem.id, level: state.level, key: `${id}:${at}:${result.isRecalled}` },
+      // Ticks that change afterward are recorded too, even if they change back.
+      {
+        ...result,
+        problemId: problem.id,
+        level: state.level,
+        key: `${id}:${at}:${getDiscussion(state, result.deepDiveId).revisionCount ?? 0}`,
+      },
       learner,
       services,
     );
