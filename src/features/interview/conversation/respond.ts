@@ -105,7 +105,10 @@ function takeAnswer(
   const answered = recordAnswer(interview, text);
   if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
   if (step.kind === 'self-assessment')
-    return intent ? askNextTopic(interview, problem, now) : takeTypedTicks(interview, problem, text, now);
+    // “All” would otherwise mean “that’s all.”
+    return intent && !TYPED_TICKS.test(text.trim())
+      ? askNextTopic(interview, problem, now)
+      : takeTypedTicks(interview, problem, text, now);
   if ('index' in step)
     return (
       checkEstimateAnswer(answered, problem, step, text, now) ??
