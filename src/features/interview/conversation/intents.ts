@@ -43,12 +43,21 @@ const INTENT_PATTERNS: readonly (readonly [CandidateIntent, RegExp])[] = [
 /** A longer message is an answer, even if one of its sentences is a request. */
 const MAX_REQUEST_WORDS = 25;
 
+const SENTENCE_END = /[.;!?\n]/;
+
 export const countWords = (text: string): number => text.split(/\s+/).filter(Boolean).length;
 
 export function detectIntent(message: string): CandidateIntent | undefined {
   if (countWords(message) > MAX_REQUEST_WORDS) return undefined;
-  const sentences = message.split(/[.;!?\n]/).map(normalizeRequest);
+  const sentences = message.split(SENTENCE_END).map(normalizeRequest);
   return INTENT_PATTERNS.find(([, pattern]) => sentences.some((sentence) => pattern.test(sentence)))?.[0];
+}
+
+/** Checks that a message ends with its request and says next to nothing else, unlike “I’m not sure. Maybe a lock.” */
+export function isBareRequest(message: string): boolean {
+  const sentences = message.split(SENTENCE_END).filter((sentence) => normalizeRequest(sentence) !== '');
+  const rest = sentences.filter((sentence) => !detectIntent(sentence)).join(' ');
+  return detectIntent(sentences.at(-1) ?? '') !== undefined && countWords(normalizeRequest(rest)) <= 1;
 }
 
 const READY_TO_ESTIMATE = [

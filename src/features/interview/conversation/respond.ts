@@ -8,7 +8,7 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { getTopic, listEstimates, listHints } from '../agenda.ts';
 import { prependEffects, say, type Transition } from '../effects.ts';
 import { getDiscussion, type InterviewState, type PendingMessages, updateDiscussion } from '../interview.ts';
-import { containsNotationQuestion, containsQuestion } from '../reading/fact-requests.ts';
+import { containsNotationQuestion, containsQuestion, isGuess } from '../reading/fact-requests.ts';
 import {
   ask,
   askNextTopic,
@@ -22,7 +22,13 @@ import {
 } from '../transitions.ts';
 import { askNextEstimate, checkEstimateAnswer, closeEstimate, describeRightEstimates } from './estimates.ts';
 import { answerQuestions } from './facts.ts';
-import { type CandidateIntent, countWords, detectIntent, isReadyToEstimate } from './intents.ts';
+import {
+  type CandidateIntent,
+  countWords,
+  detectIntent,
+  isBareRequest,
+  isReadyToEstimate,
+} from './intents.ts';
 
 const MAX_STORED_ANSWER_LENGTH = 6000;
 /** A shorter message is a remark such as "OK, one moment," or an answer without a reason. */
@@ -119,10 +125,15 @@ function takeAnswer(
             effects: say('Give me a number with its unit, even a rough one, or say “not sure.”'),
           })
     );
-  if (intent === 'done') return moveOn(interview, problem, now);
+  if (intent === 'done' && isBareRequest(text)) return moveOn(interview, problem, now);
   if (topic === 'estimate')
     return prependEffects(say(describeRightEstimates(interview)), askNextEstimate(answered, problem, now));
-  if (intent === 'unsure') return concede(interview, problem, now);
+  if (intent === 'unsure' && isBareRequest(text)) return concede(interview, problem, now);
+  if (!intent && countWords(text) <= MAX_ASIDE_WORDS && containsQuestion(text) && !isGuess(text))
+    return {
+      interview,
+      effects: say('I can’t answer that. State an assumption, and tell me what you would do.'),
+    };
   if (countWords(text) < MIN_ANSWER_WORDS)
     return { interview: answered, effects: say('Go on, and tell me why. You can also say “not sure.”') };
   return step.kind === 'pushback'

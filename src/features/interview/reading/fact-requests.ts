@@ -71,6 +71,8 @@ export const containsQuestion = (message: string): boolean =>
     ({ text }) => !CONFIRMATION.test(text) && (isWordedAsQuestion(text) || INDIRECT_QUESTION.test(text)),
   );
 
+export const isGuess = (message: string): boolean => GUESS.test(message);
+
 const HOW_TO_WRITE = /\b(?:notation|syntax|write (?:it|this|that|the design|my design) down)\b/i;
 const NEEDS_HELP =
   /\b(?:never (?:used|seen)|(?:don['’]?t|not) (?:know|understand|sure|familiar)|help|(?:show|give) me)\b/i;
