@@ -132,7 +132,7 @@ describe('over MCP', () => {
     await act('record_message', { message: description });
     const readback = await translate();
     expect(getResultText(readback)).toContain('Is this your design');
-    expect(await press(readback, 'Full readback')).toContain('Quorum assumes');
+    expect(await press(readback, 'Full readback')).toContain('What holds throughout');
     expect(await listSubmissions()).toEqual([]);
     await act('record_message', { message: 'Yes, that’s it.' });
     expect(await press(readback, 'Confirm')).toContain('Can you still promise');

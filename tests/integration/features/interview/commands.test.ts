@@ -51,10 +51,10 @@ it('offers a button for each number in a hedged estimate', async () => {
   await startMockInterview(ana, problem.id);
   await ana.press('Move on');
   await writeInThread(ana, 'I would like to go one number at a time.');
-  expect(await writeInThread(ana, 'Maybe 3 per second, or one hundred per second.')).toContain(
+  expect(await writeInThread(ana, 'Maybe 3 per second, or two thousand per second.')).toContain(
     'Which is your answer',
   );
-  const press = { kind: 'press', action: ana.button('100 per second').action };
+  const press = { kind: 'press', action: ana.button('2,000 per second').action };
   expect(await ana.sendEvent(press)).toContain('That’s right');
   await ana.sendEvent(press);
   expectRejection(ana.reply, 'moved on');

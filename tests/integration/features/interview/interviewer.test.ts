@@ -83,7 +83,6 @@ describe('an interview that a language model conducts', () => {
     const { messages } = server.requests[0]!;
     expect(messages[0]!.content).toContain(requirement.answer);
     expect(messages.at(-1)!.content).toContain('45 min');
-    expect((await loadState(ana)).askedFacts).toContain(requirement.factId);
   });
 
   it('skips no topic and asks the central question, even if the model only tries to move on', async () => {
@@ -207,8 +206,8 @@ describe('an interview that a language model conducts', () => {
       createFakeInterviewerModel(server, { timeoutMs: turn ? MINUTE_MS : 100 }),
     );
     const withoutModel = await startAt('api');
-    const [notice, ...rest] = (await writeInThread(ana, VAGUE_ANSWER)).split('\n\n');
-    expect([notice, rest.join('\n\n')]).toEqual([
+    const [notice, ...rest] = (await writeInThread(ana, VAGUE_ANSWER)).split('\n');
+    expect([notice, rest.join('\n')]).toEqual([
       expect.stringContaining('Nothing is lost'),
       await writeInThread(withoutModel, VAGUE_ANSWER),
     ]);

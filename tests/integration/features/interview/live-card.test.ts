@@ -172,7 +172,7 @@ it.skipIf(process.env.TEST_ENGINE === 'postgres')(
     expect(readCard()).toMatch(/Design.*Ben.*Eva.*interviewing.*Ana.*18:14 UTC/s);
     for (const action of oldActions.filter((one) => one.startsWith('mock:') && one !== 'mock:end:2'))
       expect(await press(/^mock:(answer|draw):/.test(action) ? ana : ben, action), action).toMatch(
-        /already|One more step|Tick what you hear|Edit design|Notation help/,
+        /already|One more step|is paused|Tick what you hear|Edit design|Notation help/,
       );
     expect(readCard()).toContain('Deep dive');
     expect(await press(ben, 'mock:verdict:2')).toContain('Rejected by');

@@ -107,7 +107,7 @@ it('replies once after a restart that interrupted its wait', async () => {
 
 it('still answers a pending question when the candidate moves to the next section', async () => {
   const { answer } = await writeInThread(requirement.question);
-  expect(await ana.press('Move on')).toContain(`${requirement.answer}\n\n**Estimation**`);
+  expect(await ana.press('Move on')).toContain(`${requirement.answer}\n**Estimation**`);
   advanceSeconds(10);
   expect(await answer).toBe('');
 });

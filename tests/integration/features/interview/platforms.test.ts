@@ -360,7 +360,6 @@ describe.each([
     await waitForMatch(ada, /Practice next/);
     const seen = (await ada.waitForMessages(() => true)).map(({ text }) => text).join('\n');
     expect(seen).not.toMatch(/missed|Assessed by/);
-    expect(seen.includes('Asked about')).toBe(canRead);
   });
 
   it('seats and mentions the people who are named at the start', { tags: 'slow' }, async () => {

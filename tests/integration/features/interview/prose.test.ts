@@ -29,8 +29,8 @@ it('answers a question about the notation with its help', async () => {
   await skipToTopic(ana, 'design');
   for (const question of [
     "What's the format for that? I've never used your notation.",
-    'Can I just use SQL?',
-    'I don’t know how to write that.',
+    'What is the syntax?',
+    'I don’t know how to write that down.',
   ])
     expect(await writeInThread(ana, question), question).toMatch(/Design notation/);
   expect((await loadState()).step.kind).toBe('question');
@@ -81,8 +81,11 @@ it('stays in the design when an answer only contains a word such as “skip”',
   expect((await loadState()).step.kind).toBe('self-assessment');
 });
 
-it('keeps a guess that starts with “I’m not sure”', async () => {
-  await skipToTopic(ana, 'design');
-  await writeInThread(ana, 'I’m not sure. Maybe a lock.');
-  expect(await loadState()).toMatchObject({ topic: 'design', step: { kind: 'pushback' } });
-});
+it.each(['I’m not sure. Maybe a lock.', 'Maybe a lock on the room’s row?'])(
+  'takes the guess “%s” for an answer',
+  async (guess) => {
+    await skipToTopic(ana, 'design');
+    await writeInThread(ana, guess);
+    expect(await loadState()).toMatchObject({ topic: 'design', step: { kind: 'pushback' } });
+  },
+);

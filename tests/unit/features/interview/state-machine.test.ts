@@ -1,7 +1,7 @@
 /** These tests say what was found in each message, so they do not depend on how well the lookup works. */
 
 import { readFileSync } from 'node:fs';
-import { InvalidInputError, joinWithAnd, MINUTE_MS } from '@quorum/util';
+import { InvalidInputError, MINUTE_MS } from '@quorum/util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { getProblemCatalog, listAgendaQuestions } from '../../../../src/content/problems/index.ts';
@@ -144,12 +144,12 @@ describe('the agenda', () => {
   });
 
   it('has the times that the lesson on the method states', () => {
-    const minutes = Object.values(SECTIONS).map((section) => String(section.minutes));
+    const minutes = Object.values(SECTIONS).map((section) => section.minutes);
     const lesson = readFileSync(
       new URL('../../../../content/lessons/interview-method.md', import.meta.url),
       'utf8',
     );
-    expect(lesson).toContain(`${joinWithAnd(minutes)} minutes`);
+    expect(lesson).toContain(`${minutes.slice(0, -1).join(', ')} and ${minutes.at(-1)} minutes`);
   });
 });
 
