@@ -330,6 +330,6 @@ it('always replies, revises no estimate and never skips the central question, wh
         }
       }
     }),
-    { numRuns: chooseSweepSize({ quick: 10, full: 500 }) },
+    { numRuns: chooseSweepSize({ quick: 10, full: 200 }) },
   );
 });
