@@ -269,7 +269,9 @@ describe('with the operator’s model', () => {
     });
   });
 
-  it('reads a spoken design back briefly, with its assumed size, and discusses it after the verdict', async () => {
+  it('reads a spoken design back briefly, with its assumed size, and discusses it after the verdict', {
+    tags: 'slow',
+  }, async () => {
     const text = readFileSync(
       new URL('../../../fixtures/translations/locker-unsized.design', import.meta.url),
       'utf8',

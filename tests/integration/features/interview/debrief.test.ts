@@ -72,7 +72,9 @@ it('credits a question about custom aliases, in a debrief that only the candidat
   }
 });
 
-it('agrees with /progress about a pasted answer, and rates nothing that wasn’t asked', async () => {
+it('agrees with /progress about a pasted answer, and rates nothing that wasn’t asked', {
+  tags: 'slow',
+}, async () => {
   await press(ana, `mock:section:${problem.id}:4`);
   await startMockInterview(ana, problem.id);
   await skipToTopic(ana, 'design');
@@ -91,7 +93,7 @@ it('advises the largest gap, and brings a missed deep dive back in /review and /
   expect(await ana.runCommand('/review')).toContain(codes.question);
 });
 
-it('follows the ticks however often they change afterward', async () => {
+it('follows the ticks however often they change afterward', { tags: 'slow' }, async () => {
   await takeInterview(ana, 'codes');
   for (const isRecalled of [true, false, false, true]) {
     await press(ana, 'mock:review:1:codes');
@@ -100,7 +102,9 @@ it('follows the ticks however often they change afterward', async () => {
   }
 });
 
-it('advises writing the design down if nothing was missed, and gives the same points either way', async () => {
+it('advises writing the design down if nothing was missed, and gives the same points either way', {
+  tags: 'slow',
+}, async () => {
   expect(await takeInterview(ana)).toMatch(/Practice next:\W*Write/);
   await takeInterview(ben, 'api', 'design', 'codes');
   const listPoints = async (user: TestUser) =>

@@ -173,7 +173,9 @@ it('marks a disputed verdict in the debrief, and saves it for the operator', asy
   expect(await site.store.designSubmissions.listDisputed()).toMatchObject([{ text: REJECTED }]);
 });
 
-it('withholds the problem’s brief, hints, answer and practice verdicts until the interview ends', async () => {
+it('withholds the problem’s brief, hints, answer and practice verdicts until the interview ends', {
+  tags: 'slow',
+}, async () => {
   const attempts = [
     () => ana.runCommand(`/design submit ${PROBLEM_ID}`),
     () => ana.runCommand(`/design submit ${PROBLEM_ID}\n${REJECTED}`),

@@ -85,7 +85,9 @@ describe('an interview that a language model conducts', () => {
     expect(messages.at(-1)!.content).toContain('45 min');
   });
 
-  it('skips no topic and asks the central question, even if the model only tries to move on', async () => {
+  it('skips no topic and asks the central question, even if the model only tries to move on', {
+    tags: 'slow',
+  }, async () => {
     let requestCount = 0;
     const { model } = await startModel(() => (++requestCount % 3 === 0 ? 'I see.' : { next_question: {} }));
     const ana = await startAt('clarify', model);

@@ -37,7 +37,7 @@ import { applyInterviewMove, type InterviewMove } from '../../../../src/features
 import { findNextTopicId } from '../../../../src/features/interview/transitions.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { inOrder } from '../../../support/replies.ts';
-import { chooseSweepSize, sampleSweep } from '../../../support/sweep.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 const problem = getProblem('payments');
 const requirement = getRequirement(problem.id);
@@ -293,7 +293,9 @@ it('stops the timer during a pause and allows extensions', () => {
   expect(tickClock(clock, 'clarify', 502 * MINUTE_MS).announcement).toBeUndefined();
 });
 
-it('always replies, revises no estimate and never skips the central question, whatever the candidate does', () => {
+it('always replies, revises no estimate and never skips the central question, whatever the candidate does', {
+  tags: 'slow',
+}, () => {
   const step = fc.oneof(
     {
       weight: 4,
@@ -330,6 +332,6 @@ it('always replies, revises no estimate and never skips the central question, wh
         }
       }
     }),
-    { numRuns: chooseSweepSize({ quick: 10, full: 200 }) },
+    { numRuns: 200 },
   );
 });
