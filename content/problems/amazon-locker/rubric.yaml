@@ -547,8 +547,8 @@ points:
   - id: throttle-guesses
     stage: dive
     weight: should
-    term: rate limited
-    text: Failed attempts are rate limited at each kiosk, without shutting real customers out.
+    term: attempt limit
+    text: An attempt limit at each kiosk slows down guessing, without shutting real customers out.
     advice: Slow guesses down instead of locking the kiosk, or a prankster can close the site.
 
   - id: keyed-hash

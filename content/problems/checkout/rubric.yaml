@@ -597,8 +597,8 @@ points:
   - id: server-price
     stage: api
     weight: should
-    term: total
-    text: The server computes the total, and asks the customer to confirm again if it has changed since the review page.
+    term: order total
+    text: The server computes the order total, and asks the customer to confirm again if it has changed since the review page.
     advice: Never take a price from the client, or charge one that the customer hasn't seen.
 
   - id: reliable-handoff

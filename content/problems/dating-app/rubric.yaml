@@ -554,8 +554,8 @@ points:
   - id: swipes-isolated
     stage: failure
     weight: should
-    term: isolated
-    text: Swipes and matches are isolated from ranking and search, so they keep working.
+    term: fault isolation
+    text: Fault isolation keeps swipes and matches working when ranking or search is down.
     advice: Keep a slow dependency from using up the threads that your essential path needs.
 
   - id: rebuild-index

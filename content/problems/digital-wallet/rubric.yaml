@@ -646,8 +646,8 @@ points:
     stage: dive
     weight: should
     level: 4
-    term: rejection is recorded
-    text: A rejection is recorded under the transfer's ID, so a late copy can never be credited.
+    term: recorded rejection
+    text: A recorded rejection under the transfer's ID means that a late copy can never be credited.
     advice: Store refusals as well as successes, so that every repeat gets the same answer.
 
   - id: alarms

@@ -623,8 +623,8 @@ points:
   - id: stop-running
     stage: dive
     weight: should
-    term: already started
-    text: A run that has already started either finishes or is told to stop, which can't undo its work.
+    term: run in progress
+    text: A run in progress either finishes or is told to stop, which can't undo its work.
     advice: Say where the guarantee ends.
 
   - id: coalesce-missed

@@ -593,8 +593,8 @@ points:
   - id: merge-siblings
     stage: dive
     weight: should
-    term: merged
-    text: Both changes are kept and merged, by the application or by a data type such as a CRDT.
+    term: conflict resolution
+    text: Conflict resolution keeps and merges both changes, in the application or with a data type such as a CRDT.
     advice: Say who combines conflicting versions, and when.
 
   - id: recorded-removals

@@ -685,8 +685,8 @@ points:
   - id: reached-at
     stage: dive
     weight: should
-    term: when it was reached
-    text: Each total records when it was reached, and a match that earns no points leaves that time alone.
+    term: tie timestamp
+    text: Each total has a tie timestamp for when it was reached, and a match that earns no points leaves that time alone.
     advice: Define exactly which event sets the time that breaks a tie.
 
   - id: complete-before-serving

@@ -611,8 +611,8 @@ points:
     stage: failure
     weight: should
     level: 4
-    term: nothing cached
-    text: Displaced conversations arrive with nothing cached, so they need more GPU time than they did before.
+    term: cold cache
+    text: Displaced conversations arrive at a cold cache, so they need more GPU time than they did before.
     advice: Don't count on your usual cache hit rate during a failover.
 
   - id: token-alarms

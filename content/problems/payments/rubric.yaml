@@ -669,8 +669,8 @@ points:
   - id: durable-acceptance
     stage: dive
     weight: must
-    term: durably stored
-    text: A purchase is durably stored before it is acknowledged, so it never exists only in a server's memory.
+    term: durable record
+    text: A purchase has a durable record before it is acknowledged, so it never exists only in a server's memory.
     advice: Say which write must finish before you reply.
 
   - id: imbalance-alarm

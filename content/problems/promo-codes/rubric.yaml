@@ -612,8 +612,8 @@ points:
     stage: dive
     weight: should
     level: 4
-    term: durably replicated
-    text: A use is durably replicated before it is granted, because a lagging replica would give it out again after a failover.
+    term: synchronous replication
+    text: Synchronous replication protects a use before it is granted, because a lagging replica would give it out again after a failover.
     advice: Ask whether a counter is durable as well as atomic.
 
   - id: reopen-code

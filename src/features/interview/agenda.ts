@@ -98,8 +98,15 @@ export function chooseDeepDives(problem: Problem, earlier: readonly InterviewSta
 export const listHints = (points: readonly RubricPoint[]): string[] =>
   [0, 1].flatMap((index) => points.flatMap(({ hints }) => hints?.[index] ?? []));
 
-export const formatPoint = ({ text, alternatives }: RubricPoint): string =>
-  alternatives.length > 0 ? `${text} Also valid: ${alternatives.join(' ')}` : text;
+/** A point above the interview's `level` says so, because it can be made but not missed. */
+export const formatPoint = (point: RubricPoint, level: InterviewLevel): string =>
+  [
+    point.level > level && `(${LEVEL_NAMES[point.level]} level)`,
+    point.text,
+    point.alternatives.length > 0 && `Also valid: ${point.alternatives.join(' ')}`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 
 /** Lists the numbers that a candidate should derive, the most basic first. */
 export const listEstimates = ({ rubric }: Problem) =>

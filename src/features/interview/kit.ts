@@ -46,7 +46,7 @@ export async function buildInterviewerKit(
     ].flatMap((line) => line || []),
     points: points.map((point) => ({
       term: capitalize(point.term),
-      text: formatPoint(point),
+      text: formatPoint(point, state.level),
       isHeard: heardIds?.includes(point.id) ?? false,
     })),
     isAssessed: heardIds !== undefined,

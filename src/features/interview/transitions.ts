@@ -22,7 +22,7 @@ import {
 const MIN_DEEP_DIVES = 2;
 
 const DESIGN_OFFER =
-  '*Words are enough. If you’d like the judge to test your design, you can also write it down, now or later.*';
+  '*Words are enough. To have the judge test your design against its brief, write it down, now or later.*';
 
 export const hasDesignTask = ({ id }: Problem): boolean => listJudgedProblemIds().includes(id);
 

@@ -64,7 +64,7 @@ const READY_TO_ESTIMATE = [
   /^\W*(?:no|nope|that['’]?s it)\W*$/i,
   /(?:^|[.,!] |\bi think )(?:i(?:['’]?ve| have)?(?: got)?|that['’]?s) (?:what|all|everything) i need(?: for now)?(?:[.,!]|$)/im,
   /\b(?:let me|let['’]?s|i['’]ll|time to) (?:do|run|move on to|go to|get to) (?:[\w-]+ ){0,3}(?:numbers|math|estimat\w+)(?: now)?\W*$/i,
-  /\blet['’]?s move on\W*$/i,
+  /(?:\blet['’]?s|(?<!not )\bready to) move on\W*$/i,
 ];
 
 /** Checks whether the candidate has finished asking about the requirements, even if they also recap them at length. */

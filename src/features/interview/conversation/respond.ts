@@ -36,6 +36,9 @@ const MIN_ANSWER_WORDS = 5;
 /** A message with more words than this, besides its questions, is an answer whatever else it asks or says. */
 const MAX_ASIDE_WORDS = 12;
 
+const JUDGE_EXPLANATION =
+  'Words are enough, but if you write your design down, the judge tests it against races, crashes and load.';
+
 /** Adds to the candidate's answer on the current topic, unless they have already seen the strong one. */
 export function recordAnswer(interview: InterviewState, text: string): InterviewState {
   if (interview.step.kind === 'self-assessment') return interview;
@@ -63,19 +66,13 @@ export function respond(
   const intent = isAside ? detectIntent(text) : undefined;
   if (intent === 'rephrase')
     return prependEffects(say(formatPrompt(interview, problem)), giveHint(interview, problem));
-  if (isAside && isBriefRevealed(interview, problem) && containsNotationQuestion(text))
-    return {
-      interview,
-      effects: [
-        ...say('Words are enough, but here is how to write a design down.'),
-        { type: 'show-notation-help' },
-      ],
-    };
-  // A question within an answer is often rhetorical, so it gets a reply only if there is a fact for it.
-  const known = questions.filter(({ factIds }) => factIds.length > 0);
-  if (isAside && (intent ? known : questions).length > 0)
-    return answerQuestions(interview, problem, questions);
-  const facts = answerQuestions(interview, problem, known);
+  if (isBriefRevealed(interview, problem) && containsNotationQuestion(text))
+    return isAside
+      ? { interview, effects: [...say(JUDGE_EXPLANATION), { type: 'show-notation-help' }] }
+      : prependEffects(say(JUDGE_EXPLANATION), takeAnswer(interview, problem, text, intent, now));
+  const asked = intent ? questions.filter(({ factIds }) => factIds.length > 0) : questions;
+  const facts = answerQuestions(interview, problem, asked);
+  if (isAside && asked.length > 0) return facts;
   return prependEffects(facts.effects, takeAnswer(facts.interview, problem, text, intent, now));
 }
 
@@ -109,7 +106,8 @@ function takeAnswer(
 ): Transition {
   const { step, topic, design } = interview;
   const answered = recordAnswer(interview, text);
-  if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
+  if (design.awaiting.kind === 'prediction')
+    return revealTraceAndResume(intent ? interview : answered, problem);
   if (step.kind === 'self-assessment')
     // “All” would otherwise mean “that’s all.”
     return intent && !TYPED_TICKS.test(text.trim())

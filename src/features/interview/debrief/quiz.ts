@@ -27,7 +27,7 @@ interface QuizQuestion {
 
 const CHECK_COUNT = 5;
 
-/** The checks on missed points come first, and then those on what the interview didn't cover. */
+/** The checks on missed points come first, then those on false beliefs, and then what the interview didn't cover. */
 function listChecks(record: InterviewRecord): QuizQuestion[] {
   const { id, state } = record;
   const problem = requireInterviewProblem(record);
@@ -38,6 +38,7 @@ function listChecks(record: InterviewRecord): QuizQuestion[] {
   );
   const ordered = sortBy(points, [
     (point) => !assessed.some(({ missed }) => missed.includes(point)),
+    (point) => point.weight !== 'misconception',
     (point) => assessed.some(({ made }) => made.includes(point)),
   ]);
   return ordered.flatMap(({ id: pointId, check }) => {

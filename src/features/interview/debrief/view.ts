@@ -4,6 +4,7 @@
  */
 
 import { capitalize, truncateAtWord } from '@quorum/util';
+import { uniqBy } from 'es-toolkit';
 import {
   buildTextIfNotEmpty,
   buttons,
@@ -15,7 +16,15 @@ import {
 import type { Problem } from '../../../content/problems/index.ts';
 import { buildJudgeText, type DesignSubmission, MISTAKE_NAMES } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatPoint, getTopic, getTopicTitle, LEVEL_NAMES, listEstimates, type Topic } from '../agenda.ts';
+import {
+  describeExpectations,
+  formatPoint,
+  getTopic,
+  getTopicTitle,
+  LEVEL_NAMES,
+  listEstimates,
+  type Topic,
+} from '../agenda.ts';
 import { formatList, hasAskedAbout } from '../conversation/facts.ts';
 import { summarizeVerdict } from '../design/task.ts';
 import {
@@ -37,6 +46,7 @@ import { listAskedTopics, listAssessedTopics, listDeepDiveResults } from './resu
 
 /** Slack allows an option's label 75 characters. */
 const MAX_OPTION_LENGTH = 72;
+const MAX_EARLIER_BUGS = 2;
 
 /** Returns a few words for a list of interviews. */
 export function describeOutcome(record: InterviewRecord): string {
@@ -74,6 +84,11 @@ export async function buildDebriefBlocks(
     ...(verified.length > 0 ? [buildJudgeText(`**Verified by Quorum**\n${formatList(verified)}`)] : []),
     ...(['model', 'peer', 'candidate'] as const).flatMap((assessor) =>
       describeAssessments(state, problem, assessor),
+    ),
+    ...buildTextIfNotEmpty(
+      getModelReview(state)
+        ? ''
+        : describeExpectations(problem, state.level).replace(/^\*\*.*?\*\*/, '**Expected at this level:**'),
     ),
     text(`**Practice next:** ${nextStep.advice}`),
     ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
@@ -121,13 +136,14 @@ function describeEstimates({ estimates }: InterviewState, problem: Problem): str
   ];
 }
 
-/** Names the first bug even if it was repaired, because that is the one that the candidate brought to the interview. */
+/** Names the first bugs even if they were repaired, because the candidate brought those to the interview. */
 function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
-  const firstRejected = submissions.find(({ verdict }) => verdict.verdict === 'rejected');
   const last = submissions.at(-1);
-  const shown = firstRejected?.verdict.headline === last?.verdict.headline ? [last] : [firstRejected, last];
-  return shown.flatMap((submission) => {
-    if (!submission) return [];
+  if (!last) return [];
+  const earlier = uniqBy(submissions, ({ verdict }) => verdict.headline).filter(
+    ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
+  );
+  return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
     const { verdict, isAssisted, isDisputed } = submission;
     const subject =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
@@ -177,7 +193,7 @@ export function buildTopicReview({ id, state }: InterviewRecord, topic: Topic): 
         ? '✗ '
         : '';
     const quote = assessment?.assessor === 'model' && assessment.quotes[point.id];
-    return `${index + 1}. ${mark}${formatPoint(point)}${quote ? ` You said, “${quote}”` : ''}`;
+    return `${index + 1}. ${mark}${formatPoint(point, state.level)}${quote ? ` You said, “${quote}”` : ''}`;
   });
   return [
     text(`**${topic.question}**\n${topic.pushback ?? ''}`.trim()),

@@ -73,7 +73,8 @@ export const containsQuestion = (message: string): boolean =>
 
 export const isGuess = (message: string): boolean => GUESS.test(message);
 
-const HOW_TO_WRITE = /\b(?:notation|syntax|write (?:it|this|that|the design|my design) down)\b/i;
+const HOW_TO_WRITE =
+  /\b(?:notation|syntax|judge (?:to )?(?:test|check) (?:it|this|my)|what(?: is|['’]s) the judge(?![’'])|write (?:it|this|that|the design|my design) down)\b/i;
 const NEEDS_HELP =
   /\b(?:never (?:used|seen)|(?:don['’]?t|not) (?:know|understand|sure|familiar)|help|(?:show|give) me)\b/i;
 

@@ -43,7 +43,7 @@ async function showEffect(
       return [text(effect.text)];
     case 'show-comparison': {
       const topic = getTopic(problem, effect.topic);
-      const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point)}`);
+      const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point, state.level)}`);
       return [
         ...buildComparison(state, topic),
         text(['**Which of these did you say?**', ...points].join('\n')),

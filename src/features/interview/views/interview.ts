@@ -12,7 +12,7 @@ import { getTimeLeft } from '../clock.ts';
 import { getPosition, type InterviewState } from '../interview.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { isBriefRevealed } from '../transitions.ts';
+import { hasDesignTask, isBriefRevealed } from '../transitions.ts';
 
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(
@@ -21,7 +21,7 @@ export function buildInterviewStatusBlocks(
   now: number,
   { showsAll = false } = {},
 ): MessageBlock[] {
-  const choices = [...buildReadbackButtons(record), ...buildStepChoices(record, problem)];
+  const choices = [...buildReadbackButtons(record), ...buildStepChoices(record, problem, showsAll)];
   if (record.state.interviewer.kind === 'assistant' && !showsAll) return choices;
   return [
     ...choices,
@@ -38,11 +38,22 @@ export function buildReadbackButtons({ id, state }: InterviewRecord): MessageBlo
   return [buildConfirmationButtons(adopt.id(args), correct.id(args), readback.id(args))];
 }
 
-function buildStepChoices({ id: interviewId, state }: InterviewRecord, problem: Problem): MessageBlock[] {
+function buildStepChoices(
+  { id: interviewId, state }: InterviewRecord,
+  problem: Problem,
+  showsAll: boolean,
+): MessageBlock[] {
   const { step, clock, design, topic } = state;
   if (clock.status !== 'running' || design.awaiting.kind === 'prediction') return [];
   if (step.kind === 'self-assessment')
     return buildTickControls('assess', interviewId, getTopic(problem, topic));
+  if (
+    getPosition(state) === 'design' &&
+    state.interviewer.kind === 'quorum' &&
+    hasDesignTask(problem) &&
+    !showsAll
+  )
+    return [buttons(createButtonFactory(interviewId)('brief', 'Design brief'))];
   if (step.kind !== 'which-number') return [];
   const createButton = (option: string, index: number) => ({
     action: mockInterviewActions.pick.id({ interviewId, position: getPosition(state), index }),
