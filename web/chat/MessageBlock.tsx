@@ -3,6 +3,7 @@ import {
   type ComponentProps,
   type CSSProperties,
   createContext,
+  type ReactNode,
   type SyntheticEvent,
   use,
   useRef,
@@ -32,7 +33,12 @@ export interface MessageActions {
 
 export const MessageActionsContext = createContext<MessageActions | undefined>(undefined);
 
-type BlockOf<Kind> = Extract<WebMessageBlock, { readonly kind: Kind }>;
+/** Draws some blocks in another way. It returns undefined for the others, and null to leave one out. */
+export const MessageBlockOverride = createContext<
+  (block: WebMessageBlock, message: WebChatMessage) => ReactNode
+>(() => undefined);
+
+export type BlockOf<Kind> = Extract<WebMessageBlock, { readonly kind: Kind }>;
 
 interface BlockProps<Block = WebMessageBlock> {
   readonly block: Block;
@@ -41,6 +47,8 @@ interface BlockProps<Block = WebMessageBlock> {
 
 export function MessageBlock({ block, message }: BlockProps) {
   const actions = use(MessageActionsContext);
+  const override = use(MessageBlockOverride)(block, message);
+  if (override !== undefined) return override;
   switch (block.kind) {
     case 'text':
     case 'aside':
@@ -128,7 +136,7 @@ function TextWithCommands({ nodes }: { readonly nodes: readonly RichTextNode[] }
 }
 
 /** A button that ignores clicks while its previous one is on the way to the server. */
-function ActionButton({ onActivate, ...props }: ComponentProps<'button'> & { onActivate(): unknown }) {
+export function ActionButton({ onActivate, ...props }: ComponentProps<'button'> & { onActivate(): unknown }) {
   const [isBusy, setBusy] = useState(false);
   const activate = async ({ detail }: { readonly detail: number }) => {
     // The reply can arrive in the middle of a double click, whose second half would answer the next question unread.

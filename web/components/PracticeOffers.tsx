@@ -38,8 +38,8 @@ export function PracticeOffers({ nextDesign }: Pick<SolveHistory, 'nextDesign'>)
         title="Take a mock interview"
         text={
           hasServer
-            ? 'Go from requirements to a judged design and a scorecard in 45 minutes.'
-            : 'Timed, scored interviews are in the full app. They don’t run in this demo.'
+            ? 'Talk through a design for 45 minutes, and learn what to practice next.'
+            : 'Mock interviews are in the full app. They don’t run in this demo.'
         }
         href={hasServer ? '/interviews' : '/full-app'}
         action={hasServer ? 'Set up an interview' : 'Get the full app'}

@@ -1,4 +1,3 @@
-import { createFollowUpStarter } from '@quorum/judge/notation';
 import { Eye } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
@@ -76,9 +75,7 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   const { id: interviewId, acceptsDesign, submission } = room;
   const brief = useStableValue(room.brief);
   const draft = useSyncedDraft(getInterviewDraftName(interviewId));
-  const draftText = draft.text ?? room.draft.text;
-  const isUnedited = acceptsDesign && draftText.trim() === submission?.text.trim();
-  const text = brief && isUnedited ? createFollowUpStarter(brief, draftText) : draftText;
+  const text = draft.text ?? room.draft.text;
   const diagram = useSequenceDiagram(submission);
   const [message, setMessage] = useState<string>();
   const isOver = room.clock.status === 'over';
@@ -105,7 +102,7 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
         <p className="hint">
           {isOver
             ? 'The interview is over, so the whiteboard can no longer be changed.'
-            : 'Double-click the whiteboard to note requirements and estimates. You’ll design here once you have the brief.'}
+            : 'Double-click the whiteboard to note requirements and estimates.'}
           {room.format !== 'solo' && ' Everyone in the room sees it.'}
         </p>
         <DraftNotices draft={draft} />
@@ -146,6 +143,11 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
       }
     >
       <DraftNotices draft={draft} />
+      {room.isVerdictHeld && (
+        <p className="callout info">
+          Answer the question about your design, and then you’ll see the verdict.
+        </p>
+      )}
       {message && 'platformName' in room.venue && (
         <div className="callout info">
           <Markdown source={message} />
@@ -155,17 +157,7 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   );
 }
 
-function describeSubmitting({
-  acceptsDesign,
-  isVerdictHeld,
-  clock,
-  format,
-  submissionNote,
-}: InterviewRoom): string {
+function describeSubmitting({ clock, format }: InterviewRoom): string {
   if (clock.status === 'over') return 'The interview is over.';
-  const note =
-    acceptsDesign || isVerdictHeld
-      ? submissionNote
-      : 'You can sketch here, but you can’t submit in this section.';
-  return format === 'solo' ? note : `${note} Everyone in the room sees your design.`;
+  return `Writing it down is optional.${format === 'solo' ? '' : ' Everyone here sees it.'}`;
 }

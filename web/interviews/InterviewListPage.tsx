@@ -58,12 +58,11 @@ export default function InterviewListPage() {
             interview={interview}
             detail={<LocalTime epochMs={interview.startedAt} />}
           >
-            {interview.score !== undefined && <progress aria-hidden max={100} value={interview.score} />}
             <span className="result">{interview.progress}</span>
             <ChevronRight />
           </Row>
         ))}
-        {finished.length === 0 && <li className="empty hint">Your results will appear here.</li>}
+        {finished.length === 0 && <li className="empty hint">Your debriefs will appear here.</li>}
       </Section>
     </Page>
   );

@@ -1,5 +1,5 @@
 import './room.css';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { useParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
@@ -51,16 +51,25 @@ function DesignRoom({ id }: { readonly id: number }) {
   );
   const isWide = useIsWideScreen();
   const [tab, setTab] = useState('conversation');
+  // A phone shows one pane at a time, so it would hide the judge's question, the debrief and the ballot.
+  const needsConversation = query.data?.room.isVerdictHeld || query.data?.room.clock.status === 'over';
+  useEffect(() => {
+    if (needsConversation) setTab('conversation');
+  }, [needsConversation]);
   if (!query.data) return <PendingPage query={query} />;
 
   const { room, receivedAt } = query.data;
   const hasKit = room.role !== 'candidate' && room.role !== 'onlooker';
-  const hasControls = room.clock.status !== 'over' && room.role !== 'observer' && room.role !== 'onlooker';
   const panes = [
     {
       id: 'conversation',
       label: 'Conversation',
-      content: <VenuePane venue={room.venue} hasControls={hasControls} />,
+      content: (
+        <VenuePane
+          venue={room.venue}
+          seat={{ interviewId: id, role: room.role, status: room.clock.status }}
+        />
+      ),
     },
     {
       id: 'design',
@@ -77,7 +86,7 @@ function DesignRoom({ id }: { readonly id: number }) {
           {
             id: 'kit',
             label: 'Guide',
-            content: <KitPane key={room.stageIndex} interviewId={id} problemId={room.problemId} />,
+            content: <KitPane room={room} pollIntervalMs={intervalMs} />,
           },
         ]
       : []),

@@ -1,72 +1,91 @@
-import { Circle, CircleCheck, Lock } from 'lucide-react';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Lock } from 'lucide-react';
+import type { InterviewerKit, InterviewRoom } from '../../src/features/interview/api.ts';
+import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { showToast } from '../components/Toasts.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { interviewApi } from './api.ts';
-
-const KIT_POLL_INTERVAL_MS = 3000;
+import { MoveButton } from './MoveButton.tsx';
 
 interface KitPaneProps {
-  readonly interviewId: number;
-  readonly problemId: string;
+  readonly room: InterviewRoom;
+  readonly pollIntervalMs: number;
 }
 
-/** The private guide for interviewers and observers, which follows the stage and what the candidate has said. */
-export function KitPane({ interviewId, problemId }: KitPaneProps) {
-  const { data: kit, error } = interviewApi.useQuery(
-    'mock/kit',
-    { interviewId },
-    pollEvery(KIT_POLL_INTERVAL_MS),
-  );
+/** The private guide to the current question, for interviewers and observers. */
+export function KitPane({ room: { id: interviewId, problemId, clock }, pollIntervalMs }: KitPaneProps) {
+  const {
+    data: kit,
+    error,
+    mutate,
+  } = interviewApi.useQuery('mock/kit', { interviewId }, pollEvery(pollIntervalMs));
   if (!kit) return error ? <ErrorMessage error={error} /> : <Loading />;
+  const { topic, title, script, points, isAssessed, canTick, notes, facts, next } = kit;
+
+  const tick = (isHeard: boolean, index?: number) =>
+    mutate(interviewApi.call('mock/tick', { interviewId, topic, index, isHeard }), {
+      optimisticData: {
+        ...kit,
+        isAssessed: true,
+        points: points.map((point, i) => (i === index ? { ...point, isHeard } : point)),
+      } satisfies InterviewerKit,
+    }).catch((reason) => showToast(getErrorText(reason)));
+  const heardNone = isAssessed && !points.some(({ isHeard }) => isHeard);
+
   return (
-    <div className="kit stack">
-      <h2>Interviewer guide</h2>
-      <p className="hint">
-        <Lock /> The candidate can’t see this.{' '}
-        <a href={`problems/${problemId}?tab=answer`} target="_blank" rel="noreferrer">
+    <div className="kit">
+      {/* The key scrolls back to the top for each question. */}
+      <div key={topic} className="stack">
+        <div>
+          <h2>{title}</h2>
+          <p className="hint">
+            <Lock /> The candidate can’t see this.
+          </p>
+        </div>
+        <div className="callout info">
+          <Markdown source={script.join('\n\n')} />
+        </div>
+        <fieldset className="points" disabled={!canTick}>
+          <legend>{canTick ? 'Tick what you hear' : 'Listen for'}</legend>
+          {points.map(({ text, isHeard }, index) => (
+            <label key={index}>
+              <input type="checkbox" checked={isHeard} onChange={() => tick(!isHeard, index)} />
+              <Markdown isInline source={text} />
+            </label>
+          ))}
+        </fieldset>
+        <Markdown source={notes.join('\n\n')} />
+        <details>
+          <summary>All facts</summary>
+          <p className="hint">If the answer isn’t here, ask the candidate to state an assumption.</p>
+          <Markdown source={facts.map((fact) => `- ${fact}`).join('\n')} />
+        </details>
+        <a href={`problems/${problemId}/answer`} target="_blank" rel="noreferrer">
           Model answer
         </a>
-      </p>
-      <p className="callout info">{kit.opening}</p>
-      {kit.missing.length > 0 && <h3>Listen for</h3>}
-      {kit.missing.map(({ text, isRequired, question, hints }) => (
-        <div key={text} className="point">
-          <Circle />
-          <div>
-            <p>
-              {isRequired && <span className="badge warning">Required</span>}{' '}
-              <Markdown isInline source={text} />
-            </p>
-            <p className="hint">Ask: {question}</p>
-            <details>
-              <summary>Hints</summary>
-              <Markdown source={hints.map((hint) => `1. ${hint}`).join('\n')} />
-            </details>
-          </div>
-        </div>
-      ))}
-      {kit.covered.length > 0 && (
-        <>
-          <h3>Seems to have come up</h3>
-          <p className="hint">Quorum can’t tell whether these were right, and it may have missed others.</p>
-        </>
+      </div>
+      {canTick && (
+        <footer className="toolbar">
+          {clock.status !== 'over' && (
+            <MoveButton
+              className="primary"
+              move={{ interviewId, type: 'next', position: next.position }}
+              onMoved={() => mutate()}
+            >
+              {next.label}
+            </MoveButton>
+          )}
+          {!isAssessed && (
+            <button type="button" onClick={() => tick(false)}>
+              I heard none
+            </button>
+          )}
+          <span className="hint" role="status">
+            {heardNone && 'You heard none of the points.'}
+          </span>
+        </footer>
       )}
-      {kit.covered.map(({ text, check }) => (
-        <div key={text} className="point covered">
-          <CircleCheck />
-          <div>
-            <Markdown source={text} />
-            {check && (
-              <p className="hint">
-                Verify: {check.question} ({check.answer})
-              </p>
-            )}
-          </div>
-        </div>
-      ))}
-      {kit.notes && <Markdown source={kit.notes} />}
     </div>
   );
 }

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { InterviewVenue } from '../../src/features/interview/api.ts';
 import { Loading, useDocumentTitle } from '../components/Page.tsx';
-import { Transcript } from './Transcript.tsx';
+import { type Seat, Transcript } from './Transcript.tsx';
 
 interface RoomHeaderProps {
   readonly title: string;
@@ -47,16 +47,15 @@ export function RoomHeader({ title, details, stages, stageIndex, isOver, childre
 
 interface VenuePaneProps {
   readonly venue: InterviewVenue;
-  /** Whether to show the buttons that move a system design interview along. */
-  readonly hasControls?: boolean;
+  readonly seat?: Seat;
 }
 
 /** Shows the interview's thread, or says where it is if that is on another platform. */
-export function VenuePane({ venue, hasControls = false }: VenuePaneProps) {
+export function VenuePane({ venue, seat }: VenuePaneProps) {
   // The thread opens a moment after the interview is created.
   if ('channel' in venue)
     return venue.thread ? (
-      <Transcript channel={venue.channel} thread={venue.thread} hasControls={hasControls} />
+      <Transcript channel={venue.channel} thread={venue.thread} {...seat} />
     ) : (
       <Loading />
     );
@@ -64,7 +63,11 @@ export function VenuePane({ venue, hasControls = false }: VenuePaneProps) {
     <div className="elsewhere stack">
       <MessagesSquare />
       <h2>The conversation is in {venue.platformName}</h2>
-      <p className="hint">Keep talking there. This room follows the interview as it goes.</p>
+      <p className="hint">
+        {seat?.status !== 'over'
+          ? 'Keep talking there. This room follows the interview as it goes.'
+          : `The interview is over.${seat.role === 'candidate' ? ' Your debrief is there too.' : ''}`}
+      </p>
       {venue.url && (
         <a className="button" href={venue.url} target="_blank" rel="noreferrer">
           Open {venue.platformName}

@@ -16,7 +16,7 @@ const FORMATS = [
   {
     format: 'solo',
     Icon: Bot,
-    summary: 'Quorum interviews you for 45 minutes, and judges your design in most problems.',
+    summary: 'Quorum interviews you for 45 minutes, and ends with a private debrief.',
   },
   {
     format: 'behavioral',

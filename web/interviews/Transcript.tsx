@@ -1,43 +1,68 @@
 /** The interview's thread, without what the room shows elsewhere. */
-import { memo } from 'react';
+import { memo, use, useEffect, useEffectEvent } from 'react';
 import type { ConversationRef, WebChatMessage, WebMessageBlock } from '../../adapters/web/wire.ts';
+import type { InterviewClock, InterviewRoom } from '../../src/features/interview/api.ts';
 import { Conversation } from '../chat/Conversation.tsx';
-import { MessageBlock } from '../chat/MessageBlock.tsx';
+import {
+  ActionButton,
+  MessageActionsContext,
+  MessageBlock,
+  MessageBlockOverride,
+} from '../chat/MessageBlock.tsx';
 import { Dictation } from './Dictation.tsx';
+import { EndButton, MoveButton } from './MoveButton.tsx';
+import { findChecklist, renderChecklistBlock } from './PointChecklist.tsx';
 
-/** The buttons for which the room has the message box, the editor, the requirements and the guide. */
-const REPLACED_ACTION = /^mock:(answer|star-answer|draw|brief|kit):/;
-/** The buttons that answer or skip one question. */
-const OPTION_ACTION = /^mock:choose:/;
-/** The buttons of a team's card that observers and onlookers can use too. */
-const VIEWING_ACTION = /^mock:(more|verdict|simulation):/;
+/** The buttons for which the room has the message box, the design's panels, the guide and its own controls. */
+const REPLACED_ACTION = /^mock:(answer|star-answer|draw|brief|verdict|kit|card):/;
+/** The controls that belong to one turn, including the options of a quiz question. Old transcripts have `choose`. */
+const TURN_ACTION =
+  /^mock:(pick|assess|adopt|correct|readback|next|extend|pause|end|choose|quiz(:[^:]+){3}):/;
+/** The buttons of the latest turn that are pinned for those who can move the interview along. */
+const LEADING_ACTION = /^mock:(hint|next|resume|extend|forgive):/;
+const MORE_ACTION = /^mock:more:/;
+const GUIDE_ACTION = /^mock:guide:/;
+const DEBRIEF_ACTION = /^mock:card:/;
 
-interface TranscriptProps extends Required<ConversationRef> {
-  /** Whether the user can move the interview along. */
-  readonly hasControls: boolean;
+/** The user's place in a system design interview. A behavioral round has none. */
+export interface Seat {
+  readonly interviewId: number;
+  readonly role: InterviewRoom['role'];
+  readonly status: InterviewClock['status'];
 }
 
 /** The room renders after every poll, which must not redraw the messages. */
-export const Transcript = memo(function Transcript({ channel, thread, hasControls }: TranscriptProps) {
+export const Transcript = memo(function Transcript({
+  channel,
+  thread,
+  interviewId,
+  role,
+  status,
+}: Required<ConversationRef> & Partial<Seat>) {
+  function renderControls(messages: readonly WebChatMessage[]) {
+    if (interviewId === undefined || !role || !status) return null;
+    if (status === 'over') return role === 'candidate' && <DebriefButton messages={messages} />;
+    return <Controls {...{ interviewId, role, status, messages }} />;
+  }
   return (
-    <Conversation
-      conversation={{ channel, thread }}
-      composerTool={Dictation}
-      isTranscript
-      filterMessages={(messages) => filterMessages(messages, thread)}
-      renderControls={(messages) => renderControls(messages, hasControls)}
-    />
+    <MessageBlockOverride value={renderChecklistBlock}>
+      <Conversation
+        conversation={{ channel, thread }}
+        composerTool={Dictation}
+        isTranscript
+        filterMessages={(messages) => filterMessages(messages, thread, status === 'over')}
+        renderControls={renderControls}
+      />
+    </MessageBlockOverride>
   );
 });
 
 const isControls = ({ role }: WebMessageBlock) => role === 'interview-controls';
-const isOptions = (block: WebMessageBlock) =>
-  block.kind === 'buttons' && block.buttons.every(({ action }) => OPTION_ACTION.test(action));
 
-const dropReplacedButtons = (block: WebMessageBlock): WebMessageBlock =>
-  block.kind === 'buttons'
-    ? { ...block, buttons: block.buttons.filter(({ action }) => !REPLACED_ACTION.test(action)) }
-    : block;
+const findButton = ({ blocks }: WebChatMessage, pattern: RegExp) =>
+  blocks
+    .flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
+    .find(({ action }) => pattern.test(action));
 
 /** A message is drawn again whenever its identity changes, so each shortened copy is made only once. */
 const copies = {
@@ -46,35 +71,84 @@ const copies = {
 };
 
 function shortenMessage(message: WebChatMessage, turn: keyof typeof copies): WebChatMessage {
+  const isShown = ({ action }: { readonly action: string }) =>
+    !REPLACED_ACTION.test(action) && !(turn === 'past' && TURN_ACTION.test(action));
   const copy = copies[turn].get(message) ?? {
     ...message,
-    blocks: message.blocks
-      .filter(
-        (block) => block.role !== 'chat-only' && !isControls(block) && !(turn === 'past' && isOptions(block)),
-      )
-      .map(dropReplacedButtons),
+    blocks: message.blocks.flatMap((block): WebMessageBlock[] => {
+      if (block.role === 'chat-only' || isControls(block) || (block.kind === 'select' && !isShown(block)))
+        return [];
+      if (block.kind !== 'buttons') return [block];
+      return block.buttons.some(isShown) ? [{ ...block, buttons: block.buttons.filter(isShown) }] : [];
+    }),
   };
   copies[turn].set(message, copy);
   return copy;
 }
 
-/** The message that opened the thread only announces the interview. */
-function filterMessages(messages: readonly WebChatMessage[], thread: string): WebChatMessage[] {
-  const currentIndex = messages.findLastIndex(({ blocks }) => blocks.some(isControls));
+/** The message that opened the thread only announces the interview, and the interviewer's guide has its own pane. */
+function filterMessages(
+  messages: readonly WebChatMessage[],
+  thread: string,
+  isOver: boolean,
+): WebChatMessage[] {
+  const currentIndex = messages.findLastIndex(({ from, blocks }) =>
+    isOver ? from.bot : blocks.some(isControls),
+  );
   return messages
     .map((message, i) => shortenMessage(message, i < currentIndex ? 'past' : 'current'))
-    .filter(({ id, blocks, typed }) => id !== thread && (blocks.length > 0 || typed));
+    .filter(({ id, blocks, typed }) => id !== thread && (blocks.length > 0 || typed))
+    .filter((message) => !findButton(message, GUIDE_ACTION));
 }
 
-function renderControls(messages: readonly WebChatMessage[], hasControls: boolean) {
+interface MessagesProps {
+  readonly messages: readonly WebChatMessage[];
+}
+
+function Controls({ interviewId, role, status, messages }: Seat & MessagesProps) {
   const message = messages.findLast(({ blocks }) => blocks.some(isControls));
   const block = message?.blocks.find(isControls);
   if (!message || block?.kind !== 'buttons') return null;
-  const buttons = block.buttons.filter(({ action }) => hasControls || VIEWING_ACTION.test(action));
-  if (buttons.length === 0) return null;
+  const canLead = role !== 'observer' && role !== 'onlooker';
+  const buttons = block.buttons.filter(({ action }) => (canLead ? LEADING_ACTION : MORE_ACTION).test(action));
   return (
     <fieldset className="room-controls" aria-label="Interview controls">
-      <MessageBlock block={dropReplacedButtons({ ...block, buttons })} message={message} />
+      {/* Moving on would discard the ticks, so a checklist's own button is the way forward. */}
+      {!findChecklist(message) && <MessageBlock block={{ ...block, buttons }} message={message} />}
+      {canLead && (
+        <div className="toolbar clock-controls">
+          {status === 'running' && (
+            <MoveButton className="ghost" move={{ interviewId, type: 'pause' }}>
+              Pause
+            </MoveButton>
+          )}
+          <EndButton interviewId={interviewId} />
+        </div>
+      )}
     </fieldset>
+  );
+}
+
+/** Chat can show a private message only in reply to a press, so the room makes the first press for the candidate. */
+function DebriefButton({ messages }: MessagesProps) {
+  const actions = use(MessageActionsContext);
+  const index = messages.findIndex((one) => findButton(one, DEBRIEF_ACTION));
+  const message = messages[index];
+  const button = message && findButton(message, DEBRIEF_ACTION);
+  const open = () => button && actions?.activate(message, button.action);
+  const wasOpened = messages
+    .slice(index + 1)
+    .some(({ to, blocks }) => to !== undefined && blocks[0]?.kind === 'heading');
+  const shouldOpen = button !== undefined && !wasOpened;
+  const openUnasked = useEffectEvent(open);
+  useEffect(() => {
+    if (shouldOpen) void openUnasked();
+  }, [shouldOpen]);
+  return (
+    button && (
+      <div className="room-controls">
+        <ActionButton onActivate={open}>{button.label}</ActionButton>
+      </div>
+    )
   );
 }

@@ -40,7 +40,7 @@ export function DisputeButton({ submission: { id, isDisputed }, onDisputed }: Di
           <form className="stack" onSubmit={submit}>
             <p>
               This saves your design and its verdict for the person who runs this server to review. In an
-              interview, it also marks the verdict as disputed on your scorecard.
+              interview, it also marks the verdict as disputed in your debrief.
             </p>
             <label className="stack">
               Why is the verdict wrong? (optional)

@@ -80,7 +80,7 @@ export default function ProblemListPage() {
             <th>Difficulty</th>
             <th className="number wide-only">Peak load</th>
             <th className="wide-only">Status</th>
-            {hasServer && <th className="number wide-only">Best interview (judged parts)</th>}
+            {hasServer && <th className="number wide-only">Interviews</th>}
           </>
         }
         renderRow={(problem) => {
@@ -123,7 +123,7 @@ export default function ProblemListPage() {
               {hasServer && (
                 <td className="number wide-only">
                   {problem.activeInterviewId === undefined ? (
-                    (problem.bestScore ?? '–')
+                    problem.attempts || '–'
                   ) : (
                     <Link href={`/interviews/${problem.activeInterviewId}`}>In progress</Link>
                   )}

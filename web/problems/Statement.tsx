@@ -151,7 +151,7 @@ export function SizingOnlyLink({ sizingOnly }: Required<Pick<JudgedProblemDetail
 }
 
 function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
-  const { id, lessons, bestScore, activeInterviewId } = problem;
+  const { id, lessons, activeInterviewId } = problem;
   const hasServer = useHasServer();
   return (
     <>
@@ -169,9 +169,6 @@ function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
             >
               <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
             </Link>
-            {bestScore !== undefined && (
-              <span className="badge info">Best score: {bestScore} of 100 (judged parts)</span>
-            )}
           </div>
         ) : (
           <p>

@@ -147,6 +147,8 @@ export interface InterviewerKit {
   readonly notes: readonly string[];
   /** The answers to clarifying questions. */
   readonly facts: readonly string[];
+  /** The button that leaves the current question, and what it passes to `mock/move`. */
+  readonly next: { readonly label: string; readonly position: string };
 }
 
 type NoInput = Record<string, never>;
@@ -187,6 +189,11 @@ export type InterviewApi = {
   'mock/tick': {
     input: InterviewInput & { readonly topic: string; readonly index?: number; readonly isHeard: boolean };
     output: InterviewerKit;
+  };
+  /** Does what chat's buttons do. With a `position`, `next` does nothing once that question has been left. */
+  'mock/move': {
+    input: InterviewInput & { readonly type: 'next' | 'pause' | 'end'; readonly position?: string };
+    output: { readonly message: string };
   };
   /**
    * Submits a design to the judge, as chat's form does. `message` says where the interviewer's response went, and

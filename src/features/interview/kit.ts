@@ -11,7 +11,7 @@ import { formatPoint, getTopic, listEstimates, listHints, listTopicIds, SECTIONS
 import type { InterviewerKit } from './api.ts';
 import { formatList, listFactAnswers } from './conversation/facts.ts';
 import { findLatestSubmission, isVerdictHeld } from './design/task.ts';
-import { getDiscussion, isInterviewOver } from './interview.ts';
+import { getDiscussion, getPosition, isInterviewOver } from './interview.ts';
 import type { InterviewContext } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
 import { createNextButton, formatInterviewTimeLeft } from './views/interview.ts';
@@ -62,6 +62,7 @@ export async function buildInterviewerKit(
     facts: problem.factSheet.facts.map(
       ({ id, answer }) => `**${capitalize(id.replaceAll('-', ' '))}:** ${answer}`,
     ),
+    next: { label: createNextButton(record).label, position: getPosition(state) },
   };
 }
 

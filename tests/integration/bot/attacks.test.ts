@@ -68,6 +68,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/submission': { id: 1 },
     'exercise/replay-attempt': { attemptId: '<attempt>' },
     'mock/kit': interview,
+    'mock/move': { ...interview, type: 'end' },
     'mock/submit-design': { ...interview, text: 'db: postgres' },
     'quiz/answer': { ...quizItem, response: { type: 'skip' } },
     'quiz/diagram': { ...quizItem, theme: 'light' },

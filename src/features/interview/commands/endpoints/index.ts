@@ -11,6 +11,7 @@ import {
   interviewerKitPolicy,
   interviewRoomPolicy,
   interviewTickPolicy,
+  interviewTimerControlPolicy,
   loadInterview,
 } from '../../access.ts';
 import type { InterviewIdArgs } from '../../actions.ts';
@@ -22,7 +23,7 @@ import { saveMove } from '../../turn.ts';
 import { requireProblem } from '../start.ts';
 import { findRoomInThread, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
-import { describeBehavioralRoom, describeRoom, submitDesign } from './room.ts';
+import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
 import { clipInput, transcribeClip } from './speech.ts';
 
 const noInput = z.strictObject({});
@@ -109,9 +110,18 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     run: async ({ interviewId, ...tick }, context) =>
       buildInterviewerKit((await saveMove(interviewId, { type: 'tick', ...tick }, context)).record, context),
   },
+  'mock/move': {
+    input: interviewInput.extend({
+      type: z.enum(['next', 'pause', 'end']),
+      position: z.string().max(100).optional(),
+    }),
+    policy: reuseButtonPolicy(interviewTimerControlPolicy),
+    run: ({ interviewId, ...move }, context) => playRoomMove(interviewId, move, context),
+  },
   'mock/submit-design': {
     input: designInput,
     policy: reuseButtonPolicy(interviewAnswerPolicy),
-    run: submitDesign,
+    run: ({ interviewId, text }, context) =>
+      playRoomMove(interviewId, { type: 'enter-design', text, shouldSubmit: true }, context),
   },
 });

@@ -4,13 +4,7 @@ import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { requireInterviewProblem } from '../../access.ts';
 import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../agenda.ts';
-import type {
-  BehavioralRoom,
-  InterviewApi,
-  InterviewRoom,
-  InterviewVenue,
-  RoomSubmission,
-} from '../../api.ts';
+import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, STORIES_PER_ROUND } from '../../behavioral/round.ts';
 import { getElapsedMs } from '../../clock.ts';
@@ -21,6 +15,7 @@ import { getFormat, isInterviewOver } from '../../interview.ts';
 import type { InterviewContext } from '../../services.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
+import type { RequestedMove } from '../../turn.ts';
 import { playMove } from '../moves.ts';
 
 export async function describeRoom(
@@ -95,18 +90,15 @@ export function describeBehavioralRoom(
   };
 }
 
-/** @throws UserError or InvalidInputError if the current stage accepts no design, or the text is empty or too long. */
-export async function submitDesign(
-  { interviewId, text }: InterviewApi['mock/submit-design']['input'],
+/** @throws UserError or InvalidInputError if the move isn't allowed now, or a design is empty or too long. */
+export async function playRoomMove(
+  interviewId: number,
+  move: RequestedMove,
   context: InterviewContext,
 ): Promise<{ message: string }> {
   // Nothing marks a browser's retry, which must not post the response again.
   const isRetry = (await context.store.interviews.listLinesOfEvent(interviewId, context.eventKey)).length > 0;
   const chatEvent = { ...context.chatEvent, crashedAttemptCount: Number(isRetry) };
-  const { blocks } = await playMove(
-    interviewId,
-    { type: 'enter-design', text, shouldSubmit: true },
-    { ...context, chatEvent },
-  );
+  const { blocks } = await playMove(interviewId, move, { ...context, chatEvent });
   return { message: toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote')) };
 }

@@ -1,0 +1,46 @@
+import { type ReactNode, useState } from 'react';
+import type { InterviewApi } from '../../src/features/interview/api.ts';
+import { ActionButton } from '../chat/MessageBlock.tsx';
+import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
+import { getErrorText } from '../components/ErrorMessage.tsx';
+import { showToast } from '../components/Toasts.tsx';
+import { interviewApi } from './api.ts';
+
+type Move = InterviewApi['mock/move']['input'];
+
+const sendMove = (move: Move) =>
+  interviewApi.call('mock/move', move).catch((error) => showToast(getErrorText(error)));
+
+interface MoveButtonProps {
+  readonly move: Move;
+  readonly className: string;
+  readonly children: ReactNode;
+  onMoved?(): unknown;
+}
+
+/** A control of the room's own, which belongs to no message. */
+export function MoveButton({ move, onMoved, ...props }: MoveButtonProps) {
+  return <ActionButton {...props} onActivate={() => sendMove(move).then(onMoved)} />;
+}
+
+/** It asks first, because it sits next to the buttons that are pressed all the time. */
+export function EndButton({ interviewId }: { readonly interviewId: number }) {
+  const [isAsking, setAsking] = useState(false);
+  return (
+    <>
+      <button type="button" className="ghost" onClick={() => setAsking(true)}>
+        End
+      </button>
+      {isAsking && (
+        <ConfirmDialog
+          title="End the interview?"
+          confirmLabel="End interview"
+          onConfirm={() => sendMove({ interviewId, type: 'end' })}
+          onClose={() => setAsking(false)}
+        >
+          It can’t be resumed. The debrief covers what has been asked so far.
+        </ConfirmDialog>
+      )}
+    </>
+  );
+}
