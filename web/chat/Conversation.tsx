@@ -30,6 +30,8 @@ interface ConversationProps {
   readonly isTranscript?: boolean;
   /** Appears above the message box, and can render the blocks of messages. */
   renderControls?(messages: readonly WebChatMessage[]): ReactNode;
+  /** Checks whether a new message must come into view even if the user is reading an earlier one. */
+  isUrgent?(message: WebChatMessage): boolean;
   /** Chooses the messages and blocks to show. A message that it changes must keep its identity between calls. */
   filterMessages?(messages: readonly WebChatMessage[]): readonly WebChatMessage[];
 }
@@ -49,11 +51,12 @@ function ConversationView({
   composerTool,
   isTranscript,
   renderControls,
+  isUrgent,
   filterMessages,
 }: ConversationProps) {
   const { messages, history, error } = useMessages(conversation);
   const repliesInProgress = useChatStore((state) => state.repliesInProgress);
-  const scroll = useAutoScroll(messages, Boolean(footer));
+  const scroll = useAutoScroll(messages, Boolean(footer), isUrgent);
   const composer = useRef<ComposerHandle>(null);
   const dropProps = useFileDrop((files) => composer.current?.attach(files));
   const [form, setForm] = useState<SignedForm>();

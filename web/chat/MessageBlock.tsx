@@ -150,13 +150,19 @@ export function ActionButton({ onActivate, ...props }: ComponentProps<'button'> 
 
 interface SelectMenuProps {
   readonly menu: BlockOf<'select'>;
+  /** Keeps even a short list of options in a dropdown. */
+  readonly isCompact?: boolean;
   onChoose(values: readonly SelectOption['value'][]): unknown;
 }
 
-function SelectMenu({ menu: { options, placeholder, min = 1, max = 1 }, onChoose }: SelectMenuProps) {
+export function SelectMenu({
+  menu: { options, placeholder, min = 1, max = 1 },
+  isCompact,
+  onChoose,
+}: SelectMenuProps) {
   const [selection, setSelection] = useState<readonly string[]>([]);
   const values = selection.filter((value) => options.some((option) => option.value === value));
-  if (max === 1 && options.length <= MAX_INLINE_OPTIONS)
+  if (max === 1 && !isCompact && options.length <= MAX_INLINE_OPTIONS)
     return (
       <fieldset className="options" aria-label={placeholder}>
         {options.map((option, i) => (

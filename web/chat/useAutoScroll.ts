@@ -15,8 +15,13 @@ const MARGIN_PX = 8;
  * messages take it only if the user is at the end.
  *
  * @param prefersEnd True if something below the messages matters more than they do.
+ * @param isUrgent Finds the new messages that take the pin as a reply does.
  */
-export function useAutoScroll(messages: readonly WebChatMessage[], prefersEnd: boolean) {
+export function useAutoScroll(
+  messages: readonly WebChatMessage[],
+  prefersEnd: boolean,
+  isUrgent?: (message: WebChatMessage) => boolean,
+) {
   const scroller = useRef<HTMLDivElement>(null);
   const view = useRef({
     pin: END as string | typeof END | undefined,
@@ -54,7 +59,7 @@ export function useAutoScroll(messages: readonly WebChatMessage[], prefersEnd: b
     const added = current.filter(({ seq }) => seq > view.newestSeq);
     const isFirstPage = view.newestSeq === 0;
     const reply =
-      (isFirstPage ? undefined : added.find(isReplyToOwnEvent)) ??
+      (isFirstPage ? undefined : added.find((one) => isReplyToOwnEvent(one) || isUrgent?.(one))) ??
       current.find(({ id, rev }) => id === view.awaited?.id && rev > view.awaited.rev);
     view.newestSeq = current.at(-1)?.seq ?? 0;
     if (reply) {

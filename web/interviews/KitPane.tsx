@@ -48,10 +48,12 @@ export function KitPane({ room: { id: interviewId, problemId, clock }, pollInter
         </div>
         <fieldset className="points" disabled={!canTick}>
           <legend>{canTick ? 'Tick what you hear' : 'Listen for'}</legend>
-          {points.map(({ text, isHeard }, index) => (
+          {points.map(({ term, text, isHeard }, index) => (
             <label key={index}>
               <input type="checkbox" checked={isHeard} onChange={() => tick(!isHeard, index)} />
-              <Markdown isInline source={text} />
+              <span>
+                <Markdown isInline source={`**${term}:** ${text}`} />
+              </span>
             </label>
           ))}
         </fieldset>

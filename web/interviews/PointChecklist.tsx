@@ -26,7 +26,7 @@ export function findChecklist({ blocks }: WebChatMessage): Checklist | undefined
   return { menu, noneRow, ...(listNumberedItems(list).length === menu.options.length && { list }) };
 }
 
-/** The value for `MessageBlockOverride`. */
+/** Returns what `MessageBlockOverride` expects. */
 export function renderChecklistBlock(block: WebMessageBlock, message: WebChatMessage): ReactNode {
   const checklist = findChecklist(message);
   if (block === checklist?.menu)

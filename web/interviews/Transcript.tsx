@@ -5,9 +5,11 @@ import type { InterviewClock, InterviewRoom } from '../../src/features/interview
 import { Conversation } from '../chat/Conversation.tsx';
 import {
   ActionButton,
+  type BlockOf,
   MessageActionsContext,
   MessageBlock,
   MessageBlockOverride,
+  SelectMenu,
 } from '../chat/MessageBlock.tsx';
 import { Dictation } from './Dictation.tsx';
 import { EndButton, MoveButton } from './MoveButton.tsx';
@@ -22,7 +24,7 @@ const TURN_ACTION =
 const LEADING_ACTION = /^mock:(hint|next|resume|extend|forgive):/;
 const MORE_ACTION = /^mock:more:/;
 const GUIDE_ACTION = /^mock:guide:/;
-const DEBRIEF_ACTION = /^mock:card:/;
+const COMPARE_ACTION = /^mock:review:/;
 
 /** The user's place in a system design interview. A behavioral round has none. */
 export interface Seat {
@@ -41,21 +43,48 @@ export const Transcript = memo(function Transcript({
 }: Required<ConversationRef> & Partial<Seat>) {
   function renderControls(messages: readonly WebChatMessage[]) {
     if (interviewId === undefined || !role || !status) return null;
-    if (status === 'over') return role === 'candidate' && <DebriefButton messages={messages} />;
+    if (status === 'over')
+      return role === 'candidate' && <DebriefButton interviewId={interviewId} messages={messages} />;
     return <Controls {...{ interviewId, role, status, messages }} />;
   }
   return (
-    <MessageBlockOverride value={renderChecklistBlock}>
+    <MessageBlockOverride value={renderBlock}>
       <Conversation
         conversation={{ channel, thread }}
         composerTool={Dictation}
         isTranscript
+        isUrgent={({ blocks }) => blocks.some(isControls)}
         filterMessages={(messages) => filterMessages(messages, thread, status === 'over')}
         renderControls={renderControls}
       />
     </MessageBlockOverride>
   );
 });
+
+const renderBlock = (block: WebMessageBlock, message: WebChatMessage) =>
+  block.kind === 'select' && COMPARE_ACTION.test(block.action) ? (
+    <CompareMenu menu={block} message={message} />
+  ) : (
+    renderChecklistBlock(block, message)
+  );
+
+/** A row for each question would push the debrief off the screen. */
+function CompareMenu({
+  menu,
+  message,
+}: {
+  readonly menu: BlockOf<'select'>;
+  readonly message: WebChatMessage;
+}) {
+  const actions = use(MessageActionsContext);
+  return (
+    <SelectMenu
+      isCompact
+      menu={menu}
+      onChoose={(values) => actions?.activate(message, menu.action, values)}
+    />
+  );
+}
 
 const isControls = ({ role }: WebMessageBlock) => role === 'interview-controls';
 
@@ -114,7 +143,11 @@ function Controls({ interviewId, role, status, messages }: Seat & MessagesProps)
   return (
     <fieldset className="room-controls" aria-label="Interview controls">
       {/* Moving on would discard the ticks, so a checklist's own button is the way forward. */}
-      {!findChecklist(message) && <MessageBlock block={{ ...block, buttons }} message={message} />}
+      {findChecklist(message) ? (
+        <span className="hint">Tick your points to go on.</span>
+      ) : (
+        <MessageBlock block={{ ...block, buttons }} message={message} />
+      )}
       {canLead && (
         <div className="toolbar clock-controls">
           {status === 'running' && (
@@ -130,11 +163,13 @@ function Controls({ interviewId, role, status, messages }: Seat & MessagesProps)
 }
 
 /** Chat can show a private message only in reply to a press, so the room makes the first press for the candidate. */
-function DebriefButton({ messages }: MessagesProps) {
+function DebriefButton({ interviewId, messages }: Pick<Seat, 'interviewId'> & MessagesProps) {
   const actions = use(MessageActionsContext);
-  const index = messages.findIndex((one) => findButton(one, DEBRIEF_ACTION));
+  // Partners who swap roles have two interviews in one thread.
+  const pattern = new RegExp(`^mock:card:${interviewId}$`);
+  const index = messages.findIndex((one) => findButton(one, pattern));
   const message = messages[index];
-  const button = message && findButton(message, DEBRIEF_ACTION);
+  const button = message && findButton(message, pattern);
   const open = () => button && actions?.activate(message, button.action);
   const wasOpened = messages
     .slice(index + 1)

@@ -4,9 +4,17 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { chooseDeepDives, getTopic } from '../../../src/features/interview/agenda.ts';
 import { interceptRequests } from '../../support/browser.ts';
-import { getRequirement } from '../../support/interviews.ts';
-import { auditView, chooseCompletion, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { getProblem, getRequirement, VAGUE_ANSWER } from '../../support/interviews.ts';
+import {
+  auditView,
+  auditViewOn,
+  chooseCompletion,
+  startWorkspace,
+  VIEWPORTS,
+  type Workspace,
+} from '../../support/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {
@@ -16,6 +24,8 @@ afterAll(() => workspace?.close());
 afterEach(() => expect(workspace.pageErrors).toEqual([]));
 
 const PROBLEM_ID = 'payments';
+const problem = getProblem(PROBLEM_ID);
+const deepDives = chooseDeepDives(problem, []).map((id) => getTopic(problem, id));
 const requirement = getRequirement(PROBLEM_ID);
 
 /** Opens a page and chooses the text editor, which the browser then remembers. */
@@ -32,6 +42,26 @@ const getEditor = (page: Page) => page.getByRole('textbox', { name: 'Design text
 const getPanel = (page: Page, name: string) => page.getByRole('tabpanel', { name, exact: true });
 const openTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
 const getDiagramNode = (page: Page, name: string) => page.locator('.react-flow__node', { hasText: name });
+
+const waitForSection = (page: Page, name: string) =>
+  page.locator('[aria-current=step]', { hasText: name }).waitFor();
+const getDebrief = (page: Page) =>
+  page.getByRole('article').filter({ has: page.getByRole('heading', { name: /^Debrief/ }) });
+
+/** Does something in a solo interview, and waits for the interviewer's reply. */
+async function takeTurn(page: Page, act: () => Promise<void>): Promise<void> {
+  const replies = page.locator('article.bot');
+  const count = await replies.count();
+  await act();
+  await replies.nth(count).waitFor();
+}
+
+const press = (page: Page, name: string) => takeTurn(page, () => getButton(page, name).click());
+const say = (page: Page, text: string) =>
+  takeTurn(page, async () => {
+    await page.getByPlaceholder('Type your reply').fill(text);
+    await page.keyboard.press('Enter');
+  });
 
 async function appendToDesign(page: Page, line: string): Promise<void> {
   await getEditor(page).press('ControlOrMeta+End');
@@ -124,7 +154,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await replaceDesign(page, readListedDesign('accepted/1-outbox'));
   await getButton(page, 'Submit').click();
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
-  expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Out of scope: /s);
+  expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Not tested: /s);
   expect(await auditView(page, 'problem-accepted')).toEqual([]);
 
   await getButton(page, 'See accepted designs').click();
@@ -191,6 +221,7 @@ it('reads a model answer, and changes one of its rejected options', async () => 
   await option.getByText('The design and its counterexample').click();
   await expect.poll(() => page.locator('[aria-busy="true"]').count(), { timeout: 60_000 }).toBe(0);
   expect(await page.locator('figure img').count()).toBeGreaterThan(1);
+  expect(await page.locator('main').textContent()).not.toContain('<!--');
   expect(await auditView(page, 'model-answer')).toEqual([]);
 
   const title = await option.locator('strong').innerText();
@@ -217,7 +248,7 @@ it('says that a problem whose sizes fit is not judged, and links to other practi
   await page.context().close();
 }, 120_000);
 
-it('goes from a problem to a solo interview, submits a design and survives a reload', async () => {
+it('goes from a problem to a solo interview, its debrief and a review of what was missed', async () => {
   const page = await workspace.openPage('Ana', `/problems/${PROBLEM_ID}?tab=answer`);
   await waitForText(page, 'counts as Solved with help');
   await getButton(page, 'Reveal the answer').click();
@@ -226,34 +257,43 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
 
   await page.getByRole('link', { name: 'Start a mock interview' }).click();
   await getButton(page, 'Start interview').click();
-  await waitForText(page, 'what clarifying questions do you have');
-  await page.getByRole('region', { name: 'Conversation' }).locator('textarea').fill(requirement.question);
-  await page.keyboard.press('Enter');
+  await waitForText(page, getTopic(problem, 'clarify').question);
+  await say(page, requirement.question);
   await waitForText(page, requirement.answer);
   expect(await page.getByRole('button', { name: /^(Submit|Answer)$/ }).count()).toBe(0);
   await getButton(page, 'Add a note').click();
   await page.keyboard.insertText('Never charge twice');
-  for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
-    await getButton(page, 'Next section').click();
-    await page.locator('[aria-current=step]', { hasText: stage }).waitFor();
-    await page.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
-  }
-  await expect.poll(() => page.getByRole('button', { name: 'End interview' }).count()).toBe(1);
-  await page
-    .getByRole('region', { name: 'Conversation' })
-    .locator('textarea')
-    .fill('I save it, then charge.');
-  await page.keyboard.press('Enter');
-  await waitForText(page, 'only a design that is written down');
-  await getButton(page, 'Notation help').click();
+  await press(page, 'Move on');
+  await press(page, 'Move on');
+  await waitForSection(page, 'API');
+
+  await say(
+    page,
+    'I would have POST /payments with an idempotency key, and GET /payments/id for its status.',
+  );
+  await say(page, 'A retry has the same key, so it gets the stored result instead of a second charge.');
+  const checkboxes = page.getByRole('log').getByRole('checkbox');
+  expect(await checkboxes.count()).toBe(getTopic(problem, 'api').points.length);
+  expect(await getButton(page, 'Move on').count()).toBe(0);
+  expect(await auditView(page, 'solo-room-comparison')).toEqual([]);
+  await checkboxes.first().check();
+  await press(page, 'Continue');
+  await waitForSection(page, 'Design');
+  expect(await checkboxes.or(getButton(page, 'None of these')).count()).toBe(0);
+
+  await say(page, 'What is the syntax?');
   await waitForText(page, 'Design notation: Overview');
   await getDiagramNode(page, 'Never charge twice').waitFor();
   await getButton(page, 'Text').click();
   await getPanel(page, 'Requirements').getByRole('heading', { name: 'Operations' }).waitFor();
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
   await getButton(page, 'Submit').click();
-  await page.getByRole('log').getByText('Before you see the verdict').waitFor();
-  await getButton(page, 'Next section').click();
+  await getButton(page, 'Show result').waitFor();
+  await waitForText(page, 'then you’ll see the verdict');
+  expect(await page.getByText('Rejected by').count()).toBe(0);
+  expect(await getButton(page, 'New messages').count()).toBe(0);
+  expect(await auditView(page, 'solo-room-question')).toEqual([]);
+  await say(page, 'The payment is saved, but nobody ever charges the card.');
   await getPanel(page, 'Verdict')
     .getByRole('img', { name: /^Sequence diagram/ })
     .waitFor();
@@ -269,11 +309,42 @@ it('goes from a problem to a solo interview, submits a design and survives a rel
   await waitForText(page, 'The interview is paused');
   expect(await auditView(page, 'solo-room')).toEqual([]);
 
+  await press(page, 'Resume');
+  await press(page, 'Move on');
+  for (const { question } of deepDives) {
+    expect(await page.locator('article.bot').last().innerText()).toContain(question);
+    await say(page, VAGUE_ANSWER);
+    await press(page, 'Move on');
+    await press(page, 'None of these');
+  }
+  await press(page, 'Move on');
   await openTab(page, 'Diagram');
   await getButton(page, 'Add a note').waitFor();
-  await getButton(page, 'End interview').click();
+  await getButton(page, 'Finish').click();
   await getButton(page, 'Add a note').waitFor({ state: 'detached' });
   await getDiagramNode(page, 'Never charge twice').waitFor();
+
+  // The debrief opens without a press, and only once.
+  expect(await getDebrief(page).innerText()).toContain(`✓ ${getTopic(problem, 'api').points[0]!.term}`);
+  await page.reload();
+  await getDebrief(page).waitFor();
+  expect(await auditView(page, 'solo-room-debrief')).toEqual([]);
+  expect(await getDebrief(page).count()).toBe(1);
+  expect(await page.getByRole('log').textContent()).not.toContain('<!--');
+  await getDebrief(page).getByRole('combobox').selectOption('api');
+  await press(page, 'Submit');
+  expect(await checkboxes.first().isChecked()).toBe(true);
+  await press(page, 'Optional quiz');
+  await press(page, 'A');
+  expect(await page.getByRole('button', { name: 'A', exact: true }).count()).toBe(1);
+
+  await page.goto('/quiz?mode=review');
+  await page.getByRole('textbox').fill(VAGUE_ANSWER);
+  await page.locator('main button[type=submit]').click();
+  await waitForText(page, 'A strong answer');
+  expect(await auditView(page, 'review-deep-dive')).toEqual([]);
+  await getButton(page, 'None of these').click();
+  await page.locator('.callout.verdict').waitFor();
   await page.context().close();
 }, 240_000);
 
@@ -291,13 +362,15 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'Start interview').click();
   await waitForText(interviewer, requirement.answer);
   expect(await candidate.getByText(requirement.answer).count()).toBe(0);
-  for (const stage of ['Capacity estimation', 'API', 'Data model', 'High-level design']) {
-    await getButton(interviewer, 'Next section').click();
-    await interviewer.locator('[aria-current=step]', { hasText: stage }).waitFor();
-    await interviewer.getByRole('log').getByText(stage, { exact: true }).first().waitFor();
-  }
+  const guide = interviewer.getByRole('region', { name: 'Guide' });
+  const moveOnTo = async (title: string) => {
+    await guide.getByRole('button', { name: 'Move on' }).click();
+    await guide.getByRole('heading', { name: title }).waitFor();
+  };
+  for (const title of ['Estimation', 'API', 'Design']) await moveOnTo(title);
+  expect(await interviewer.getByText('Tick what you hear').count()).toBe(1);
   // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
-  await candidate.locator('[aria-current=step]', { hasText: 'High-level design' }).waitFor();
+  await waitForSection(candidate, 'Design');
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');
   await getButton(candidate, 'Text').click();
@@ -321,6 +394,31 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getEditor(interviewer).getByText('mine').waitFor();
   await getButton(candidate, 'Switch to it').click();
   await getEditor(candidate).getByText('theirs').waitFor();
+  await otherBrowser.close();
+
+  await replaceDesign(candidate, readListedDesign('rejected/3-save-then-send'));
+  await candidate.setViewportSize(VIEWPORTS.phone);
+  await openTab(candidate, 'Design');
+  await getButton(candidate, 'Submit').click();
+  await candidate.getByRole('tab', { name: 'Conversation', selected: true }).waitFor();
+  await guide.getByRole('button', { name: 'Show result' }).click();
+  await candidate.getByRole('log').getByText('Rejected by the Races test').waitFor();
+  await guide.getByRole('button', { name: 'I heard none' }).click();
+  await moveOnTo('The central question');
+  const { question, points } = deepDives[0]!;
+  await guide.getByText(question).waitFor();
+  for (const index of [0, 1]) await guide.getByRole('checkbox').nth(index).click();
+  await interviewer.setViewportSize(VIEWPORTS.phone);
+  await openTab(interviewer, 'Guide');
+  expect(await auditViewOn('phone', interviewer, 'pair-guide')).toEqual([]);
+  await interviewer.setViewportSize(VIEWPORTS.desktop);
+  for (const number of [6, 7, 8, 9]) await moveOnTo(`${number} of 9`);
+  await getButton(interviewer, 'End').click();
+  await getButton(interviewer, 'End interview').click();
+  await getButton(interviewer, 'Score candidate').waitFor();
+  expect(await getDebrief(candidate).innerText()).toContain(`✓ ${points[0]!.term}, ${points[1]!.term}`);
+  expect(await getDebrief(interviewer).count()).toBe(0);
+  for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
 it('links from a behavioral round in chat to its room', async () => {

@@ -1,7 +1,7 @@
 /** Turns the effects of a move into message blocks. */
 
 import { truncateAtWord } from '@quorum/util';
-import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import {
   buildJudgeText,
   buildNotationReply,
@@ -58,7 +58,11 @@ async function showEffect(
         verdict.verdict === 'rejected'
           ? await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' })
           : [buildJudgeText(summarizeVerdict(verdict))];
-      return [...result, buttons(create('verdict', 'Design and verdict'))];
+      // The room's Verdict panel has the diagram, which would push the next question out of view.
+      return [
+        ...result.map((block) => (block.kind === 'image' ? markChatOnly(block) : block)),
+        buttons(create('verdict', 'Design and verdict')),
+      ];
     }
     case 'show-mistakes':
       return [buildJudgeText(effect.text), buttons(NOTATION_BUTTON, create('brief', 'Design brief'))];
