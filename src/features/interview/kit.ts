@@ -4,7 +4,7 @@ import { capitalize } from '@quorum/util';
 import { chunk } from 'es-toolkit';
 import { fitButtonLabel } from '../../bot/links.ts';
 import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { buildJudgeText } from '../design/index.ts';
+import { breakLinks } from '../design/index.ts';
 import { findOwnParticipant, requireInterviewProblem } from './access.ts';
 import { mockInterviewActions } from './actions.ts';
 import { formatPoint, getTopic, listEstimates, listHints, listTopicIds, SECTIONS } from './agenda.ts';
@@ -40,7 +40,8 @@ export async function buildInterviewerKit(
     topic,
     title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title} (${ids.indexOf(topic) + 1} of ${ids.length})`,
     script: [
-      held && `**First ask the judge’s question in the thread.** Its answer is: ${held.verdict.headline}`,
+      held &&
+        `**First ask the judge’s question in the thread.** Its answer is: ${breakLinks(held.verdict.headline)}`,
       `**Ask:** ${question}`,
       pushback && `**Then push back:** ${pushback}`,
     ].flatMap((line) => line || []),
@@ -103,7 +104,7 @@ export async function buildInterviewerGuide(
   const canAdvance = canTick && topic === state.topic && !isInterviewOver(state);
   return [
     heading(title),
-    ...script.map(buildJudgeText),
+    ...script.map(text),
     ...notes.map(text),
     text(
       [
