@@ -158,13 +158,14 @@ it('gives each role in a panel only what chat gives it [API-2]', async () => {
       await isAllowed(call(user, 'mock/kit', ROOM)),
       await isAllowed(call(user, 'mock/tick', { ...ROOM, topic: 'design', index: 0, isHeard: true })),
       await isAllowed(call(user, 'mock/submit-design', { ...ROOM, text: DESIGN })),
+      await isAllowed(call(user, 'mock/move', { ...ROOM, type: 'next', position: 'api.question' })),
     ];
   expect(access).toEqual({
-    candidate: [false, false, true],
-    interviewer: [true, true, false],
-    'bar-raiser': [true, true, false],
-    observer: [true, false, false],
-    onlooker: [false, false, false],
+    candidate: [false, false, true, true],
+    interviewer: [true, true, false, true],
+    'bar-raiser': [true, true, false, true],
+    observer: [true, false, false, false],
+    onlooker: [false, false, false, false],
   });
   expect((await call(createUser('Eva'), 'mock/room', ROOM)).draft).toEqual({
     text: 'Ana',
