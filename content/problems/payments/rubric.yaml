@@ -693,7 +693,7 @@ agenda:
     double-charge:
       points: [idempotency-key, unique-key, processor-key]
       pushback: Both copies of the request reach different servers in the same millisecond. Later, a server dies just after charging the card, and its work is redone. How many charges are there?
-      answer: There is one. Only the device knows whether a request is a retry, so it creates an idempotency key at the tap and sends it every time. Both servers insert without checking first. A unique constraint on the reader and the key admits one, and the other returns the winner's payment. Our database can't stop a worker from repeating a call after a crash, so I pass a key derived from the same two values to the processor, which recognizes the repeat.
+      answer: Only the device knows whether a request is a retry, so it creates an idempotency key at the tap and sends it every time. Both servers insert without checking first. A unique constraint on the reader and the key admits one, and the other returns the winner's payment. Our database can't stop a worker from repeating a call after a crash, so I pass a key derived from the same two values to the processor, which recognizes the repeat.
     timeout:
       points: [stay-pending, unknown-outcome, webhooks]
       pushback: Suppose that a status lookup says "no such charge." What can you conclude? And what if a "charged" webhook arrives twice the next day, after the reader has had a refund?

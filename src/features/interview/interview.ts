@@ -76,13 +76,18 @@ export interface Discussion {
 /** An opinion on a topic's points, by their ids. A point that is in neither list is not rated. */
 export type Assessment = { readonly made: readonly string[]; readonly missed: readonly string[] } & (
   | { readonly assessor: 'candidate' | 'peer' }
-  /** Each point that was made has a quote, which was found in the transcript. */
-  | { readonly assessor: 'model'; readonly quotes: Readonly<Record<string, string>> }
+  /** Each point that was made has a quote, which was found in the transcript. `prompted` are those that took a hint. */
+  | {
+      readonly assessor: 'model';
+      readonly prompted: readonly string[];
+      readonly quotes: Readonly<Record<string, string>>;
+    }
 );
 
 /** What a model says about the whole interview. */
 export interface ModelReview {
   readonly summary: string;
+  readonly strengths: readonly { readonly quote: string; readonly comment: string }[];
   readonly errors: readonly { readonly quote: string; readonly correction: string }[];
   readonly nextStep: string;
 }

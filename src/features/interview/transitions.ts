@@ -1,7 +1,7 @@
 /** Moves an interview along its agenda, and words what is being asked. */
 
 import { isDeepStrictEqual } from 'node:util';
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import type { Problem } from '../../content/problems/index.ts';
 import { listJudgedProblemIds } from '../../content/problems/judged.ts';
 import { getSectionId, getTopic, listEstimates, listTopicIds, SECTIONS } from './agenda.ts';
@@ -20,6 +20,8 @@ import {
 
 /** The central question and one more deep dive are asked however long they take. */
 const MIN_DEEP_DIVES = 2;
+/** This is enough for one more deep dive and the last section. */
+const MIN_TIME_FOR_MORE_MS = (5 + SECTIONS.failure.minutes) * MINUTE_MS;
 
 const DESIGN_OFFER =
   '*Words are enough. To have the judge test your design against its brief, write it down, now or later.*';
@@ -69,7 +71,8 @@ export const endInterview = (interview: InterviewState, reason: EndReason, now: 
 /** Returns undefined after the last topic. */
 export function findNextTopicId(interview: InterviewState, now: number): string | undefined {
   const { topic, deepDives, clock } = interview;
-  if (deepDives.indexOf(topic) + 1 >= MIN_DEEP_DIVES && getTimeLeft(clock, now).sectionMs <= 0)
+  const { sectionMs, totalMs } = getTimeLeft(clock, now);
+  if (deepDives.indexOf(topic) + 1 >= MIN_DEEP_DIVES && sectionMs <= 0 && totalMs < MIN_TIME_FOR_MORE_MS)
     return 'failure';
   const ids = listTopicIds(interview);
   return ids[ids.indexOf(topic) + 1];

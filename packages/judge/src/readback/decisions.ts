@@ -4,6 +4,7 @@
  * A question depends only on a flow's trigger, and never on how the flow deals with the matter. The same question is
  * asked of a right design and a wrong one, so it gives no answer away.
  */
+import { joinWithOr } from '@quorum/util';
 import { findCache } from '../notation/names.ts';
 import {
   type Flow,
@@ -12,6 +13,7 @@ import {
   isTableStatement,
   type Statement,
 } from '../notation/syntax.ts';
+import type { Brief } from '../problem/brief.ts';
 import { quote } from './sentence.ts';
 
 export interface DesignDecision {
@@ -23,6 +25,8 @@ export interface DesignDecision {
   readonly id: string;
   /** A neutral question for the design's author. */
   readonly question: string;
+  /** What the question calls the flow. */
+  readonly subject?: string;
   /** The lines that make the decision, starting at 1. */
   readonly lines: readonly number[];
   /** True for a flow that the design adds to the problem's operations. */
@@ -32,6 +36,10 @@ export interface DesignDecision {
 const STORAGE_QUESTION = 'Where is the data kept, under which keys, and how is each store set up and sized?';
 const askForOrder = (operation: string) =>
   `What does ${quote(operation)} do before it replies, and in which order?`;
+
+/** One question covers any number of flows, given their `subject`s. */
+export const askAboutRetry = (subjects: readonly string[]): string =>
+  `If ${joinWithOr(subjects)} runs again with the same input, what does each step do the second time?`;
 
 const isWrite = (statement: Statement) => isTableStatement(statement) && statement.verb !== 'select';
 const isEffect = (statement: Statement) => isWrite(statement) || ['call', 'send'].includes(statement.verb);
@@ -79,7 +87,7 @@ function listQuestions(design: FlowDesign, flow: Flow): Record<string, string | 
     atomicity:
       statements.some((one) => isWrite(one) && isTableStatement(one) && !findCache(design, one.table)) &&
       `How exactly does ${subject} read and write its data? Which parts are one step, and which are separate?`,
-    retry: `If ${subject} runs again with the same input, what does each step do the second time?`,
+    retry: askAboutRetry([subject]),
   };
 }
 
@@ -97,20 +105,21 @@ export function listDecisions(design: FlowDesign): DesignDecision[] {
     ...(storage.lines.length > 0 ? [storage] : []),
     ...design.flows.flatMap((flow) => {
       const lines = listLines(flow);
+      const { subject } = describeFlow(flow);
       const isBackground = flow.trigger.kind !== 'operation';
       return Object.entries(listQuestions(design, flow)).flatMap(([topic, question]) =>
-        question ? { id: `${getFlowId(design, flow)}.${topic}`, question, lines, isBackground } : [],
+        question ? { id: `${getFlowId(design, flow)}.${topic}`, question, subject, lines, isBackground } : [],
       );
     }),
   ];
 }
 
 /** Returns a neutral question for each of the operations that has no flow, and for the data if the design is empty. */
-export const listOmissions = ({ tables, flows }: FlowDesign, operations: readonly string[]): string[] => [
+export const listOmissions = ({ tables, flows }: FlowDesign, operations: Brief['operations']): string[] => [
   ...(tables.length + flows.length === 0 ? [STORAGE_QUESTION] : []),
-  ...operations
+  ...Object.entries(operations)
     .filter(
-      (name) => !flows.some(({ trigger }) => trigger.kind === 'operation' && trigger.operation === name),
+      ([name]) => !flows.some(({ trigger }) => trigger.kind === 'operation' && trigger.operation === name),
     )
-    .map(askForOrder),
+    .map(([name, { description }]) => `${askForOrder(name)} (${description})`),
 ];

@@ -16,7 +16,7 @@ import { describeData } from './data.ts';
 import { FlowNarrator } from './flows.ts';
 import type { AddNote, ReadbackSection, ReadbackSentence } from './sentence.ts';
 
-export { type DesignDecision, listDecisions, listOmissions } from './decisions.ts';
+export { askAboutRetry, type DesignDecision, listDecisions, listOmissions } from './decisions.ts';
 export { type DesignSummary, summarizeDesign } from './summary/index.ts';
 export type { ReadbackSection, ReadbackSentence };
 

@@ -4,6 +4,7 @@
  */
 import { type Brief, extractDesign, readFlowDesign } from '@quorum/judge/notation';
 import {
+  askAboutRetry,
   createReadback,
   type DesignDecision,
   listDecisions,
@@ -72,9 +73,15 @@ export function reviewTranslation({
   const unsettled = changed.filter((one) => listQuotes(one).length === 0);
   const isUnmentioned = ({ isBackground, lines }: DesignDecision) =>
     isBackground && decisions.every((one) => one.lines[0] !== lines[0] || unsettled.includes(one));
+  const retries = unsettled.filter((one) => one.id.endsWith('.retry') && !isUnmentioned(one));
   const questions = new Set([
-    ...unsettled.map((one) => (isUnmentioned(one) ? BACKGROUND_QUESTION : one.question)),
-    ...listOmissions(design, Object.keys(brief.operations)),
+    ...unsettled.map((one) => {
+      if (isUnmentioned(one)) return BACKGROUND_QUESTION;
+      return retries.includes(one)
+        ? askAboutRetry(retries.flatMap(({ subject }) => subject ?? []))
+        : one.question;
+    }),
+    ...listOmissions(design, brief.operations),
   ]);
   const refusals = checked.flatMap(({ decision, refusal }) =>
     refusal ? `The quote for ${decision} ${refusal}.` : [],

@@ -299,7 +299,7 @@ function buildClosingCard(team: TeamInterview): Card {
   const hasVotes = pending.length < team.interviewers.length;
   const note = hasVotes
     ? `From ${formatTimeTag(getVotingDeadline(team.interviewers))}, anyone who has voted can show the votes.`
-    : 'Scores stay hidden until then, and leaderboard points come with the votes.';
+    : 'Votes stay hidden until then, and leaderboard points come with them.';
   return {
     section: 'over',
     summary: [text('That’s the end of the interview.')],

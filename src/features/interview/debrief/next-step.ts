@@ -2,7 +2,6 @@
 
 import { createRunConfig } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
-import { orderBy } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
 import type { Button, Reply } from '../../../chat/index.ts';
@@ -16,7 +15,7 @@ import { getDiscussion, getModelReview, isCompletedInterview } from '../intervie
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { hasDesignTask } from '../transitions.ts';
-import { listAskedTopics, listAssessedTopics } from './results.ts';
+import { listAskedTopics, listGaps } from './results.ts';
 
 interface NextStep {
   readonly advice: string;
@@ -44,18 +43,11 @@ export function chooseNextStep(
   const modelAdvice = getModelReview(state)?.nextStep;
   if (lastSubmission?.verdict.verdict === 'rejected')
     return {
-      advice: `Repair your design until the judge accepts it. ${modelAdvice ?? ''}`.trim(),
+      advice: modelAdvice ?? 'Repair your design in writing, and see whether the judge accepts it.',
       button: problemButton,
     };
 
-  const gaps = listAssessedTopics(state, problem).flatMap(({ topic, missed }) =>
-    missed.map((point) => ({ topic, point, missedCount: missed.length })),
-  );
-  const [gap] = orderBy(
-    gaps,
-    [({ point }) => point.weight === 'must', ({ topic }) => topic.id === state.deepDives[0], 'missedCount'],
-    ['desc'],
-  );
+  const [gap] = listGaps(state, problem);
   // A model's advice may be about anything, so no lesson is linked to it.
   if (modelAdvice)
     return { advice: modelAdvice, button: gap ? createReviewButton(gap.topic.id) : problemButton };

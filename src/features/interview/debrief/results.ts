@@ -1,5 +1,6 @@
 /** Joins an interview's assessments with the agenda, and passes the deep dives on to spaced repetition. */
 
+import { difference, orderBy } from 'es-toolkit';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../practice/index.ts';
 import { findTopic, listTopicIds, type Topic } from '../agenda.ts';
@@ -14,19 +15,48 @@ export const listAssessedTopics = (interview: InterviewState, problem: Problem) 
   listAskedTopics(interview, problem).flatMap((topic) => {
     const { assessment } = getDiscussion(interview, topic.id);
     const listPoints = (ids: readonly string[]) => topic.points.filter(({ id }) => ids.includes(id));
-    return assessment
-      ? { topic, assessment, made: listPoints(assessment.made), missed: listPoints(assessment.missed) }
-      : [];
+    if (!assessment) return [];
+    const made = listPoints(assessment.made);
+    const prompted = listPoints(assessment.assessor === 'model' ? assessment.prompted : []);
+    return {
+      topic,
+      assessment,
+      made,
+      prompted,
+      unaided: difference(made, prompted),
+      missed: listPoints(assessment.missed),
+    };
   });
+
+/** Lists the missed points, the most important first. */
+export function listGaps(interview: InterviewState, problem: Problem) {
+  const gaps = listAssessedTopics(interview, problem).flatMap(({ topic, assessment, missed }) =>
+    missed.map((point) => ({ topic, point, assessor: assessment.assessor, missedCount: missed.length })),
+  );
+  return orderBy(
+    gaps,
+    [
+      ({ topic }) => topic.id !== 'clarify',
+      ({ point }) => point.weight === 'must',
+      ({ topic }) => topic.id === interview.deepDives[0],
+      'missedCount',
+    ],
+    ['desc'],
+  );
+}
 
 /** A point that wasn't rated counts neither way. */
 export const listDeepDiveResults = (interview: InterviewState, problem: Problem) =>
   listAssessedTopics(interview, problem)
     .filter(({ topic }) => topic.section === 'dive')
-    .map(({ topic, assessment, made, missed }) => ({
+    .map(({ topic, assessment, made, unaided, missed }) => ({
       deepDiveId: topic.id,
       assessor: assessment.assessor,
-      isRecalled: isDeepDiveRecalled({ points: [...made, ...missed] }, interview.level, assessment.made),
+      isRecalled: isDeepDiveRecalled(
+        { points: [...made, ...missed] },
+        interview.level,
+        unaided.map(({ id }) => id),
+      ),
     }));
 
 /** Ticks can change until the interview is over, so this does nothing before then. It is safe to repeat. */

@@ -3,7 +3,7 @@
  * interview each time, and rates nothing that wasn't asked.
  */
 
-import { capitalize, truncateAtWord } from '@quorum/util';
+import { truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import {
   buildTextIfNotEmpty,
@@ -13,7 +13,7 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
-import type { Problem } from '../../../content/problems/index.ts';
+import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
 import { buildJudgeText, type DesignSubmission, MISTAKE_NAMES } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import {
@@ -25,7 +25,7 @@ import {
   listEstimates,
   type Topic,
 } from '../agenda.ts';
-import { formatList, hasAskedAbout } from '../conversation/facts.ts';
+import { hasAskedAbout } from '../conversation/facts.ts';
 import { summarizeVerdict } from '../design/task.ts';
 import {
   type Assessment,
@@ -42,11 +42,13 @@ import { buildComparison } from '../views/effects.ts';
 import { buildTickControls, createButtonFactory } from '../views/interview.ts';
 import { chooseNextStep } from './next-step.ts';
 import { formatOldScore } from './old-scorecard.ts';
-import { listAskedTopics, listAssessedTopics, listDeepDiveResults } from './results.ts';
+import { listAskedTopics, listAssessedTopics, listDeepDiveResults, listGaps } from './results.ts';
 
 /** Slack allows an option's label 75 characters. */
 const MAX_OPTION_LENGTH = 72;
 const MAX_EARLIER_BUGS = 2;
+/** Further missed points are only named, so that the debrief fits on one screen. */
+const MAX_EXPLAINED_GAPS = 3;
 
 /** Returns a few words for a list of interviews. */
 export function describeOutcome(record: InterviewRecord): string {
@@ -81,7 +83,7 @@ export async function buildDebriefBlocks(
   const create = createButtonFactory(id);
   return [
     heading(`Debrief: ${problem.title}, ${LEVEL_NAMES[state.level]}`),
-    ...(verified.length > 0 ? [buildJudgeText(`**Verified by Quorum**\n${formatList(verified)}`)] : []),
+    ...buildSection('**Verified by Quorum**', verified),
     ...(['model', 'peer', 'candidate'] as const).flatMap((assessor) =>
       describeAssessments(state, problem, assessor),
     ),
@@ -162,25 +164,48 @@ function nameAssessor({ interviewer }: InterviewState, assessor: Assessment['ass
   return interviewer.kind === 'model' ? `a language model (${interviewer.name})` : 'your assistant';
 }
 
+const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
+  lines.length > 0 ? [buildJudgeText([title, ...lines].join('\n'))] : [];
+
 function describeAssessments(
   interview: InterviewState,
   problem: Problem,
   assessor: Assessment['assessor'],
 ): MessageBlock[] {
-  const lines = listAssessedTopics(interview, problem).flatMap(({ topic, assessment, made, missed }) => {
-    if (assessment.assessor !== assessor) return [];
-    const list = (mark: string, points: typeof made) =>
-      points.length > 0 ? `${mark} ${points.map(({ term }) => term).join(', ')}` : [];
-    const title = topic.section === 'dive' ? capitalize(topic.id.replaceAll('-', ' ')) : getTopicTitle(topic);
-    return `${title}${topic.id === interview.deepDives[0] ? ' (central)' : ''}: ${[list('✓', made), list('✗', missed)].flat().join(' · ')}`;
-  });
+  const topics = listAssessedTopics(interview, problem).filter(
+    ({ assessment }) => assessment.assessor === assessor,
+  );
   const review = assessor === 'model' ? getModelReview(interview) : undefined;
-  if (lines.length === 0 && !review) return [];
+  if (topics.length === 0 && !review) return [];
+  const missed = listGaps(interview, problem).flatMap((gap) => (gap.assessor === assessor ? gap.point : []));
+  const listTerms = (label: string, points: readonly RubricPoint[]) =>
+    points.length > 0 ? [`${label}: ${points.map(({ term }) => term).join(', ')}`] : [];
+  const points = [
+    ...listTerms(
+      '✓ Made',
+      topics.flatMap(({ unaided }) => unaided),
+    ),
+    ...listTerms(
+      '✓ Made with help',
+      topics.flatMap(({ prompted }) => prompted),
+    ),
+    ...missed.slice(0, MAX_EXPLAINED_GAPS).map((point) => `✗ Missed: ${point.text}`),
+    ...listTerms('✗ Also missed', missed.slice(MAX_EXPLAINED_GAPS)),
+  ];
+  const title = `**Assessed by ${nameAssessor(interview, assessor)}**`;
+  if (!review) return buildSection(title, points);
   return [
-    [`**Assessed by ${nameAssessor(interview, assessor)}**`, review?.summary ?? []].flat().join('\n'),
-    formatList(review?.errors.map(({ quote, correction }) => `“${quote}” ${correction}`) ?? []),
-    lines.length > 0 ? `Points made (✓) and missed (✗) at this level:\n${formatList(lines)}` : '',
-  ].flatMap(buildTextIfNotEmpty);
+    ...buildSection(title, [review.summary]),
+    ...buildSection(
+      '*What worked*',
+      review.strengths.map(({ quote, comment }) => `- “${quote}”: ${comment}`),
+    ),
+    ...buildSection(
+      '*What to fix*',
+      review.errors.map(({ quote, correction }) => `- “${quote}”: ${correction}`),
+    ),
+    ...buildSection('*Points for this level*', points),
+  ];
 }
 
 /** Shows one question in full. The candidate can tick its points if nobody else has. */

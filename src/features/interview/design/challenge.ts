@@ -34,7 +34,9 @@ function describeRace({ scenario = '', counterexample }: Verdict): string {
     if (event?.kind !== 'fault' && !(event?.kind === 'time' && isDecisive)) return [];
     const previous = counterexample[index - 1]?.event;
     const isWork = previous && ['read', 'write', 'send', 'call'].includes(previous.kind);
-    return isWork ? `Things get as far as \`${previous.label}\`. ${text}` : text;
+    return isWork
+      ? `Right after \`${previous.label}\`, ${text.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`
+      : text;
   });
   return [
     scenario,

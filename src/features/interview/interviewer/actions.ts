@@ -12,7 +12,7 @@ import { getTopic, listEstimates, listTopicIds } from '../agenda.ts';
 import { getAssumptions, recordEstimates } from '../conversation/estimates.ts';
 import { cleanQuote } from '../conversation/facts.ts';
 import { countWords } from '../conversation/intents.ts';
-import type { InterviewEffect } from '../effects.ts';
+import { type InterviewEffect, say } from '../effects.ts';
 import { getDiscussion, type InterviewState, isInterviewOver, updateDiscussion } from '../interview.ts';
 import { checkEstimateJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
@@ -22,7 +22,7 @@ import { containsQuote } from './quotes.ts';
 /** A copy of an interview. Actions change it, and their caller saves it. */
 export interface WorkingCopy {
   interview: InterviewState;
-  /** What Quorum itself has to tell the candidate, such as the figures for the estimates. */
+  /** What Quorum itself has to tell the candidate, such as the central question. */
   effects: readonly InterviewEffect[];
   readonly problem: Problem;
   /** The candidate's messages. */
@@ -55,14 +55,21 @@ const nextQuestion = {
   run(_input, copy, { now }) {
     const { interview: before, problem } = copy;
     if (isInterviewOver(before)) throw new InvalidInputError('The interview is over.');
-    if (getDiscussion(before).answer === '' || before.design.awaiting.kind === 'prediction')
+    const hasEstimated = before.topic === 'estimate' && before.estimates.length > 0;
+    const hasAnswered = hasEstimated || getDiscussion(before).answer !== '';
+    if (!hasAnswered || before.design.awaiting.kind === 'prediction')
       throw new InvalidInputError('The candidate hasn’t answered the current question. Ask it first.');
     const { interview, effects } = openNextTopic(before, problem, now());
     copy.interview = interview;
-    copy.effects = [...copy.effects, ...effects];
-    return isInterviewOver(interview)
-      ? 'That was the last topic, so ask nothing more. The debrief comes next.'
-      : `Now ask: ${getTopic(problem, interview.topic).question}`;
+    if (isInterviewOver(interview)) {
+      copy.effects = effects;
+      return 'That was the last topic. Quorum thanks them and closes, so only react to their last answer, in a sentence.';
+    }
+    const { question } = getTopic(problem, interview.topic);
+    if (interview.topic !== interview.deepDives[0]) return `Now ask: ${question}`;
+    // The central question is asked whatever the model goes on to say.
+    copy.effects = say(`Let’s go deeper on the central question: **${question}**`);
+    return `Your reply will follow this question of Quorum’s: “${question}” Continue from it, with the case of it that their design hasn’t settled yet.`;
   },
 } satisfies InterviewerAction;
 
@@ -111,21 +118,33 @@ const debriefInput = z.object({
     .min(1)
     .max(700)
     .describe(
-      'Three or four frank sentences to the candidate: whether this meets the level’s bar and why, their best moment, and what they got to only with your help. Give no score.',
+      'Three or four frank sentences to the candidate: whether this round would be a hire at this level and why, how well they drove it and took pushback, and what most separates them from the bar or the next level. Give no score.',
     ),
+  strengths: z
+    .array(z.object({ quote: quoteSchema, comment: z.string().trim().min(1).max(250) }))
+    .max(3)
+    .default([])
+    .describe('Their best moments, each with a sentence on why it worked.'),
   points: z
-    .array(z.object({ id: z.string().max(100), isMade: z.boolean(), quote: quoteSchema.optional() }))
+    .array(
+      z.object({
+        id: z.string().max(100),
+        isMade: z.boolean(),
+        wasPrompted: z.boolean().optional(),
+        quote: quoteSchema.optional(),
+      }),
+    )
     .max(50)
     .default([])
     .describe(
-      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative at any time, without being told. Leave out any that your questions gave them no reason to make.',
+      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative correctly, and not just its name. It was prompted if they got there only after a hint or after you exposed their mistake. Leave out any that your questions gave them no reason to make.',
     ),
   errors: z
     .array(z.object({ quote: quoteSchema, correction: z.string().trim().min(1).max(350) }))
-    .max(5)
+    .max(6)
     .default([])
     .describe(
-      'Their false claims and design bugs, the most serious first. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
+      'Their false claims, design bugs and thin answers, the most serious first, including any that you let pass. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
     ),
   nextStep: z
     .string()
@@ -138,14 +157,14 @@ const debriefInput = z.object({
 export const writeDebrief = {
   description: 'Save your assessment for the candidate’s private debrief. Quorum checks every quote.',
   input: debriefInput,
-  run({ summary, points, errors, nextStep }, copy) {
+  run({ summary, strengths, points, errors, nextStep }, copy) {
     const { problem, messages } = copy;
     let { interview } = copy;
     const { interviewer, level } = interview;
     if (interviewer.kind !== 'model' && interviewer.kind !== 'assistant')
       throw new InvalidInputError('No language model conducts this interview.');
     const madePoints = points.filter(({ isMade }) => isMade);
-    const refused = [...madePoints, ...errors].filter(
+    const refused = [...madePoints, ...strengths, ...errors].filter(
       ({ quote = '' }) =>
         countWords(quote) < MIN_QUOTE_WORDS ||
         !containsQuote(messages, quote) ||
@@ -166,15 +185,20 @@ export const writeDebrief = {
       const quotes = Object.fromEntries(
         rated.flatMap(({ id, isMade, quote = '' }) => (isMade ? [[id, cleanQuote(quote)]] : [])),
       );
+      const prompted = rated.flatMap(({ id, isMade, wasPrompted }) => (isMade && wasPrompted ? id : []));
       const missed = rated.flatMap(({ id, isMade }) => (isMade ? [] : id));
       interview = updateDiscussion(
         interview,
-        { assessment: { assessor: 'model', made: Object.keys(quotes), missed, quotes } },
+        { assessment: { assessor: 'model', made: Object.keys(quotes), missed, prompted, quotes } },
         topic,
       );
     }
     const review = {
       summary: sanitizeTurnText(summary),
+      strengths: strengths.map(({ quote, comment }) => ({
+        quote: cleanQuote(quote),
+        comment: sanitizeTurnText(comment),
+      })),
       errors: errors.map(({ quote, correction }) => ({
         quote: cleanQuote(quote),
         correction: sanitizeTurnText(correction),

@@ -5,9 +5,12 @@
 
 import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import type { InterviewerModel, ModelTurnRequest } from '../../../infra/llm/interviewer-model.ts';
+import {
+  type InterviewerModel,
+  type ModelTurnRequest,
+  sanitizeTurnText,
+} from '../../../infra/llm/interviewer-model.ts';
 import { requestTranslation } from '../../design/index.ts';
-import { getTopic } from '../agenda.ts';
 import { recordAnswer } from '../conversation/respond.ts';
 import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
 import { prependEffects, say, type Transition } from '../effects.ts';
@@ -21,7 +24,7 @@ import { INTERVIEWER_ACTIONS, type InterviewerAction, type WorkingCopy, writeDeb
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
 
 const MESSAGE_FORMAT =
-  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` is the candidate’s text. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows section titles, the figures for the estimates and verdicts, and some of the earlier interviewer turns are its own.';
+  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` is the candidate’s text. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
 
 const TRANSLATION_FAILURE_TEXT =
   'The language model couldn’t write that down. Everything that you said is kept, so ask me to try again, or just go on.';
@@ -70,13 +73,15 @@ async function takeTurn(
   context: InterviewContext,
 ) {
   let needsTranslation = false;
-  const translateDesign: InterviewerAction = {
+  let leadIn = '';
+  const translateDesign: InterviewerAction<{ leadIn?: string }> = {
     description:
       'Have the candidate’s words written down for the judge, bugs included. Use this when they want their design or a repair tested, answer Quorum’s questions about it, or correct a readback. It ends your turn.',
-    input: z.object({}),
-    run(_input, { interview }) {
+    input: z.object({ leadIn: z.string().optional().describe('Anything that you need to say first') }),
+    run(input, { interview }) {
       assertCanEnterDesign(interview, problem);
       needsTranslation = true;
+      leadIn = sanitizeTurnText(input.leadIn ?? '');
       return 'Quorum will reply to the candidate.';
     },
   };
@@ -90,17 +95,12 @@ async function takeTurn(
   if (failure) return failure;
   const { interview, effects } = copy;
   if (isInterviewOver(interview)) return { interview, effects: [...say(text), ...effects] };
-  // The central question is asked whatever the model goes on to say.
-  const opensCentral = interview.topic !== record.state.topic && interview.topic === interview.deepDives[0];
-  const introduction = opensCentral
-    ? say(`**Deep dive: ${getTopic(problem, interview.topic).question}**`)
-    : effects;
   if (needsTranslation)
     return prependEffects(
-      introduction,
+      [...effects, ...say(leadIn)],
       await translate(model, { ...record, state: interview }, problem, context),
     );
-  return { interview, effects: [...introduction, ...say(text)] };
+  return { interview, effects: [...effects, ...say(text)] };
 }
 
 /** The translator gets a request of its own, because the interviewer has seen the strong answers and any verdict. */
@@ -160,7 +160,7 @@ async function buildRequest(
   const request: ModelTurnRequest = {
     interviewKey: `interview:${id}`,
     // What changes on every turn comes last, so that a server can reuse its work on the rest.
-    instructions: [INTERVIEWER_INSTRUCTIONS, MESSAGE_FORMAT, formatBrief(state, problem)].join('\n\n'),
+    instructions: [INTERVIEWER_INSTRUCTIONS, MESSAGE_FORMAT, await formatBrief(state, problem)].join('\n\n'),
     messages: [
       ...transcript.map(({ speaker, text }) =>
         speaker === 'candidate'

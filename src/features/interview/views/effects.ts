@@ -1,5 +1,6 @@
 /** Turns the effects of a move into message blocks. */
 
+import { canAbridge } from '@quorum/judge/report';
 import { truncateAtWord } from '@quorum/util';
 import { buttons, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import {
@@ -7,6 +8,7 @@ import {
   buildNotationReply,
   buildTranslationBlocks,
   buildVerdictBlocks,
+  type DesignSubmission,
   offerCounterexample,
 } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
@@ -22,6 +24,7 @@ import { createButtonFactory } from './interview.ts';
 
 /** With the strong answer and the points, this still fits in one Discord message. */
 const MAX_OWN_ANSWER_LENGTH = 1400;
+const MAX_LISTED_STEPS = 10;
 
 export async function showEffects(
   { record, effects }: TurnResult,
@@ -56,7 +59,7 @@ async function showEffect(
       offerCounterexample((await loadDesignTask(problem)).brief, submission, verdict);
       const result =
         verdict.verdict === 'rejected'
-          ? await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' })
+          ? await buildRejectionBlocks(submission, context)
           : [buildJudgeText(summarizeVerdict(verdict))];
       // The room's Verdict panel has the diagram, which would push the next question out of view.
       return [
@@ -75,6 +78,16 @@ async function showEffect(
     case 'show-notation-help':
       return buildNotationReply().blocks;
   }
+}
+
+/** The steps quote the notation, so the diagram tells the trace alone if they are many or the candidate only talked. */
+async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, context: InterviewContext) {
+  const blocks = await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' });
+  const diagram = blocks.find(({ kind }) => kind === 'image');
+  const isLong = !canAbridge(verdict) && verdict.counterexample.length > MAX_LISTED_STEPS;
+  return diagram && (isLong || origin === 'translated')
+    ? [buildJudgeText(summarizeVerdict(verdict)), diagram]
+    : blocks.filter(({ kind }) => kind !== 'footnote');
 }
 
 /** Sets the candidate's answer beside the strong one. */

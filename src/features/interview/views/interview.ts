@@ -164,7 +164,7 @@ export function buildInterviewControls(
       ? [{ ...create('resume', 'Resume'), style: 'primary' }, end]
       : [
           isAnswering && { ...createAnswerButton(record, problem), style: 'primary' },
-          isAnswering && create('hint', 'Hint'),
+          isAnswering && state.design.awaiting.kind !== 'prediction' && create('hint', 'Hint'),
           createNextButton(record),
           canDesign && createDesignButton(record, problem),
           ...(showsAll

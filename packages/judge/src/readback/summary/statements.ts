@@ -83,7 +83,12 @@ function summarizeRows(query: Query, { design, scope }: StatementContext) {
     isUnconditional: isByKey && rest.length === 0,
     rows: joinParts(
       ', ',
-      joinParts(' ', amount, table, filter && !isGuarded && `where ${filter}`),
+      joinParts(
+        ' ',
+        amount || (isByKey && query.verb === 'update' && 'its row of'),
+        table,
+        filter && !isGuarded && `where ${filter}`,
+      ),
       orderBy && describeOrder(orderBy),
       skipsLocked && 'skipping locked rows',
     ),
@@ -176,7 +181,7 @@ export function summarizeTableStatement(statement: TableStatement, context: Stat
   const manner = isUnconditional && !findCache(design, statement.table) ? 'unconditionally ' : '';
   const write = isUpdate
     ? `in ${rows}, ${manner}${summarizeChanges(statement.values, scope)}`
-    : `${manner}delete from ${rows}`;
+    : `${manner}delete ${manner ? 'its row ' : ''}from ${rows}`;
   const failure = guard ? 'Otherwise' : 'If no row matches';
   return {
     text: joinParts(

@@ -55,10 +55,14 @@ const startInput = z.object({
 });
 
 /** Not every client supports prompts, so the calls that begin a conversation repeat the instructions. */
-const formatOpening = (record: InterviewRecord, rest: string, { now }: InterviewContext): string =>
+const formatOpening = async (
+  record: InterviewRecord,
+  rest: string,
+  { now }: InterviewContext,
+): Promise<string> =>
   [
     ASSISTANT_INSTRUCTIONS,
-    formatBrief(record.state, requireInterviewProblem(record)),
+    await formatBrief(record.state, requireInterviewProblem(record)),
     rest,
     `Status: ${formatStatus(record.state, now())}`,
   ].join('\n\n');
