@@ -325,7 +325,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getDiagramNode(page, 'Never charge twice').waitFor();
 
   // The debrief opens without a press, and only once.
-  expect(await getDebrief(page).innerText()).toContain(`✓ ${getTopic(problem, 'api').points[0]!.term}`);
+  expect(await getDebrief(page).innerText()).toContain(`✓ Made: ${getTopic(problem, 'api').points[0]!.term}`);
   await page.reload();
   await getDebrief(page).waitFor();
   expect(await auditView(page, 'solo-room-debrief')).toEqual([]);
@@ -416,7 +416,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'End').click();
   await getButton(interviewer, 'End interview').click();
   await getButton(interviewer, 'Score candidate').waitFor();
-  expect(await getDebrief(candidate).innerText()).toContain(`✓ ${points[0]!.term}, ${points[1]!.term}`);
+  expect(await getDebrief(candidate).innerText()).toContain(`✓ Made: ${points[0]!.term}, ${points[1]!.term}`);
   expect(await getDebrief(interviewer).count()).toBe(0);
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);

@@ -60,20 +60,80 @@ describe('a summary', () => {
   it('tells five flows and the assumed size in under 250 words', () => {
     const text = formatReadback(summarizeDesign(brief, read(locker)).sections);
     expect(text.split(/\s+/).length).toBeLessThan(250);
-    expect(text).toMatchInlineSnapshot();
+    expect(text).toMatchInlineSnapshot(`
+      "In PostgreSQL:
+      - It has a synchronous standby. Quorum assumes 2 vCPUs and 1 shard.
+      - \`sites\` is keyed by \`site\`.
+      - \`doors\` is keyed by \`site\` and \`door\`.
+      - \`packages\` is keyed by \`package_id\`.
+
+      Other sizes:
+      - Quorum sizes the services to fit the load.
+
+      On \`reserve\`:
+      1. In one transaction:
+         1.1. Insert into \`packages\` with \`state\` set to “reserved”. If the row exists, return “ok”.
+         1.2. In its row of \`sites\`, subtract 1 from \`free\`, but only if \`free\` is greater than 0. Otherwise, return “full”.
+      2. Return “ok”.
+
+      On \`deposit\`:
+      1. In one transaction:
+         1.1. Read \`door\` from \`packages\`, with a lock.
+         1.2. If \`door\` is not empty, return \`door\`.
+         1.3. In one row of \`doors\` where \`site\` matches and \`package\` is empty, skipping locked rows, set \`package\` to \`package_id\`, and get back \`door\`.
+         1.4. In its row of \`packages\`, unconditionally set \`state\` to “deposited” and save \`door\`.
+      2. Return \`door\`.
+
+      On a change in \`packages\` where \`state\` is “deposited”:
+      1. Call \`notify\`.
+
+      On \`pickup\`:
+      1. Read \`door\` from \`packages\` where \`state\` is “deposited”. If there’s none, return “unknown”.
+      2. Return \`door\`.
+
+      On \`collected\`:
+      1. In one transaction:
+         1.1. In its row of \`packages\`, set \`state\` to “collected”, and get back \`door\`, but only if \`state\` is “deposited”. Otherwise, return “ok”.
+         1.2. In its row of \`doors\`, unconditionally clear \`package\`.
+         1.3. In its row of \`sites\`, unconditionally add 1 to \`free\`.
+      2. Return “ok”."
+    `);
   });
 
   it('tells only the step or the size that changed', () => {
-    expect(tellChange(' for update', '')).toMatchInlineSnapshot();
-    expect(tellChange('standby', '8 vCPUs')).toMatchInlineSnapshot();
+    expect(tellChange(' for update', '')).toMatchInlineSnapshot(`
+      "On \`deposit\`:
+      1. In one transaction:
+         1.1. Read \`door\` from \`packages\`, without a lock."
+    `);
+    expect(tellChange('standby', '8 vCPUs')).toMatchInlineSnapshot(`
+      "In PostgreSQL:
+      - It has 8 vCPUs. Quorum assumes 1 shard and no standby."
+    `);
   });
 
   it('tells a whole flow if it has other steps, and names one that is gone', () => {
-    expect(tellChange(/on change.*\n/, '')).toMatchInlineSnapshot();
+    expect(tellChange(/on change.*\n/, '')).toMatchInlineSnapshot(`
+      "On \`deposit\`, in separate steps:
+      1. In one transaction:
+         1.1. Read \`door\` from \`packages\`, with a lock.
+         1.2. If \`door\` is not empty, return \`door\`.
+         1.3. In one row of \`doors\` where \`site\` matches and \`package\` is empty, skipping locked rows, set \`package\` to \`package_id\`, and get back \`door\`.
+         1.4. In its row of \`packages\`, unconditionally set \`state\` to “deposited” and save \`door\`.
+      2. Reply with \`door\` now, before the remaining steps.
+      3. Call \`notify\`.
+
+      On a change in \`packages\` where \`state\` is “deposited”:
+      - This is no longer in the design."
+    `);
   });
 
   it('spells out a change to something that it usually leaves out', () => {
-    expect(tellChange('(:package_id, :site, ', '(:package_id, ')).toMatchInlineSnapshot();
+    expect(tellChange('(:package_id, :site, ', '(:package_id, ')).toMatchInlineSnapshot(`
+      "On \`reserve\`:
+      1. In one transaction:
+         1.1. This step atomically inserts a row into \`packages\` with the given \`package_id\`, and with \`state\` set to “reserved”, unless one with the same \`package_id\` exists. If the row exists, return “ok”."
+    `);
   });
 
   it.each(

@@ -88,7 +88,9 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
 
 it('advises the largest gap, and brings a missed deep dive back in /review and /progress', async () => {
   const { term, advice } = codes.points[0]!;
-  expect(await takeInterview(ana, 'api', 'codes')).toMatch(inOrder('Assessed by you', `✗ ${term}`, advice));
+  expect(await takeInterview(ana, 'api', 'codes')).toMatch(
+    inOrder('Assessed by you', '✗ Missed', term, advice),
+  );
   expect(await ana.runCommand('/progress')).toMatch(/1 of \d+ mock interviews.*\(2 self-assessed\)/);
   expect(await ana.runCommand('/review')).toContain(codes.question);
 });

@@ -188,7 +188,7 @@ describe('an interview that a language model conducts', () => {
     expect(ana.replyText).not.toContain(REVIEW.summary);
     for (let press = 0; press < 2; press++)
       expect(await ana.sendEvent(open)).toMatch(
-        inOrder('language model (scripted)', CLAIM, `✓ ${point.term}`, REVIEW.nextStep),
+        inOrder('language model (scripted)', CLAIM, `✓ Made: ${point.term}`, REVIEW.nextStep),
       );
     expect([ana.reply?.private, server.requests.length]).toEqual([true, 5]);
     expect(await ana.sendEvent({ kind: 'press', action: 'mock:review:1:api' })).toContain(`“${CLAIM}”`);

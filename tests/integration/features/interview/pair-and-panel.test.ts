@@ -248,7 +248,7 @@ it('gives a partner each question in private, and shows their ticks only in the 
   await ana.sendEvent({ kind: 'press', action: 'mock:reassess:1:codes' });
   expectRejection(ana.reply, 'interviewer');
   expect(await ana.press('My debrief')).toMatch(
-    inOrder('by your interviewer', `✓ ${points[0]!.term}`, `✗ ${points[1]!.term}`),
+    inOrder('by your interviewer', `✓ Made: ${points[0]!.term}`, '✗ Missed', points[1]!.text),
   );
   await submitScores(ben, ben, '3', 'yes', 'x');
   await ben.sendEvent({ kind: 'press', action: 'mock:transcript:1' });

@@ -94,7 +94,9 @@ function talkThrough(initial: InterviewState) {
     const { answer = '', points } = getTopic(getProblem(interview.problem), topic);
     shown += [
       result.replyText,
-      ...(step.kind === 'self-assessment' ? [answer, ...points.map(formatPoint)] : []),
+      ...(step.kind === 'self-assessment'
+        ? [answer, ...points.map((point) => formatPoint(point, interview.level))]
+        : []),
       '',
     ].join('\n');
     interview = result.interview;
@@ -105,14 +107,14 @@ function talkThrough(initial: InterviewState) {
 describe('the agenda', () => {
   it.each(sampleSweep(getProblemCatalog().problems, 6))(
     'of $id reaches its central question and rules nothing out',
-    (subject) => {
+    async (subject) => {
       const { interview, shown } = talkThrough(startAt('clarify', subject));
       const questions = listAgendaQuestions(subject);
       const central = questions.find(({ section }) => section === 'dive');
       const required = questions.filter((one) => one === central || one.section !== 'dive');
       expect(shown).toMatch(inOrder(...required.flatMap(({ question, pushback }) => [question, pushback])));
       expect(subject.prompt + shown).not.toMatch(/out of scope|<!--|\bundefined\b/i);
-      expect(formatBrief(interview, subject)).not.toContain('<!--');
+      expect(await formatBrief(interview, subject)).not.toContain('<!--');
       expect(describeExpectations(subject, 5)).toContain('Principal');
       expect(isCompletedInterview({ state: interview })).toBe(true);
     },
