@@ -108,6 +108,9 @@ export const formatPoint = (point: RubricPoint, level: InterviewLevel): string =
     .filter(Boolean)
     .join(' ');
 
+export const listMisconceptions = ({ rubric }: Problem): string[] =>
+  rubric.points.flatMap(({ weight, text }) => (weight === 'misconception' ? text : []));
+
 /** Lists the numbers that a candidate should derive, the most basic first. */
 export const listEstimates = ({ rubric }: Problem) =>
   sortBy(rubric.points, ['level']).flatMap((point) => point.estimates.map((one) => ({ ...one, point })));

@@ -4,9 +4,16 @@ import { isDeepStrictEqual } from 'node:util';
 import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import type { Problem } from '../../content/problems/index.ts';
 import { listJudgedProblemIds } from '../../content/problems/judged.ts';
-import { getSectionId, getTopic, listEstimates, listTopicIds, SECTIONS } from './agenda.ts';
+import {
+  getSectionId,
+  getTopic,
+  listEstimates,
+  listMisconceptions,
+  listTopicIds,
+  SECTIONS,
+} from './agenda.ts';
 import { CLOSING_TEXT, type EndReason, getTimeLeft, startSection, stopClock } from './clock.ts';
-import { formatGivens } from './conversation/facts.ts';
+import { formatGivens, formatList } from './conversation/facts.ts';
 import { prependEffects, say, type Transition } from './effects.ts';
 import {
   getDiscussion,
@@ -98,7 +105,12 @@ export function openNextTopic(before: InterviewState, problem: Problem, now: num
 export function askNextTopic(before: InterviewState, problem: Problem, now: number): Transition {
   const opened = openNextTopic(before, problem, now);
   const { interview, effects } = opened;
-  if (isInterviewOver(interview)) return opened;
+  if (isInterviewOver(interview)) {
+    // Ticks cover only what was right, and nobody was there to object to the rest.
+    const claims = formatList(listMisconceptions(problem).map((claim) => `“${claim}”`));
+    const warning = `Last, these common claims are **false**. If you made one, take the quiz in your debrief.\n${claims}`;
+    return interview.interviewer.kind === 'quorum' ? prependEffects(say(warning), opened) : opened;
+  }
   if (isTeamInterview(interview))
     return { interview, effects: effects.length > 0 ? effects : say('Next question.') };
   const offer = interview.topic === 'design' && hasDesignTask(problem) ? DESIGN_OFFER : '';

@@ -111,7 +111,7 @@ async function generateReply(
       workarounds.reduce((last, one) => one.apply(last), body),
     ),
     middleware: {
-      // If `generateText` knew of these two, it would throw on a reply that strays from them, such as JSON in a code fence.
+      // If `generateText` knew of these two, it would throw on a reply that departs from them, such as JSON in a code fence.
       transformParams: async ({ params }) => ({
         ...params,
         toolChoice: toolChoice && tools.length > 0 ? { type: toolChoice } : undefined,

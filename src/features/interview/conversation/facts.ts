@@ -11,7 +11,7 @@ import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
 const MAX_QUOTE_LENGTH = 300;
 /** The lookup can miss a fact that the sheet has, so this doesn't claim that there is none. */
 export const UNKNOWN_FACT_REPLY =
-  'I couldn’t match that to a requirement. Ask in other words, or state an assumption.';
+  'I couldn’t match your question to a requirement. Ask in other words, or state an assumption.';
 
 export const cleanQuote = (text: string): string =>
   truncateAtWord(stripMarkdown(text).replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH);

@@ -3,7 +3,7 @@
  * interview each time, and rates nothing that wasn't asked.
  */
 
-import { truncateAtWord } from '@quorum/util';
+import { joinWithOr, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit';
 import {
   buildTextIfNotEmpty,
@@ -90,7 +90,7 @@ export async function buildDebriefBlocks(
     ...buildTextIfNotEmpty(
       getModelReview(state)
         ? ''
-        : describeExpectations(problem, state.level).replace(/^\*\*.*?\*\*/, '**Expected at this level:**'),
+        : describeExpectations(problem, state.level).replace(/^\*\*.*?\*\*/, '**The bar at this level:**'),
     ),
     text(`**Practice next:** ${nextStep.advice}`),
     ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
@@ -149,8 +149,10 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     const { verdict, isAssisted, isDisputed } = submission;
     const subject =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
+    const untested =
+      verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
     const line = {
-      accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.`,
+      accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
       rejected: `✗ ${subject} was rejected${verdict.mistake ? ` for **${MISTAKE_NAMES[verdict.mistake].toLowerCase()}**` : ''}. ${verdict.headline}`,
       'not-judged': summarizeVerdict(verdict),
     }[verdict.verdict];

@@ -7,6 +7,7 @@ import {
   formatPoint,
   getTopic,
   listEstimates,
+  listMisconceptions,
   listTopicIds,
   type Topic,
 } from '../agenda.ts';
@@ -53,13 +54,13 @@ async function formatJudgedPart(problem: Problem): Promise<string> {
 
 /** Describes the problem and the whole agenda. It contains nothing that the candidate wrote, and never changes. */
 export async function formatBrief(interview: InterviewState, problem: Problem): Promise<string> {
-  const { factSheet, rubric, prompt } = problem;
+  const { factSheet, prompt } = problem;
   return [
     `Problem: ${prompt}`,
     `Expected at this interview's level: ${describeExpectations(problem, interview.level)}`,
     `Facts:\n${formatList([...factSheet.facts.map(({ answer }) => answer), ...Object.values(factSheet.figures).map(({ text }) => text)])}`,
     `Estimates:\n${formatList(listEstimates(problem).map(({ name, calculation }) => `${name}: ${calculation}`))}`,
-    `Common false beliefs:\n${formatList(rubric.points.flatMap(({ weight, text }) => (weight === 'misconception' ? text : [])))}`,
+    `Common false beliefs:\n${formatList(listMisconceptions(problem))}`,
     hasDesignTask(problem) ? await formatJudgedPart(problem) : 'The judge can’t test this problem.',
     'The agenda, with the points to listen for:',
     ...listTopicIds(interview).map((id) => formatTopic(getTopic(problem, id), interview)),
