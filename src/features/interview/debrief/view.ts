@@ -154,7 +154,7 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     const line = {
       accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
       rejected: `✗ ${subject} was rejected${verdict.mistake ? ` for **${MISTAKE_NAMES[verdict.mistake].toLowerCase()}**` : ''}. ${verdict.headline}`,
-      'not-judged': summarizeVerdict(verdict),
+      'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
     }[verdict.verdict];
     return isDisputed ? `${line} You disputed this.` : line;
   });

@@ -11,6 +11,8 @@ const FAULT_QUESTIONS: Partial<Record<DesignMistake, string>> = {
 /**
  * Turns a rejection into the open question that an interviewer would ask, in Markdown. It gives the situation from the
  * counterexample and the requirement at stake, and leaves out the result. Any other verdict has no question.
+ *
+ * @param designText The question may quote a line of it, so it is empty if the candidate hasn't seen it.
  */
 export function formatChallenge(verdict: Verdict, designText: string): string | undefined {
   const { requirement, mistake, test, counterexample } = verdict;
@@ -24,7 +26,7 @@ export function formatChallenge(verdict: Verdict, designText: string): string | 
       : test === 'Paths'
         ? `${pointer}Follow each request through. Where does its data come from, and where does it end up?`
         : ((mistake && FAULT_QUESTIONS[mistake]) ??
-          `${pointer}At the peak load, what does that take, and which limit do you reach first?`);
+          `${pointer}At the peak load, which limit do you reach first?`);
   return requirement ? `${question} Can you still promise this?\n> ${requirement}` : question;
 }
 

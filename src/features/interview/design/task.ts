@@ -115,10 +115,11 @@ export async function prepareDesign(
   if (mistakes.length > 0)
     return async () => ({ move: toMove({ kind: 'mistakes', text: formatNotationErrors(mistakes, text) }) });
   if (!shouldSubmit) return async () => ({ move: toMove({ kind: 'saved' }) });
+  const isTranslated = readbackId !== undefined || interview.design.latest?.isTranslated;
   const { unsaved, save } = await prepareSubmission({ problem: problem.id, followUp: 0 }, text, context, {
-    isTranslated: readbackId !== undefined || interview.design.latest?.isTranslated,
+    isTranslated,
   });
-  const challenge = formatChallenge(unsaved.verdict, text);
+  const challenge = formatChallenge(unsaved.verdict, isTranslated ? '' : text);
   return async () => {
     const { submission, afterCommit } = await save();
     return {

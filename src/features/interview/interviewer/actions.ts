@@ -13,7 +13,13 @@ import { getAssumptions, recordEstimates } from '../conversation/estimates.ts';
 import { cleanQuote } from '../conversation/facts.ts';
 import { countWords } from '../conversation/intents.ts';
 import { type InterviewEffect, say } from '../effects.ts';
-import { getDiscussion, type InterviewState, isInterviewOver, updateDiscussion } from '../interview.ts';
+import {
+  type EstimateResult,
+  getDiscussion,
+  type InterviewState,
+  isInterviewOver,
+  updateDiscussion,
+} from '../interview.ts';
 import { checkEstimateJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { openNextTopic } from '../transitions.ts';
@@ -79,7 +85,8 @@ const estimateInput = z.object({
 });
 
 const checkEstimate = {
-  description: 'Have Quorum check a figure that the candidate worked out, for the debrief.',
+  description:
+    'Have Quorum check a figure that the candidate worked out, for the debrief. Quote only that figure and its unit.',
   input: estimateInput,
   async run({ estimate: name, quote }, copy, { workers }) {
     const { problem, messages } = copy;
@@ -100,7 +107,14 @@ const checkEstimate = {
     });
     const [only, ...others] = answer?.options ?? [];
     if (!only || others.length > 0) return 'Quote just the one figure for this estimate, with its unit.';
-    copy.interview = recordEstimates(copy.interview, [{ name, outcome: only.outcome }]);
+    const recorded = recordEstimates(copy.interview, [{ name, outcome: only.outcome }]);
+    // Quorum can't tell whether the candidate corrected the figure or the model first quoted another one.
+    const isDoubtful = (one: EstimateResult) =>
+      one.name === name && one.outcome === 'wrong' && only.outcome === 'right';
+    copy.interview = {
+      ...recorded,
+      estimates: recorded.estimates.map((one) => (isDoubtful(one) ? { name, outcome: 'undetermined' } : one)),
+    };
     return `${only.text} is ${only.outcome === 'undetermined' ? 'neither close nor far off' : only.outcome}.`;
   },
 } satisfies InterviewerAction<z.infer<typeof estimateInput>>;
