@@ -54,11 +54,6 @@ export function respond(
 ): Transition {
   if (!pending) return { interview, effects: [] };
   const { text, questions } = pending;
-  if (interview.step.kind === 'upgraded')
-    return prependEffects(
-      say('Quorum was upgraded, and interviews now use open questions. Your transcript and design are kept.'),
-      ask(interview, problem, { kind: 'question' }),
-    );
   if (interview.topic === 'clarify') return discussRequirements(interview, problem, pending, now);
 
   const isAside =

@@ -19,7 +19,7 @@ import { respondJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
-import { revealTrace } from '../transitions.ts';
+import { resumeAfterUpgrade, revealTrace } from '../transitions.ts';
 import { INTERVIEWER_ACTIONS, type InterviewerAction, type WorkingCopy, writeDebrief } from './actions.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
 
@@ -44,6 +44,7 @@ export async function computeReply(
 ): Promise<Transition> {
   const { pending, ...state } = record.state;
   const { interviewer, step } = state;
+  if (step.kind === 'upgraded') return resumeAfterUpgrade(state, problem);
   const heard = revealTrace(recordAnswer({ ...state, step: { kind: 'question' } }, pending?.text ?? ''));
   if (interviewer.kind === 'assistant') return heard;
   const respond = (from: InterviewState) =>
