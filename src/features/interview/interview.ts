@@ -42,6 +42,7 @@ export type Interviewer =
   | {
       readonly kind: 'model';
       readonly name: string;
+      /** Whether it failed to take its latest turn. */
       readonly hasFailed: boolean;
       readonly review?: ModelReview;
     }
@@ -177,6 +178,10 @@ export const getFormat = ({ interviewer: { kind } }: HasInterviewer) =>
   kind === 'pair' || kind === 'panel' ? kind : 'solo';
 
 export const isTeamInterview = (interview: HasInterviewer): boolean => getFormat(interview) !== 'solo';
+
+/** Quorum also leads for as long as it stands in for a model. */
+export const isLedByQuorum = ({ interviewer }: HasInterviewer): boolean =>
+  interviewer.kind === 'quorum' || (interviewer.kind === 'model' && interviewer.hasFailed);
 
 export const getCardPosts = ({ interviewer }: HasInterviewer): CardPosts =>
   'cardPosts' in interviewer ? interviewer.cardPosts : {};

@@ -16,6 +16,7 @@ import {
   getPosition,
   type InterviewState,
   isInterviewOver,
+  isLedByQuorum,
   isTeamInterview,
   type Readback,
   setAwaiting,
@@ -190,10 +191,7 @@ function dispatchMove(
       if (clock.status === 'running') throw new InvalidInputError('The interview is not paused.');
       return {
         interview,
-        effects: say(
-          'Let’s continue.',
-          interview.interviewer.kind === 'quorum' ? formatPrompt(interview, problem) : '',
-        ),
+        effects: say('Let’s continue.', isLedByQuorum(interview) ? formatPrompt(interview, problem) : ''),
       };
     case 'extend':
       return {
@@ -274,7 +272,7 @@ function enterDesign(
   { text, cacheId, readbackId, outcome }: EnterDesignMove,
 ): Transition {
   assertCanEnterDesign(before, problem, readbackId);
-  const { design, topic, messageCount, interviewer } = before;
+  const { design, topic, messageCount } = before;
   const isTranslated = readbackId !== undefined || design.latest?.isTranslated === true;
   const latest = { text, cacheId, messageCount, isTranslated };
   if (outcome.kind !== 'judged') {
@@ -300,9 +298,8 @@ function enterDesign(
       interview: setAwaiting(interview, { kind: 'prediction', question: challenge }),
       effects: say('I have your design, and a question about it.', challenge),
     };
-  const question =
-    interviewer.kind === 'quorum'
-      ? formatPrompt(interview, problem)
-      : 'What does this design give up, and what did you consider instead?';
+  const question = isLedByQuorum(interview)
+    ? formatPrompt(interview, problem)
+    : 'What does this design give up, and what did you consider instead?';
   return { interview, effects: [{ type: 'show-verdict', submissionId }, ...say(question)] };
 }

@@ -19,6 +19,7 @@ import {
   getDiscussion,
   type InterviewState,
   isInterviewOver,
+  isLedByQuorum,
   isTeamInterview,
   type Step,
   setAwaiting,
@@ -115,7 +116,7 @@ export function askNextTopic(before: InterviewState, problem: Problem, now: numb
     // Ticks cover only what was right, and nobody was there to object to the rest.
     const claims = formatList(listMisconceptions(problem).map((claim) => `“${claim}”`));
     const warning = `Last, these common claims are **false**. If you made one, take the quiz in your debrief.\n${claims}`;
-    return interview.interviewer.kind === 'quorum' ? prependEffects(say(warning), opened) : opened;
+    return isLedByQuorum(interview) ? prependEffects(say(warning), opened) : opened;
   }
   if (isTeamInterview(interview))
     return { interview, effects: effects.length > 0 ? effects : say('Next question.') };
@@ -163,23 +164,22 @@ export function revealTrace(interview: InterviewState): Transition {
 
 export function revealTraceAndResume(before: InterviewState, problem: Problem): Transition {
   const { interview, effects } = revealTrace(before);
-  const resumption =
-    interview.interviewer.kind === 'quorum'
-      ? say(
-          'You can repair it and submit again at any time. Meanwhile, let’s go on.',
-          formatPrompt(interview, problem),
-        )
-      : say('How would you repair it?');
+  const resumption = isLedByQuorum(interview)
+    ? say(
+        'You can repair it and submit again at any time. Meanwhile, let’s go on.',
+        formatPrompt(interview, problem),
+      )
+    : say('How would you repair it?');
   return { interview, effects: [...effects, ...resumption] };
 }
 
 /** Leaves what is being asked. A candidate who has answered Quorum still gets to see the strong answer. */
 export function moveOn(interview: InterviewState, problem: Problem, now: number): Transition {
-  const { step, design, interviewer, topic } = interview;
+  const { step, design, topic } = interview;
   if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
   if (step.kind === 'upgraded') return resumeAfterUpgrade(interview, problem);
   const canCompare =
-    interviewer.kind === 'quorum' && getTopic(problem, topic).answer && getDiscussion(interview).answer;
+    isLedByQuorum(interview) && getTopic(problem, topic).answer && getDiscussion(interview).answer;
   return canCompare && step.kind !== 'self-assessment'
     ? startSelfAssessment(interview)
     : askNextTopic(interview, problem, now);

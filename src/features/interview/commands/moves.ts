@@ -31,7 +31,7 @@ import { endBehavioralRound } from '../behavioral/commands.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
 import { findRevealedTask } from '../design/task.ts';
-import { getPosition, isInterviewOver, isTeamInterview } from '../interview.ts';
+import { getPosition, isInterviewOver, isLedByQuorum, isTeamInterview } from '../interview.ts';
 import { buildInterviewerGuide } from '../kit.ts';
 import { advanceMeetingAfterInterview } from '../scheduling/commands/session.ts';
 import type { InterviewContext } from '../services.ts';
@@ -241,8 +241,7 @@ async function handleParticipantText(
       `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
     );
   const typed = message.trim().toLowerCase().replace(/[.!]$/, '');
-  const type =
-    state.interviewer.kind === 'quorum' && HINT_REQUEST.test(typed) ? 'hint' : TYPED_COMMANDS.get(typed);
+  const type = isLedByQuorum(state) && HINT_REQUEST.test(typed) ? 'hint' : TYPED_COMMANDS.get(typed);
   if (type) {
     await interviewTimerControlPolicy.check({ args: { interviewId: id } }, context);
     return presentTurn(await saveMove(id, { type }, context), context);

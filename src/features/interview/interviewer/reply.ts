@@ -52,8 +52,9 @@ export async function computeReply(
   if (interviewer.kind !== 'model' || step.kind === 'self-assessment') return respond(record.state);
 
   const model = findModel(state, context);
+  const recovered = { ...heard.interview, interviewer: { ...interviewer, hasFailed: false } };
   const turn = model
-    ? await takeTurn(model, { ...record, state: heard.interview }, problem, context)
+    ? await takeTurn(model, { ...record, state: recovered }, problem, context)
     : 'unavailable';
   if (typeof turn !== 'string') return prependEffects(heard.effects, turn);
   const reason = turn === 'over-budget' ? 'has reached its usage limit' : 'didn’t answer';

@@ -9,7 +9,7 @@ import { buildConfirmationButtons } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getSectionId, getTopic, SECTIONS, type Topic } from '../agenda.ts';
 import { getTimeLeft } from '../clock.ts';
-import { getPosition, type InterviewState } from '../interview.ts';
+import { getPosition, type InterviewState, isLedByQuorum } from '../interview.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { hasDesignTask, isBriefRevealed } from '../transitions.ts';
@@ -47,12 +47,7 @@ function buildStepChoices(
   if (clock.status !== 'running' || design.awaiting.kind === 'prediction') return [];
   if (step.kind === 'self-assessment')
     return buildTickControls('assess', interviewId, getTopic(problem, topic));
-  if (
-    getPosition(state) === 'design' &&
-    state.interviewer.kind === 'quorum' &&
-    hasDesignTask(problem) &&
-    !showsAll
-  )
+  if (getPosition(state) === 'design' && isLedByQuorum(state) && hasDesignTask(problem) && !showsAll)
     return [buttons(createButtonFactory(interviewId)('brief', 'Design brief'))];
   if (step.kind !== 'which-number') return [];
   const createButton = (option: string, index: number) => ({
@@ -143,7 +138,7 @@ export const createAnswerButton = ({ id, state }: InterviewRecord, problem: Prob
   action: mockInterviewActions.answer.id({
     interviewId: id,
     problemId: problem.id,
-    position: state.interviewer.kind === 'quorum' ? getPosition(state) : '-',
+    position: isLedByQuorum(state) ? getPosition(state) : '-',
   }),
   label: 'Answer',
 });

@@ -220,15 +220,25 @@ describe('an interview that a language model conducts', () => {
 
   it.each(['next', CLAIM])('asks the central question after an upgrade, given “%s”', async (message) => {
     const ana = await startAt('seat-race', (await startModel(['Go on.'])).model);
-    await ana
-      .site()
-      .store.interviews.applyUpdate(1, 'upgrade', ({ state }) => ({
-        state: { ...state, step: { kind: 'upgraded' } },
-        lines: [],
-      }));
+    await ana.site().store.interviews.applyUpdate(1, 'upgrade', ({ state }) => ({
+      state: { ...state, step: { kind: 'upgraded' } },
+      lines: [],
+    }));
     expect(await writeInThread(ana, message)).toMatch(
       inOrder('upgraded', getTopic(problem, 'seat-race').question),
     );
+  });
+
+  it('announces each outage once, and shows the strong answer during one', async () => {
+    const { model } = await startModel(['Go on.']);
+    let turnCount = 0;
+    const ana = await startAt('api', {
+      ...model,
+      takeTurn: async (request) => (++turnCount === 3 ? model.takeTurn(request) : { failure: 'unavailable' }),
+    });
+    for (const isAnnounced of [true, false, false, true])
+      expect((await writeInThread(ana, 'A lock.')).includes('take over')).toBe(isAnnounced);
+    expect(await ana.press('Move on')).toContain(getTopic(problem, 'api').answer);
   });
 
   it('continues without the model at the cap on tokens', async () => {
