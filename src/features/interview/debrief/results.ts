@@ -45,10 +45,11 @@ export function listGaps(interview: InterviewState, problem: Problem) {
   );
 }
 
-/** A point that wasn't rated counts neither way. */
+/** A point that wasn't rated counts neither way, and nor does a deep dive with no rated point for the level. */
 export const listDeepDiveResults = (interview: InterviewState, problem: Problem) =>
   listAssessedTopics(interview, problem)
     .filter(({ topic }) => topic.section === 'dive')
+    .filter(({ made, missed }) => [...made, ...missed].some(({ level }) => level <= interview.level))
     .map(({ topic, assessment, made, unaided, missed }) => ({
       deepDiveId: topic.id,
       assessor: assessment.assessor,

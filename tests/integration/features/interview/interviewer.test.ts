@@ -360,6 +360,20 @@ describe('an interview that an MCP assistant conducts', () => {
     expect(await end(CLAIM)).toMatch(inOrder('accepted', 'your assistant', point.term, REVIEW.nextStep));
   });
 
+  it('counts no deep dive as recalled if none of the level’s points was rated', async () => {
+    const { site, act } = await connect();
+    await act('start', { problem: 'amazon-locker', level: 4 });
+    for (let topic = 0; topic < 5; topic++) {
+      await act('record_message', { message: CLAIM });
+      await act('next_question');
+    }
+    const { id, term } = getTopic(getProblem('amazon-locker'), 'capacity').points.find(
+      ({ level }) => level === 5,
+    )!;
+    expect(await act('end', { ...REVIEW, points: [{ id, isMade: true, quote: CLAIM }] })).toContain(term);
+    expect((await site.store.answers.listByLearner(1)).filter(({ score }) => score > 0)).toEqual([]);
+  });
+
   it('is closed to other platforms and to interviews that Quorum conducts', async () => {
     const { site, client, act } = await connect();
     await client.callTool({ name: 'mock_start', arguments: { problem: problem.id } });
