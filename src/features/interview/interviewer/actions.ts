@@ -177,6 +177,13 @@ export const writeDebrief = {
     const { interviewer, level } = interview;
     if (interviewer.kind !== 'model' && interviewer.kind !== 'assistant')
       throw new InvalidInputError('No language model conducts this interview.');
+    const unknownIds = points.flatMap(({ id }) =>
+      problem.rubric.points.some((one) => one.id === id) ? [] : id,
+    );
+    if (unknownIds.length > 0)
+      throw new InvalidInputError(
+        `Unknown points: ${unknownIds.join(', ')}. Use the ids in the agenda, and send everything again.`,
+      );
     const madePoints = points.filter(({ isMade }) => isMade);
     const refused = [...madePoints, ...strengths, ...errors].filter(
       ({ quote = '' }) =>

@@ -374,6 +374,14 @@ describe('an interview that an MCP assistant conducts', () => {
     expect((await site.store.answers.listByLearner(1)).filter(({ score }) => score > 0)).toEqual([]);
   });
 
+  it('is told about a point that doesn’t exist', async () => {
+    const { act } = await connect();
+    await act('start', { problem: problem.id });
+    expect(await act('end', { ...REVIEW, points: [{ id: `api.${point.id}`, isMade: false }] })).toContain(
+      'Unknown points',
+    );
+  });
+
   it('is closed to other platforms and to interviews that Quorum conducts', async () => {
     const { site, client, act } = await connect();
     await client.callTool({ name: 'mock_start', arguments: { problem: problem.id } });
