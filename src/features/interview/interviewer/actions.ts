@@ -177,6 +177,8 @@ export const writeDebrief = {
     const { interviewer, level } = interview;
     if (interviewer.kind !== 'model' && interviewer.kind !== 'assistant')
       throw new InvalidInputError('No language model conducts this interview.');
+    // The first assessment's points have gone on to spaced repetition, so its words stand too.
+    if (interviewer.review) return 'Already saved.';
     const unknownIds = points.flatMap(({ id }) =>
       problem.rubric.points.some((one) => one.id === id) ? [] : id,
     );

@@ -382,6 +382,13 @@ describe('an interview that an MCP assistant conducts', () => {
     );
   });
 
+  it('keeps its first assessment', async () => {
+    const { act } = await connect();
+    await act('start', { problem: problem.id });
+    await act('end', REVIEW);
+    expect(await act('end', { ...REVIEW, summary: 'A strong hire.' })).toContain(REVIEW.summary);
+  });
+
   it('is closed to other platforms and to interviews that Quorum conducts', async () => {
     const { site, client, act } = await connect();
     await client.callTool({ name: 'mock_start', arguments: { problem: problem.id } });
