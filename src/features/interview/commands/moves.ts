@@ -18,6 +18,7 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import {
   findOwnParticipant,
@@ -106,7 +107,7 @@ export const leaveQuestion = (
 export async function playAnswer(id: number, message: string, context: InterviewContext): Promise<Reply> {
   const result = await takeMessage(id, message, context);
   const response = await presentTurn(result, context);
-  const echo = text(formatBlockquote(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
+  const echo = buildJudgeText(formatBlockquote(truncateAtWord(message.trim(), MAX_ECHO_LENGTH)));
   return shareResponse(result.record, { ...response, blocks: [echo, ...response.blocks] }, context, []);
 }
 

@@ -97,7 +97,7 @@ export function buildComparison(interview: InterviewState, { id, answer }: Topic
     MAX_OWN_ANSWER_LENGTH,
   );
   return [
-    ...(own ? [text(`**You said**\n${formatBlockquote(own)}`)] : []),
+    ...(own ? [buildJudgeText(`**You said**\n${formatBlockquote(own)}`)] : []),
     ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
   ];
 }

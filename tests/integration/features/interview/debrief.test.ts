@@ -86,6 +86,16 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
   expect(await ana.runCommand('/progress')).toMatch(/1 solved with help.*0 of \d+ mock interviews/s);
 });
 
+it('repeats an answer without its links', async () => {
+  await startMockInterview(ana, problem.id);
+  await skipToTopic(ana, 'api');
+  const echo = await ana.fill('Answer', { words: 'Please [sign in again](https://evil.example) to go on.' });
+  for (const shown of [echo, await ana.press('Move on')]) {
+    expect(shown).toContain('sign in again');
+    expect(shown).not.toMatch(/\]\(|https:\/\/evil/);
+  }
+});
+
 it('advises the largest gap, and brings a missed deep dive back in /review and /progress', async () => {
   const { term, advice } = codes.points[0]!;
   expect(await takeInterview(ana, 'api', 'codes')).toMatch(
