@@ -158,7 +158,7 @@ export function giveHint(interview: InterviewState, problem: Problem): Transitio
   return hint === undefined
     ? {
         interview,
-        effects: say('I have no more hints for this one. Give it your best try, or say “not sure.”'),
+        effects: say('That’s all I can tell you. Give it your best try, or say “not sure.”'),
       }
     : {
         interview: updateDiscussion(interview, { hintCount: hintCount + 1 }),

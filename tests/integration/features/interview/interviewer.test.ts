@@ -117,6 +117,16 @@ describe('an interview that a language model conducts', () => {
     expect((await loadState(ana)).estimates).toEqual([{ name, outcome: 'wrong' }]);
   });
 
+  it('can’t leave a right estimate marked as wrong by quoting another figure first', async () => {
+    const check = (quote: string) => ({
+      check_estimate: { estimate: listEstimates(problem)[0]!.name, quote },
+    });
+    const { model } = await startModel([check('60 million'), check('2,000 per second'), 'Go on.']);
+    const ana = await startAt('api', model);
+    await writeInThread(ana, 'It takes 60 million bytes, and fans arrive at 2,000 per second.');
+    expect((await loadState(ana)).estimates).toMatchObject([{ outcome: 'undetermined' }]);
+  });
+
   it('sees the design and the judge’s verdict', async () => {
     const { model, server } = await startModel(['How will you fix that?']);
     const ana = await startAt('design', model);

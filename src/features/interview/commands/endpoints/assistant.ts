@@ -128,6 +128,7 @@ async function reportTurn(
       ? [text('Tell the candidate what they need of this, without changing a figure or a verdict:'), ...shown]
       : []),
     text(`Status: ${formatStatus(turn.record.state, context.now())}`),
+    ...(isInterviewOver(turn.record.state) ? [text('Call end with your assessment.')] : []),
   ];
 }
 
