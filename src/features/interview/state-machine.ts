@@ -97,8 +97,9 @@ export function applyInterviewMove(
 ): Transition {
   assertCanMove(before, move.type);
   // A double click, or a press that is repeated because the platform reported a failure, must not skip a question.
-  if (move.type === 'next' && move.position !== undefined && move.position !== getPosition(before))
-    return { interview: before, effects: [] };
+  const isStale =
+    move.type === 'next' && move.position !== undefined && move.position !== getPosition(before);
+  if (isStale && before.step.kind !== 'upgraded') return { interview: before, effects: [] };
   if (move.type === 'tick' || (move.type === 'assess' && !isAssessing(before, move.topic)))
     return { interview: applyTicks(before, problem, move), effects: [] };
   const interview = { ...before, clock: recordActivity(before.clock, now) };

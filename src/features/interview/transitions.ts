@@ -67,6 +67,12 @@ export function ask(before: InterviewState, problem: Problem, step: Step): Trans
   return { interview, effects: say(formatPrompt(interview, problem)) };
 }
 
+export const resumeAfterUpgrade = (interview: InterviewState, problem: Problem): Transition =>
+  prependEffects(
+    say('Quorum was upgraded, and interviews now use open questions. Your transcript and design are kept.'),
+    ask(interview, problem, { kind: 'question' }),
+  );
+
 export const endInterview = (interview: InterviewState, reason: EndReason, now: number): Transition => ({
   interview: {
     ...setAwaiting(interview, { kind: 'nothing' }),
@@ -170,6 +176,7 @@ export function revealTraceAndResume(before: InterviewState, problem: Problem): 
 /** Leaves what is being asked. A candidate who has answered Quorum still gets to see the strong answer. */
 export function moveOn(interview: InterviewState, problem: Problem, now: number): Transition {
   const { step, design, interviewer, topic } = interview;
+  if (step.kind === 'upgraded') return resumeAfterUpgrade(interview, problem);
   if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
   const canCompare =
     interviewer.kind === 'quorum' && getTopic(problem, topic).answer && getDiscussion(interview).answer;

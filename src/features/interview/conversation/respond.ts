@@ -17,6 +17,7 @@ import {
   isBriefRevealed,
   moveOn,
   recordTicks,
+  resumeAfterUpgrade,
   revealTraceAndResume,
   startSelfAssessment,
 } from '../transitions.ts';
@@ -54,11 +55,7 @@ export function respond(
 ): Transition {
   if (!pending) return { interview, effects: [] };
   const { text, questions } = pending;
-  if (interview.step.kind === 'upgraded')
-    return prependEffects(
-      say('Quorum was upgraded, and interviews now use open questions. Your transcript and design are kept.'),
-      ask(interview, problem, { kind: 'question' }),
-    );
+  if (interview.step.kind === 'upgraded') return resumeAfterUpgrade(interview, problem);
   if (interview.topic === 'clarify') return discussRequirements(interview, problem, pending, now);
 
   const isAside =
