@@ -24,9 +24,9 @@ export interface FuzzTarget {
 const MAX_MESSAGE_LENGTH = 40_000;
 const MAX_COMPLETION_LENGTH = 200;
 
-const startInterviewAtStage = (stage: number): Step[] => [
+const startInterviewAtTopic = (index: number): Step[] => [
   '/mock start checkout',
-  ...Array.from({ length: stage }, () => 'mock:next'),
+  ...Array.from({ length: index }, () => 'mock:next'),
 ];
 const START_PANEL = [
   '/mock start panel ticket-sales',
@@ -41,9 +41,10 @@ const START_PANEL = [
  * The commands and their examples need no entry here.
  */
 const DEEP_STATES: Readonly<Record<string, readonly Step[]>> = {
-  'clarifying questions': startInterviewAtStage(0),
-  'an estimate': [...startInterviewAtStage(1), 'mock:answer'],
-  'the design stage': startInterviewAtStage(4),
+  'clarifying questions': startInterviewAtTopic(0),
+  'an estimate': [...startInterviewAtTopic(1), 'mock:answer'],
+  'the design': startInterviewAtTopic(3),
+  'a self-assessment': [...startInterviewAtTopic(2), 'mock:answer', 'mock:next'],
   'a panel': START_PANEL,
   'a finished panel': [...START_PANEL, 'mock:answer', 'mock:end', 'Pat: mock:ballot', 'Pat: mock:levels'],
   'a behavioral round': ['/mock start behavioral'],

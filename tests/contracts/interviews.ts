@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { getTopic } from '../../src/features/interview/agenda.ts';
 import mock from '../../src/features/interview/commands/index.ts';
-import { findOptionLetter, getListedDesign, getRequirement, VAGUE_ANSWER } from '../support/interviews.ts';
+import { getListedDesign, getProblem, getRequirement, VAGUE_ANSWER } from '../support/interviews.ts';
 import { createTestApp, type TestApp } from '../support/test-app.ts';
 import type { AdapterUnderTest, TestChat, VisibleMessage } from './adapter.ts';
 
@@ -18,14 +19,14 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       await site?.store.close();
     });
 
-    it('asks questions, takes answers, and shows the scorecard only to the candidate', async () => {
+    it('asks questions, takes answers, and shows the debrief only to the candidate', async () => {
       const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
       const waitForText = async (content: string): Promise<VisibleMessage> => {
         const matches = (m: VisibleMessage) => m.text.includes(content);
         return (await ana.waitForMessages((all) => all.some(matches))).findLast(matches)!;
       };
       await ana.command('/mock start problem=ticket-sales');
-      const { thread = '' } = await waitForText('what clarifying questions do you have');
+      const { thread = '' } = await waitForText('like to know');
       expect(thread).not.toBe('');
 
       const [first, second] = [getRequirement('ticket-sales'), getRequirement('ticket-sales', 1)];
@@ -34,18 +35,10 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       expect([answer.thread, answer.private]).toEqual([thread, false]);
 
       await ana.press(answer, 'Answer');
-      expect((await ana.getOpenForm())?.about).toContain('what clarifying questions do you have');
+      expect((await ana.getOpenForm())?.about).toContain('like to know');
       await ana.submit({ words: second.question });
       const next = await waitForText(second.answer);
       expect(next.text).toContain(second.question);
-
-      await ana.press(next, 'Next section');
-      await ana.press(await waitForText('Here are the figures'), 'Next section');
-      await ana.press(await waitForText('What does the API look like?'), 'Answer');
-      await ana.getOpenForm();
-      await ana.submit({ words: VAGUE_ANSWER });
-      const check = await waitForText(VAGUE_ANSWER);
-      await ana.press(check, findOptionLetter((await site.store.interviews.get(1))!.state, true));
 
       // A long reply can take several messages, so this looks for the last one with the button.
       const pressAfter = async (content: string, label: string) => {
@@ -64,18 +57,28 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
           label,
         );
       };
-      await pressAfter('That’s right.', 'Next section');
-      await pressAfter('What do you store', 'Next section');
-      await pressAfter('Write the flow of each operation', 'Enter design');
+      const problem = getProblem('ticket-sales');
+      const api = getTopic(problem, 'api');
+      await ana.press(next, 'Move on');
+      await pressAfter('Estimation ·', 'Move on');
+      for (const question of [api.question, api.pushback!]) {
+        await pressAfter(question, 'Answer');
+        await ana.getOpenForm();
+        await ana.submit({ words: VAGUE_ANSWER });
+      }
+      await ana.choose(await waitForText('Which of these'), ['0', '1']);
+      await pressAfter('Design ·', 'Write it down');
       await ana.getOpenForm();
-      await ana.submit({ text: await getListedDesign('ticket-sales', 'rejected') });
-      await pressAfter('Does your design meet', 'Not sure');
-      await pressAfter('No problem.', 'Next section');
-      await pressAfter('1 submission has been rejected', 'End interview');
-      await ana.press(await waitForText('That’s the end of the interview'), 'My scorecard');
-      const verified = `✓ Asked about: ${first.factId.replaceAll('-', ' ')}`;
-      const scorecard = await waitForText(verified);
-      expect(scorecard.private).toBe(true);
+      await ana.submit({ text: await getListedDesign(problem.id, 'rejected') });
+      await pressAfter('I have your design', 'Show result');
+      await pressAfter('Rejected', 'More');
+      await pressAfter('interview started', 'End interview');
+      await ana.press(await waitForText('That’s the end of the interview'), 'My debrief');
+      const verified = `✓ Asked about: ${first.point.term}`;
+      const debrief = await waitForText(verified);
+      expect(debrief.private).toBe(true);
+      expect(debrief.text).toContain('was rejected');
+      expect(debrief.text).toContain(`✓ ${api.points[0]!.term}, ${api.points[1]!.term}`);
       expect((await ben.waitForMessages(() => true)).some((m) => m.text.includes(verified))).toBe(false);
       expect(site.errors).toEqual([]);
     }, 120_000);

@@ -5,7 +5,7 @@ import { createTestApp, type TestApp } from '../support/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**
- * Defines the adapter tests for a panel interview, from joining to the debrief, as each participant sees it.
+ * Defines the adapter tests for a panel interview, from joining to the votes, as each participant sees it.
  */
 export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'name' | 'start'>): void {
   describe(`a panel interview: ${name}`, () => {
@@ -40,7 +40,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       expect((await waitForMatch(person, /Your scores were submitted\./)).private).toBe(true);
     };
 
-    it('runs a panel with an interviewer, a bar raiser, an observer and a candidate through to the debrief', async () => {
+    it('runs a panel with an interviewer, a bar raiser, an observer and a candidate through to the votes', async () => {
       const [ana, ben, eva, ina] = ['Ana', 'Ben', 'Eva', 'Ina'].map((userName) => chat.person(userName)) as [
         TestChatUser,
         TestChatUser,
@@ -68,11 +68,13 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       );
       await expect.poll(async () => (await site.store.interviews.get(1))?.state.messageCount).toBe(1);
       await ben.press(await waitForMatch(ben, /is the bar raiser/), 'Interviewer guide');
-      const covered = await waitForMatch(ben, /✓ (?!marks)/);
-      expect([covered.private, covered.text]).toEqual([
-        true,
-        expect.stringContaining(`✓ ${getRequirement('payments').point.text}`),
-      ]);
+      const guide = await waitForMatch(ben, /Tick what you hear/);
+      const { point } = getRequirement('payments');
+      expect([guide.private, guide.text]).toEqual([true, expect.stringContaining(point.text)]);
+      await ben.press(guide, guide.buttons[0]!);
+      await expect
+        .poll(async () => (await site.store.interviews.get(1))?.state.discussions.clarify?.assessment)
+        .toMatchObject({ assessor: 'peer', made: [point.id] });
 
       await ben.press(await waitForMatch(ben, /is the bar raiser/), 'End interview');
       await submitScores(ben, '2', 'no', 'Requirements: “worse to charge twice”');
@@ -80,9 +82,9 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       expect([waiting.private, waiting.thread]).toEqual([false, thread]);
       await submitScores(eva, '4', 'yes', '“slow”');
 
-      const debrief = await waitForMatch(ana, /Split decision, 1 to 1/);
-      expect([debrief.private, debrief.thread]).toEqual([false, thread]);
-      expect(debrief.images.map(({ alt }) => alt)).toEqual([
+      const votes = await waitForMatch(ana, /Split decision, 1 to 1/);
+      expect([votes.private, votes.thread]).toEqual([false, thread]);
+      expect(votes.images.map(({ alt }) => alt)).toEqual([
         expect.stringMatching(
           /Ben ✗ no hire, Eva ✓ hire · agreed on 0 of 5[\s\S]*Requirements: 2 of 4.*\(Ben 2, Eva 4\)\. “worse to charge twice”/,
         ),
@@ -92,7 +94,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       expect((await waitForMatch(ana, /5 out of 5/)).private).toBe(true);
       const others = await ina.waitForMessages(() => true);
       expect(
-        others.filter(({ text }) => /Interviewer guide:|Your scores were submitted|5 out of 5/.test(text)),
+        others.filter(({ text }) => /Tick what you hear|Your scores were submitted|5 out of 5/.test(text)),
       ).toEqual([]);
       expect(site.errors).toEqual([]);
     }, 240_000);

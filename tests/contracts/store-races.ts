@@ -167,7 +167,10 @@ export function describeConcurrencyContract(subject: StoreUnderTest, getFixture:
     });
 
     it('starts an interview, a round and a meeting once and loses no update', async () => {
-      const state = createInterviewState({ problem: '', level: 3, seed: 0 }, TEST_NOON_MS);
+      const state = createInterviewState(
+        { problem: '', level: 3, interviewer: { kind: 'quorum' }, deepDives: [] },
+        TEST_NOON_MS,
+      );
       const lines = [{ speaker: 'candidate', text: 'so', at: TEST_NOON_MS }] as const;
       expect(
         await countWinners((s, i) =>

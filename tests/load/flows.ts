@@ -213,7 +213,7 @@ export const submitViaForm =
 
 export const INTERVIEW_TURN = createMatcher(
   'a turn of the interviewer',
-  /^(?!.*eight sections).*(?:left in this section|Time is up)/s,
+  /^(?!.*interview takes).*(?:left in this section|Time is up)/s,
 );
 
 /** Returns the first message in the interview's thread. */
@@ -234,23 +234,18 @@ export async function startInterview(episode: Episode, problem: string): Promise
     episode.expect(refusal, 0, tries - 1);
     episode.expectStored(user, 'interviews', ({ interviews = [] }) => interviews.length);
     // An abandoned command may have started an interview that has no thread.
-    if (!hasStarted())
-      await episode.actAndAwaitReply(
-        user,
-        typeCommand('/mock end'),
-        createMatcher('an early end', /ended their mock/),
-      );
+    if (!hasStarted()) await endInterview(episode);
   } while (!hasStarted());
   episode.expect(started, 1);
-  return episode.awaitBotPost(createMatcher('its problem', /eight sections/));
+  return episode.awaitBotPost(createMatcher('its problem', /interview takes/));
 }
 
-export const endInterview = (episode: Episode, turn: PostedBotMessage, [user] = episode.people) =>
+export const endInterview = (episode: Episode, [user] = episode.people) =>
   episode.actAndAwaitReply(
     user,
-    pressButton(turn, 'End interview'),
-    createMatcher('its end', /Your scorecard is private/),
-    createMatcher('it is over', /is over/, user),
+    typeCommand('/mock end'),
+    createMatcher('its end', /ended their mock|end of the interview/),
+    createMatcher('it is over', /don’t have an interview in progress/, user),
   );
 
 export const interview: UserFlow = async (episode, rng) => {
@@ -292,7 +287,7 @@ export const interview: UserFlow = async (episode, rng) => {
   );
   // If seconds pass between the two messages, the bot answers each one separately.
   episode.expect(turn, 0, 1);
-  const end = await endInterview(episode, second);
+  const end = await endInterview(episode);
   episode.transcript.push(...[opening, first, hint, second, end].map(normalizeMessage));
 };
 

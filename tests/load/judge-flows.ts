@@ -121,7 +121,7 @@ export const submission: UserFlow = async (episode, rng) => {
   await Promise.all(episode.people.map(solve));
 };
 
-/** Skips to the design, submits it, predicts how it behaves and gets the verdict. */
+/** Skips to the design, submits it, is asked about its bug and gets the verdict. */
 export const judgedInterview: UserFlow = async (episode, rng) => {
   const [user] = episode.people;
   const verdict = createMatcher('the verdict', /Rejected by the \w+ test/);
@@ -133,51 +133,25 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
       .listMessages()
       .findLast((message) => INTERVIEW_TURN.matches(message) && !timeLimit.matches(message))!;
   const opening = await startInterview(episode, 'payments');
-  for (let turn = opening; !/High-level design ·|Deep dive ·/.test(turn.text); turn = findLatestTurn())
-    await episode.actAndAwaitReply(user, pressButton(turn, 'Next section'), INTERVIEW_TURN);
+  const stale = createMatcher('a question that was left', /already moved on/, user);
+  const moveOn = (turn: PostedBotMessage, label: string) =>
+    episode.actAndAwaitReply(user, pressButton(turn, label), INTERVIEW_TURN, stale);
+  for (let turn = opening; !/Design ·/.test(turn.text); turn = findLatestTurn())
+    await moveOn(turn, 'Move on');
 
   const design = writeWrongDesign(rng);
-  const form = { label: 'Enter design', title: /Your design/ };
-  const { tries } = await episode.actUntilAnswered(
-    'the first prediction',
+  const form = { label: 'Write it down', title: /Your design/ };
+  const question = await episode.actAndAwaitReply(
     user,
     submitViaForm(episode, user, findLatestTurn(), { text: design }, form),
-    () => {
-      const messages = episode.listMessages();
-      const echoIndex = messages.findIndex(
-        ({ only, text }) => !only && text.includes('vCPUs, standby\ntable sales'),
-      );
-      return echoIndex >= 0 && messages.slice(echoIndex).find(INTERVIEW_TURN.matches);
-    },
+    INTERVIEW_TURN,
   );
-  episode.expect(INTERVIEW_TURN, 1);
-  episode.expect(createMatcher('the verdict is held', /Finish your predictions/, user), 0, tries - 1);
-  while (!episode.listMessages().some(verdict.matches)) {
-    const question = findLatestTurn();
-    const closed = createMatcher('a closed question', /That question is closed/, user);
-    const answer = await episode.actUntilAnswered(
-      'the reply to a prediction',
-      user,
-      pressButton(question, 'Not sure'),
-      () => findLatestTurn().id !== question.id || episode.wasAbandoned(closed, question.at + 1),
-    );
-    const isAnswered = findLatestTurn().id !== question.id;
-    episode.expect(INTERVIEW_TURN, Number(isAnswered), 1);
-    episode.expect(closed, 0, answer.tries - 1);
-    if (!isAnswered) break;
-  }
+  await moveOn(question, 'Show result');
+  await episode.waitFor(verdict.name, () => episode.listMessages().find(verdict.matches));
   // Discord splits a long turn, and only its last part has the clock.
-  for (const part of [
-    createMatcher('the start of the brief', /what the judge will require/),
-    createMatcher('the end of the predictions', /what the judge says/),
-    verdict,
-    createMatcher('the design', /table sales/),
-  ])
-    episode.expect(part, 0, 1);
-  // An abandoned request may have stopped before the judge, and the interviewer then asks for the design again.
-  if (episode.listMessages().some(verdict.matches))
-    expectSubmission(episode, user, 'designs of the interview', design);
-  await endInterview(episode, findLatestTurn());
+  episode.expect(verdict, 0, question.tries);
+  expectSubmission(episode, user, 'designs of the interview', design, question.tries);
+  await endInterview(episode);
 };
 
 export const hasSubmission = async (client: WebClient, problem: string): Promise<boolean> =>

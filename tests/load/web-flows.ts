@@ -1,9 +1,17 @@
 /** The flows of browsers and assistants. Nothing replays their requests, whose connections are dropped. */
+
 import { readPuzzle } from '../../src/content/puzzles.ts';
+import type { InterviewState } from '../../src/features/interview/interview.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../support/own-problems.ts';
 import type { TestDeployment } from './deployment.ts';
 import type { ExportedTables, UserFlow } from './episode.ts';
-import { expectSubmission, hasSubmission, submitInBrowser, writeRightDesign } from './judge-flows.ts';
+import {
+  expectSubmission,
+  hasSubmission,
+  submitInBrowser,
+  writeRightDesign,
+  writeWrongDesign,
+} from './judge-flows.ts';
 import { signIn } from './web-client.ts';
 
 const countCredits =
@@ -91,23 +99,33 @@ export function createAssistantFlow(deployment: TestDeployment): UserFlow {
     const loadRoom = () => client.call('mock/room', { interviewId });
     for (
       let room = await loadRoom();
-      room.stageIndex < room.stages.indexOf('High-level design');
+      room.stageIndex < room.stages.indexOf('Design');
       room = await loadRoom()
-    )
-      await conduct('move_on', {}, async () => (await loadRoom()).stageIndex > room.stageIndex);
-    const text = writeRightDesign(rng);
+    ) {
+      const message = `I have nothing to add to section ${room.stageIndex}.`;
+      const isRecorded = async () =>
+        (
+          await prepareTool('interviewer', { action: 'resume' })(
+            AbortSignal.timeout(episode.options.timeoutMs),
+          )
+        )?.includes(message);
+      await conduct('record_message', { message }, isRecorded);
+      await conduct('next_question', {}, async () => (await loadRoom()).stageIndex > room.stageIndex);
+    }
+    const text = writeWrongDesign(rng);
     await client.actAndDisconnect(
       'a held verdict',
       client.prepareCall('mock/submit-design', { interviewId, text }),
       async () => (await loadRoom()).isVerdictHeld,
     );
-    await conduct('end', { debrief: 'Well done.' }, async () => !(await loadRoom()).isVerdictHeld);
+    const debrief = { summary: 'The design has a bug.', points: [], errors: [], nextStep: 'Repair it.' };
+    await conduct('end', debrief, async () => !(await loadRoom()).isVerdictHeld);
     expectSubmission(episode, user, 'designs of the interview', text);
     episode.expectStored(
       user,
       'designs that the interview counted',
       ({ interviews = [] }) =>
-        interviews.flatMap(({ state }) => (state as { submissions: unknown[] }).submissions).length,
+        interviews.flatMap(({ state }) => (state as InterviewState).design.submissions).length,
     );
   };
 }

@@ -50,6 +50,7 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
       ana,
       '/mock start checkout',
       ['mock:said', writtenAnswer],
+      'mock:more',
       'mock:pause',
       'mock:resume',
     );
@@ -60,26 +61,24 @@ export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) =>
       'mock:next',
       'mock:next',
       ['mock:said', { fields: { words: VAGUE_ANSWER } }],
-      'mock:choose',
-    );
-    await performSteps(
-      group,
-      ana,
       'mock:next',
-      'mock:next',
+      'mock:assess',
+      'mock:more',
       'mock:brief',
       'mock:drawn',
       'mock:end',
       'mock:card',
       'mock:review',
-      'mock:confirm',
+      'mock:reassess',
+      'mock:quiz',
       '/mock history',
     );
   },
   async 'a panel'(group) {
     await performSteps(group, ana, '/mock start panel ticket-sales');
     for (const actor of [ben, cem]) await performSteps(group, actor, 'mock:join:1:interviewer');
-    await performSteps(group, ana, 'mock:begin', 'mock:more', ['mock:said', writtenAnswer], 'mock:end');
+    await performSteps(group, ana, 'mock:begin', 'mock:more', ['mock:said', writtenAnswer]);
+    await performSteps(group, ben, 'mock:kit', 'mock:tick', 'mock:end');
     for (const actor of [ben, cem])
       await performSteps(group, actor, 'mock:ballot', 'mock:leveled', [
         'mock:voted',

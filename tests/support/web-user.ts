@@ -20,6 +20,7 @@ export interface WebMessage {
 /** A button, or a select menu if it has options. */
 interface WebControl {
   readonly action: string;
+  readonly label?: string;
   readonly options?: readonly { readonly value: string }[];
 }
 

@@ -41,27 +41,28 @@ it('converts the stages and end reasons of meetings', () => {
   expect(['half', 'missed', 'over'].map(upgradeMeetingTag)).toEqual(['halftime', 'no-show', 'over']);
 });
 
-it("converts an interview's deferred questions, model review and prediction", () => {
-  const state = upgradeInterviewState({
-    by: 'pair',
-    clock: { is: 'over', used: 5, since: 9, why: 'left' },
-    seen: 9,
+it('converts an interview once, and archives the fields that are no longer read', () => {
+  const unread = {
     deferred: [{ stage: 'api', open: { about: 'check', point: 'p' } }],
-    checks: [],
-    mentions: [],
     modelReview: { judgments: [{ point: 'p', message: 2 }] },
     faultRun: { question: { options: [{ text: 'Yes', why: 'It retries.' }] } },
+  };
+  const state = upgradeInterviewState({
+    problem: 'payments',
+    by: 'pair',
+    clock: { is: 'over', used: 5, since: 9, why: 'left' },
+    stage: 'data',
+    from: 1,
+    for: 2,
+    added: 0,
+    seen: 9,
+    ...unread,
   } as never);
-  expect(state).toEqual({
-    format: 'pair',
-    clock: { status: 'over', elapsedMs: 5, since: 9, endReason: 'left' },
-    lastSeenAt: 9,
-    deferred: [{ stage: 'api', openQuestion: { kind: 'check', point: 'p' } }],
-    checks: [],
-    submissions: [],
-    mentions: [],
-    modelReview: { judgments: [{ point: 'p', messageNumber: 2 }] },
-    faultRun: { question: { options: [{ text: 'Yes', explanation: 'It retries.' }] } },
+  expect(state).toMatchObject({
+    interviewer: { kind: 'pair' },
+    clock: { status: 'over', elapsedMs: 5, since: 9, endReason: 'left', lastSeenAt: 9, sectionEndMs: 3 },
+    topic: 'design',
+    archive: unread,
   });
   expect(upgradeInterviewState(state)).toEqual(state);
 });

@@ -11,7 +11,6 @@ import { evaluateJudge, evaluateReaders, evaluateSyntax } from './judge.ts';
 import { printPlans } from './plans.ts';
 import { evaluatePuzzles } from './puzzles.ts';
 import { evaluateQuestions, QUESTION_MATCHERS } from './questions.ts';
-import { evaluateRubric, RUBRIC_MATCHERS } from './rubric.ts';
 import { evaluateTranslations } from './translations.ts';
 
 const MATCHER_HELP = 'what reads the text (default: the first of these that is configured)';
@@ -55,7 +54,7 @@ program
   .action(evaluatePuzzles);
 program
   .command('translations')
-  .description('Judge recorded translations of spoken designs, and score interviews with them')
+  .description('Judge recorded translations of spoken designs')
   .argument('<file>', 'a JSONL file like tools/eval/translations.jsonl')
   .action((file) => evaluateTranslations(resolveInput(file)));
 program
@@ -66,12 +65,6 @@ program
     'a TSV file with the columns id, question and expect (lesson IDs separated by |, or none)',
   )
   .action((file) => evaluateAsk(resolveInput(file)));
-program
-  .command('rubric')
-  .description('Measure the recall and precision with which the interviewer recognizes rubric points')
-  .argument('<file>', 'a JSONL file whose lines have problem, stage, text, makes and optionally eitherWay')
-  .addOption(new Option('--judge <judge>', MATCHER_HELP).choices(RUBRIC_MATCHERS))
-  .action((file, { judge }) => evaluateRubric(resolveInput(file), judge));
 program
   .command('questions')
   .description('Measure how often the interviewer answers a clarifying question with the right fact')

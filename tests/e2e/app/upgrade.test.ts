@@ -1,9 +1,5 @@
 // @module-tag slow
 
-/**
- * Starts the current server on the databases that earlier commits left behind when they were killed. The fixtures come
- * from tools/create-upgrade-fixture.ts. Each user's cookie and every button pressed here were issued by the old server.
- */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -11,7 +7,14 @@ import { DAY_MS } from '@quorum/util';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ANSWER_OPTIONS_CHANGED_MESSAGE } from '../../../src/content/questions/index.ts';
+/**
+ * Starts the current server on the databases that earlier commits left behind when they were killed. The fixtures come
+ * from tools/create-upgrade-fixture.ts. Each user's cookie and every button pressed here were issued by the old server.
+ */
+import { getTopic } from '../../../src/features/interview/agenda.ts';
 import finished from '../../fixtures/upgrade/1566209-finished-interview.json' with { type: 'json' };
+import { getProblem } from '../../support/interviews.ts';
+import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
 import { type WebFormFields, type WebSession, WebUser } from '../../support/web-user.ts';
 
@@ -109,25 +112,20 @@ describe('a database created by 1566209', () => {
     expect(await readState()).toEqual(state);
   });
 
-  it('continues the running interview without holding the sections before the upgrade against it', async () => {
+  it('continues the running interview to its debrief', async () => {
     const candidate = signIn('candidate');
-    const readStage = () => selectColumn("select state ->> 'stage' from interviews");
-    expect(readStage()).toEqual(['clarify']);
+    const readTopic = () => selectColumn("select state ->> 'topic' from interviews");
+    expect(readTopic()).toEqual(['clarify']);
     await pressAndWait(candidate, 'mock:answer:1:url-shortener:clarify.2', { words: 'Do links expire?' });
     await pressAndWait(candidate, 'mock:next:1');
-    expect(readStage()).toEqual(['estimate']);
+    expect(readTopic()).toEqual(['estimate']);
 
     await pressAndWait(candidate, 'mock:end:1');
-    expect(selectColumn("select value from interviews, json_each(state, '$.uncheckedStages')")).toEqual([
-      'clarify',
-    ]);
     expect(selectColumn("select atom from interviews, json_tree(state) where key = 'quote'")).toContain(
       'How many new links do we expect each month',
     );
     await pressAndWait(candidate, 'mock:card:1');
-    expect(JSON.stringify(await candidate.readMessages())).toContain(
-      'The score counts only verified answers',
-    );
+    expect(JSON.stringify(await candidate.readMessages())).toContain('Debrief:');
   });
 
   it('opens a scorecard that was based on keywords, and says so', async () => {
@@ -141,7 +139,7 @@ describe('a database created by 1566209', () => {
     const card = (await candidate.readMessages())
       .map((message) => JSON.stringify(message))
       .find((json) => json.includes('(keyword estimate)'));
-    expect(card).toMatch(/12 out of 100 \(keyword estimate\).*Next steps.*don’t rely on the score/);
+    expect(card).toMatch(/12 out of 100 \(keyword estimate\).*Next steps.*earlier version/);
     expect(card).not.toMatch(/checks? passed/);
   });
 
@@ -191,14 +189,13 @@ describe('a database created by 02cd3e9b', () => {
     );
   });
 
-  it('continues the running interview with its open question and its checks', async () => {
+  it('continues the running interview with its estimates', async () => {
     const candidate = signIn('candidate');
     await pressAndWait(candidate, 'mock:answer:', { words: 'About 40 writes per second.' });
     await pressAndWait(candidate, 'mock:end:');
-    expect(selectColumn("select value ->> 'outcome' from interviews, json_each(state, '$.checks')")).toEqual([
-      'right',
-      'right',
-    ]);
+    expect(
+      selectColumn("select value ->> 'outcome' from interviews, json_each(state, '$.estimates')"),
+    ).toEqual(['right']);
     await pressAndWait(candidate, 'mock:card:');
     expect(await readAll(candidate)).not.toMatch(/NaN|undefined/);
   });
@@ -392,4 +389,52 @@ describe('a database created by version 1.1, whose daily question closed during 
     await expectDailyAnswersCreditedOnce();
     await pollChannel().toMatch(/2 of 3 got it: Ana, Ben.*40 points each.*streak is 2 days/);
   });
+});
+
+describe('a database created by version 1.1, with scored and running interviews', () => {
+  useDatabaseOf('31389c2e-interviews');
+
+  const readTranscript = (id: number) =>
+    selectColumn('select words from utterances where interview = ? order by position', id);
+
+  it('lists, shows and exports the scorecard', async () => {
+    const user = signIn('finished');
+    const [score] = selectColumn("select card ->> 'score' from interviews where id = 1");
+    await pressAndWait(user, 'mock:card:1');
+    expect(await readAll(user)).toMatch(new RegExp(`${score} out of 100.*Competencies.*Checks.*Next steps`));
+    expect(await sendAndRead(user, '/mock history')).toContain(`${score} out of 100`);
+    await pressAndWait(user, 'mock:transcript:1');
+    const transcript = await user.download('.txt');
+    for (const part of ['How many purchases', RIGHT_DESIGN.trim(), `${score} out of 100`])
+      expect(transcript).toContain(part);
+    expect(transcript).not.toMatch(/NaN|undefined/);
+    await expectButtonToShow(user, 'mock:share:1', 'expired');
+  });
+
+  it.each([
+    { name: 'diving', interviewId: 2, design: RIGHT_DESIGN, verdict: 'was accepted' },
+    { name: 'predicting', interviewId: 3, design: LOST_CHARGE_DESIGN, verdict: 'was rejected' },
+  ])(
+    'continues at the central question for a candidate who was $name',
+    async ({ name, interviewId, design, verdict }) => {
+      const user = signIn(name);
+      const problem = getProblem('payments');
+      const central = getTopic(problem, Object.keys(problem.rubric.agenda.deepDives)[0]!);
+      const before = readTranscript(interviewId);
+      await expectButtonToShow(user, 'mock:choose:', 'expired');
+      await expectButtonToShow(user, 'mock:next:', 'Quorum was upgraded');
+      expect(readTranscript(interviewId)).toEqual([...before, expect.stringContaining(central.question)]);
+      expect(await user.call('mock/room', { interviewId })).toMatchObject({ draft: { text: design.trim() } });
+
+      await pressAndWait(user, 'mock:answer:', {
+        words: 'I would send an idempotency key with every charge.',
+      });
+      expect(readTranscript(interviewId).at(-1)).toContain(central.pushback);
+      // Version 1.1 judged a design only after the predictions.
+      if (name === 'predicting') await pressAndWait(user, 'mock:draw:', { text: design });
+      await pressAndWait(user, 'mock:end:');
+      await pressAndWait(user, 'mock:card:');
+      expect(await readAll(user)).toMatch(new RegExp(`Debrief:.*Your design ${verdict}`));
+    },
+  );
 });

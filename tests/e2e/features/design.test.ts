@@ -137,7 +137,7 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
     expect(race.text).toMatch(/Rejected by the Races test.*Requirement:.*crash.*where it goes wrong/s);
     expect(race.images.map(({ alt }) => alt)).toEqual([expect.stringContaining('Sequence diagram')]);
     const accepted = await submit({}, { file: createUpload('payments.txt', RIGHT_DESIGN) });
-    expect(accepted.text).toMatch(/Accepted.*per month.*Headroom.*Out of scope.*Solved/s);
+    expect(accepted.text).toMatch(/Accepted.*per month.*Headroom.*Not tested.*Solved/s);
     expect(accepted.buttons).toEqual(expect.arrayContaining(['Follow-up', 'Accepted designs']));
   });
 

@@ -132,7 +132,7 @@ describe.each(platforms)('on %s', (_name, start) => {
 
     await workspace.runAsAdmin('/settings home channel=here', 'main');
     await see(root, 'My home channel is', 2);
-    await ana.mention('leaderboard', (await see(ana, 'eight sections')).thread);
+    await ana.mention('leaderboard', (await see(ana, 'interview takes')).thread);
     expect((await see(ben, 'No one is on the leaderboard')).thread).toBeDefined();
 
     // The home channel no longer exists, and the cache is stale until the handler reloads it.
@@ -176,19 +176,18 @@ describe.each(platforms)('on %s', (_name, start) => {
     await ana.command('/mock start format=pair problem=chat');
     await ben.press(await see(ben, 'The interview needs'), 'Join as interviewer');
     await ben.press(await see(ben, 'The interview is ready'), 'Start interview');
-    await ben.press(await see(ben, 'This section ends'), 'Interviewer guide');
-    await ben.press(await see(ben, '(1 of'), 'More ▶');
-    await ben.press(await see(ben, '(2 of'), 'Refresh guide');
-    await ben.press(await see(ben, '(2 of'), 'Next section');
-    await see(ben, 'Everyone can see the update');
-    expect(await countVisible(ben, 'Interviewer guide:')).toBe(1);
-    expect(await countVisible(ana, 'Interviewer guide:')).toBe(0);
+    await ben.press(await see(ben, '(1 of'), 'All facts');
+    await ben.press(await see(ben, 'state an assumption'), 'Back to the question');
+    await ben.press(await see(ben, '(1 of'), 'Move on');
+    await see(ben, '(2 of');
+    expect(await countVisible(ben, 'Tick what you hear')).toBe(1);
+    expect(await countVisible(ana, 'Tick what you hear')).toBe(0);
   });
 
   it('tells commands from answers in an interview’s thread', async () => {
     const { ana, group } = await open(start);
     await ana.command('/mock start problem=ticket-sales');
-    const { thread } = await see(ana, 'eight sections');
+    const { thread } = await see(ana, 'interview takes');
     const answers = ['design a cache first', 'round robin', 'review service'];
     for (const message of [...answers, 'mock status', '/quorum mock history', 'mock end'])
       await ana.mention(message, thread);
@@ -204,7 +203,7 @@ it('passes the main box of a Slack direct message to the running interview or ro
   const ana = workspace.person('Ana');
   const channel = workspace.world.im(ana.id).id;
   await ana.command('/mock start problem=ticket-sales', { channel });
-  expect((await see(ana, 'eight sections')).thread).toBeUndefined();
+  expect((await see(ana, 'interview takes')).thread).toBeUndefined();
   const { question, answer } = getRequirement('ticket-sales');
   await ana.writeInThread(question);
   await see(ana, answer.slice(0, 30));

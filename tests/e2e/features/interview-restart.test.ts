@@ -4,16 +4,22 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { requireDefined } from '@quorum/util';
 import Database from 'better-sqlite3';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
+import { getTopic, listTopicIds } from '../../../src/features/interview/agenda.ts';
 import type { InterviewState } from '../../../src/features/interview/interview.ts';
+import type { TestChatUser } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
+import { getProblem } from '../../support/interviews.ts';
+import { startScriptedModelServer } from '../../support/llm-server.ts';
 import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
+import { WebUser } from '../../support/web-user.ts';
 
 /**
  * Interviews on all three platforms survive a kill -9 at any moment, without losing or repeating a message.
@@ -73,6 +79,7 @@ async function createWebCandidate(name: string): Promise<Candidate> {
 }
 
 interface StoredInterview {
+  readonly id: number;
   readonly name: string;
   readonly at: number;
   readonly thread: string;
@@ -92,6 +99,7 @@ function loadStoredInterviews(): Map<string, StoredInterview> {
   const entries = rows.map(({ id, name, at, place, state }): [string, StoredInterview] => [
     name,
     {
+      id,
       name,
       at,
       thread: JSON.parse(place).thread,
@@ -161,9 +169,7 @@ it('resumes every interview where it left off, no matter when the bot is killed'
           [...loadStoredInterviews().values()]
             .filter(({ name, state, lines }) => {
               const candidateLines = lines.filter(({ by }) => by === 'candidate');
-              return (
-                state.pendingMessages === undefined && candidateLines.length >= sentMessages.get(name)!.length
-              );
+              return state.pending === undefined && candidateLines.length >= sentMessages.get(name)!.length;
             })
             .map(({ name }) => name)
             .sort(),
@@ -178,11 +184,14 @@ it('resumes every interview where it left off, no matter when the bot is killed'
         sentMessages.get(name),
       );
       // The timer started once and was never reset, so the remaining time is unaffected.
-      expect(state.clock, name).toEqual({ status: 'running', elapsedMs: 0, since: at });
+      expect(state.clock, name).toMatchObject({ status: 'running', elapsedMs: 0, since: at });
       const answers = lines.filter(({ by }) => by === 'interviewer').length;
       await expect.poll(() => countBotMessages(thread), { message: name, timeout: 60_000 }).toBe(answers);
     }
-    const omitLastSeen = ({ state: { lastSeenAt: _, ...state } }: StoredInterview) => state;
+    const omitLastSeen = ({ state }: StoredInterview) => ({
+      ...state,
+      clock: { ...state.clock, lastSeenAt: 0 },
+    });
     expect(omitLastSeen(after.get(silent.name)!)).toEqual(omitLastSeen(before.get(silent.name)!));
   }
 }, 300_000);
@@ -198,8 +207,11 @@ it('reports a long downtime and offers to give the lost time back', async () => 
   const { at, state } = loadStoredInterviews().get('Cem')!;
   const earlier = {
     ...state,
-    lastSeenAt: state.lastSeenAt - 10 * MINUTE_MS,
-    clock: { ...state.clock, since: at - 10 * MINUTE_MS },
+    clock: {
+      ...state.clock,
+      since: at - 10 * MINUTE_MS,
+      lastSeenAt: state.clock.lastSeenAt - 10 * MINUTE_MS,
+    },
   };
   const db = new Database(file);
   db.prepare('update interviews set state = ? where at = ?').run(JSON.stringify(earlier), at);
@@ -221,3 +233,176 @@ it('reports a long downtime and offers to give the lost time back', async () => 
     ),
   ).toBe(true);
 }, 120_000);
+
+interface Member {
+  /** Sends a command to the channel, or a message to a thread. */
+  send(text: string, thread?: string): Promise<void>;
+  list(): Promise<
+    { text: string; thread?: string; buttons: readonly string[]; press(label: string): Promise<void> }[]
+  >;
+  /** Calls an endpoint of the web room. */
+  readonly call?: WebUser['call'];
+}
+
+const createChatMember = (user: TestChatUser): Member => ({
+  send: (text, thread) => (thread ? user.mention(text, thread) : user.command(text)),
+  list: async () =>
+    (await user.waitForMessages(() => true)).map((message) => ({
+      ...message,
+      press: (label) => user.press(message, label),
+    })),
+});
+
+async function createWebMember(name: string): Promise<Member> {
+  const user = (await WebUser.join(quorum.url, name)).inChannel('general');
+  return {
+    send: (text, thread) => user.send(text, thread),
+    call: (endpoint, input) => user.call(endpoint, input),
+    list: async () =>
+      (await user.readMessages()).map((message) => {
+        const buttons = message.blocks.flatMap((block) => block.buttons ?? []);
+        return {
+          ...message,
+          text: JSON.stringify(message.blocks),
+          buttons: buttons.map(({ label = '' }) => label),
+          press: (label) => user.press(buttons.find((button) => button.label === label)!.action),
+        };
+      }),
+  };
+}
+
+const MEMBER_FACTORIES = {
+  Discord: (name: string) => createChatMember(discord.person(name)),
+  Slack: (name: string) => createChatMember(slack.person(name)),
+  Web: createWebMember,
+};
+const ASSESSORS = { quorum: 'you', model: 'a language model', pair: 'your interviewer' };
+const WAIT_OPTIONS = { timeout: 60_000, interval: 400 };
+
+const problem = getProblem('ticket-sales');
+const central = getTopic(problem, Object.keys(problem.rubric.agenda.deepDives)[0]!);
+const madePoint = central.points[0]!;
+const CENTRAL_ANSWER = 'I would hold each seat with a conditional write.';
+const OTHER_ANSWER = 'I would keep that part as simple as possible.';
+const MODEL_PUSHBACK = 'What if that write times out?';
+
+/** Plays an interview up to its central question. The steps that it returns go on either side of a restart. */
+async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: keyof typeof ASSESSORS) {
+  const name = `${platform} ${kind}`;
+  const candidate = await MEMBER_FACTORIES[platform](name);
+  const partner = await MEMBER_FACTORIES[platform](`Friend of ${name}`);
+  await candidate.send(`/${START_COMMAND} format=${kind === 'pair' ? kind : 'solo'}`);
+  const thread = await vi.waitUntil(() => loadStoredInterviews().get(name)?.thread, WAIT_OPTIONS);
+  const load = () => loadStoredInterviews().get(name)!;
+  const pollState = () => expect.poll(() => load().state, { ...WAIT_OPTIONS, message: name });
+  const list = async (member: Member, text: string) =>
+    (await member.list()).filter(
+      (one) => one.thread === thread && (one.text.includes(text) || one.buttons.includes(text)),
+    );
+  const see = (member: Member, text: string) =>
+    vi.waitFor(
+      async () => requireDefined((await list(member, text)).at(-1), `“${text}” in ${name}`),
+      WAIT_OPTIONS,
+    );
+  const press = async (member: Member, label: string) => (await see(member, label)).press(label);
+  const listAnswers = () => load().lines.flatMap(({ by, words }) => (by === 'candidate' ? words : []));
+  const sent: string[] = [];
+  async function answer(text: string) {
+    sent.push(text);
+    await candidate.send(text, thread);
+    await expect.poll(listAnswers, WAIT_OPTIONS).toEqual(sent);
+  }
+  const { id: interviewId, state } = load();
+  const topics = listTopicIds(state);
+  const centralIndex = topics.indexOf(central.id);
+  async function advanceTo(end: number) {
+    for (let next = topics.indexOf(load().state.topic) + 1; next <= end; next++) {
+      if (kind === 'pair')
+        await (await see(partner, `(${next} of`)).press(topics[next] ? 'Move on' : 'Finish');
+      else if (kind === 'model' && next >= centralIndex) await answer(OTHER_ANSWER);
+      else await candidate.send('next', thread);
+      await pollState().toMatchObject(
+        topics[next] ? { topic: topics[next] } : { clock: { endReason: 'done' } },
+      );
+    }
+  }
+
+  expect(state.interviewer.kind).toBe(kind);
+  if (kind === 'pair')
+    for (const label of ['Join as interviewer', 'Start interview']) await press(partner, label);
+  await advanceTo(centralIndex);
+  const question = await see(kind === 'pair' ? partner : candidate, central.question);
+
+  async function finish() {
+    const pushback = kind === 'model' ? MODEL_PUSHBACK : central.pushback!;
+    await see(kind === 'pair' ? partner : candidate, pushback);
+    if (candidate.call)
+      expect(await candidate.call('mock/room', { interviewId })).toMatchObject({
+        stageIndex: 4,
+        clock: { status: 'running' },
+      });
+    if (kind === 'quorum') {
+      await answer(OTHER_ANSWER);
+      expect((await see(candidate, 'A strong answer')).text).toContain(CENTRAL_ANSWER);
+      await answer('1');
+    } else if (kind === 'pair')
+      await (partner.call?.('mock/tick', { interviewId, topic: central.id, index: 0, isHeard: true }) ??
+        question.press(question.buttons[0]!));
+    if (kind !== 'model') await pollState().toHaveProperty(['discussions', central.id, 'assessment']);
+    await advanceTo(topics.length);
+
+    await press(candidate, 'My debrief');
+    const { text } = await see(candidate, 'Debrief:');
+    expect(text).toMatch(new RegExp(`Assessed by ${ASSESSORS[kind]}\\b`));
+    expect(text).toContain(`✓ ${madePoint.term}`);
+    expect(await list(partner, 'Debrief:')).toEqual([]);
+    // A partner's guide is private, and any other interviewer pushes back exactly once.
+    expect(await list(candidate, pushback), name).toHaveLength(kind === 'pair' ? 0 : 1);
+    expect(listAnswers()).toEqual(sent);
+  }
+  return { answerCentralQuestion: () => answer(CENTRAL_ANSWER), finish };
+}
+
+it('takes each kind of interviewer on each platform through a restart to the debrief', async () => {
+  let isStalling = false;
+  const model = await startScriptedModelServer(({ messages }) => {
+    const [previous, last] = messages.slice(-2);
+    if (isStalling) return undefined;
+    if (last!.role === 'tool') return 'Tell me about the next part.';
+    if (last!.content.includes('write_debrief')) {
+      const points = [{ id: madePoint.id, isMade: true, quote: CENTRAL_ANSWER }];
+      return { write_debrief: { summary: 'A sound start.', points, errors: [], nextStep: 'Go deeper.' } };
+    }
+    return `${previous!.content}${last!.content}`.includes(CENTRAL_ANSWER)
+      ? MODEL_PUSHBACK
+      : { next_question: {} };
+  });
+  onTestFinished(model.close);
+  const beginEverywhere = (kind: keyof typeof ASSESSORS) =>
+    (['Discord', 'Slack', 'Web'] as const).map((platform) => beginInterview(platform, kind));
+
+  // A model leads every solo interview that starts once it is configured, so the others start first.
+  const interviews = await Promise.all([...beginEverywhere('quorum'), ...beginEverywhere('pair')]);
+  await quorum.kill();
+  quorum = new BotProcess({
+    ...quorum.env,
+    MODEL_URL: model.url,
+    MODEL_NAME: 'scripted',
+    MODEL_INTERVIEWS: 'on',
+  });
+  await quorum.start();
+  const ledByModel = await Promise.all(beginEverywhere('model'));
+
+  // The kill comes while the model is thinking, and while Quorum is waiting for the others to add to their answers.
+  isStalling = true;
+  const requestCount = model.requests.length;
+  await Promise.all(ledByModel.map((one) => one.answerCentralQuestion()));
+  await vi.waitUntil(() => model.requests.length > requestCount, WAIT_OPTIONS);
+  await Promise.all(interviews.map((one) => one.answerCentralQuestion()));
+  await quorum.kill();
+  isStalling = false;
+  await quorum.start();
+
+  await Promise.all([...interviews, ...ledByModel].map((one) => one.finish()));
+  expect(quorum.output).not.toContain('"err":');
+}, 400_000);

@@ -15,12 +15,7 @@ import { isInSharedTransaction } from '../../../src/infra/db/sql/shared-transact
 import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
 import { createUnpublishedSolution } from '../../support/grading.ts';
 import { allCommands } from '../../support/group.ts';
-import {
-  finishPredictions,
-  loadOwnInterview,
-  skipToStage,
-  startMockInterview,
-} from '../../support/interviews.ts';
+import { loadOwnInterview, skipToTopic, startMockInterview } from '../../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
 import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
@@ -110,17 +105,17 @@ const WEB_FLOWS: Readonly<Record<string, Flow>> = {
     return () => ana.callEndpoint('design/delete-problem', { id });
   },
   'finishing a puzzle': finishPuzzle,
-  async 'declaring tables in an interview'(ana) {
+  async 'submitting a wrong design in an interview'(ana) {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'data');
-    return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: DESIGN });
+    await skipToTopic(ana, 'design');
+    return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: LOST_CHARGE_DESIGN });
   },
   async 'repairing a design in an interview'(ana) {
     await openWeek(ana);
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'design');
-    await ana.fill('Enter design', { text: LOST_CHARGE_DESIGN });
-    await finishPredictions(ana);
+    await skipToTopic(ana, 'design');
+    await ana.fill('Write it down', { text: LOST_CHARGE_DESIGN });
+    await ana.press('Show result');
     return () => ana.callEndpoint('mock/submit-design', { interviewId: 1, text: DESIGN });
   },
   async 'answering a question'(ana) {
@@ -167,9 +162,15 @@ const ASSISTANT_FLOWS: Readonly<Record<string, Flow>> = {
   },
   async 'ending an interview whose verdict is held'(ana) {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'design');
-    await ana.fill('Enter design', { text: DESIGN });
-    expect((await loadOwnInterview(ana)).state.isVerdictHeld).toBe(true);
+    await skipToTopic(ana, 'design');
+    await ana.fill('Write it down', { text: LOST_CHARGE_DESIGN });
+    expect((await loadOwnInterview(ana)).state.design.awaiting.kind).toBe('prediction');
+    return () => ana.runCommand('/mock end');
+  },
+  async 'ending an interview with a missed deep dive'(ana) {
+    await startMockInterview(ana, 'payments');
+    await skipToTopic(ana, (await loadOwnInterview(ana)).state.deepDives[0]!);
+    await ana.fill('Answer', { words: 'Not sure.' });
     return () => ana.runCommand('/mock end');
   },
   async 'changing several settings'(ana) {

@@ -70,6 +70,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'mock/kit': interview,
     'mock/move': { ...interview, type: 'end' },
     'mock/submit-design': { ...interview, text: 'db: postgres' },
+    'mock/tick': { ...interview, topic: 'clarify', index: 0, isHeard: true },
     'quiz/answer': { ...quizItem, response: { type: 'skip' } },
     'quiz/diagram': { ...quizItem, theme: 'light' },
     'quiz/grade': { ...quizItem, grade: 1 },
@@ -175,13 +176,14 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'play turn result', '<victim>:shelter-adoption:notation:0:call:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
     ['exercise', 'trace', '<attempt>'],
-    ['mock', 'answer said draw drawing drawn hint next reveal pause resume extend forgive end', '1'],
-    ['mock', 'begin kit guide advance ballot levels leveled vote voted debrief self selfed', '1'],
-    ['mock', 'card share review transcript cannot off here swap again-with', '1'],
+    ['mock', 'answer said draw drawing drawn hint next pause resume extend forgive end', '1'],
+    ['mock', 'begin kit guide advance ballot levels leveled vote voted debrief', '1'],
+    ['mock', 'card quiz review transcript cannot off here swap again-with', '1'],
     ['mock', 'card star-summary', '=1'],
-    ['mock', 'choose', '1:0:A'],
-    ['mock', 'confirm', '1:clarify=none'],
-    ['mock', 'adopt correct', '1:readback'],
+    ['mock', 'pick', '1:estimate.0:0'],
+    ['mock', 'assess reassess', '1:clarify=0'],
+    ['mock', 'tick', '1:clarify:on:0'],
+    ['mock', 'adopt correct readback', '1:readback'],
     ['mock', 'rate', '1:1'],
     ['mock', 'star-answer star-more star-guide star-refresh star-feedback star-summary star-assess', '1'],
     ['mock', 'star-move star-steer', '1:0:end'],
@@ -197,7 +199,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   ],
   channel: [
     ['daily', 'answer choose write written order show mine play', '1'],
-    ['mock', 'brief more verdict simulation reference design star-join', '1'],
+    ['mock', 'brief more verdict reference design star-join', '1'],
     ['mock', 'comes', '1:yes'],
     ['mock', 'join', '1:observer'],
     ['quiz', 'read judge judged', '1:0'],
@@ -235,7 +237,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['exercise', 'step', '<attempt>:end'],
     ['learn', 'home quiz place placed', ''],
     ['learn', 'open topic read run answer related about', 'raft'],
-    ['mock', 'rubric hours wait unpair plan planned pair schedule again solo behavioral', ''],
+    ['mock', 'hours wait unpair plan planned pair schedule again solo behavioral', ''],
     ['mock', 'zone', '=Europe/Lisbon'],
     ['mock', 'run', 'lock'],
     ['mock', 'section', 'payments'],
@@ -639,7 +641,7 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
     'anyone',
     listAttacks('anyone').filter((name) => name !== 'privacy:erase:'),
   );
-  // Ballots, reviews and scorecards open only after the interview.
+  // Ballots, reviews and debriefs open only after the interview.
   await group.perform(ana, 'mock:end');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
 

@@ -42,7 +42,7 @@ const intruders = [bystander, otherChannelManager, directMessageUser, impostor, 
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|rubric|zone|hours|wait|unpair|plan|planned)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|zone|hours|wait|unpair|plan|planned)$))/;
 const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|show|mine|play)$/;
 const CHANNEL_ACTIONS =
   /^(quiz:(read|judged?)|mock:(join|more|star-join|comes|design|reference)|round:(vote|ask|mine|leave)|week:\w+)$/;
@@ -159,7 +159,8 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
     '1:yes',
     '1:0:end',
     '1:0:A',
-    '1:dive',
+    '1:clarify',
+    '1:clarify:on:0',
     '1:show',
     '1:shelter-adoption:notation:0:call:0',
   ];
@@ -251,8 +252,14 @@ it('does not grant one role in an interview or meeting the rights of another [AU
   expect(await getRefusalText(ben, 'mock:voted:1:44444')).toContain('when the interview ends');
   expect(await getRefusalText(ben, 'mock:said:1')).toContain('Only the candidate can');
   expect(await getRefusalText(bystander, 'mock:end:1')).toContain('can control the timer');
+  for (const user of [ana, bystander])
+    expect(await group.attempt(user, { kind: 'press', action: 'mock:tick:1:clarify:on:0' })).toMatchObject({
+      isRejection: true,
+    });
+  expect(await getRefusalText(ben, 'mock:assess:1:clarify')).toContain('Only the candidate can');
   await group.perform(ana, 'mock:end');
-  expect(await getRefusalText(ben, 'mock:share:1')).toContain('someone else’s');
+  for (const action of ['card:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
+    expect(await getRefusalText(ben, `mock:${action}`)).toContain('someone else’s');
 });
 
 const inDirectMessage = (member: GroupMember): GroupMember => ({
@@ -274,6 +281,7 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
       'mock:kit:1',
       'mock:more:1',
       'mock:guide:1:0',
+      'mock:tick:1:clarify:on:0',
       'mock:reference:1',
       'mock:transcript:1',
       'mock:next:1',

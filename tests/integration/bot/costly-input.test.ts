@@ -12,7 +12,7 @@ it.each([
   [[], '/design submit payments\ndb: postgres', {}],
   [['/assess design'], 'assess:solve', { design: DESIGN }],
   [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
-  [['/mock start checkout', ...Array(4).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
+  [['/mock start checkout', ...Array(3).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
 ])(
   'leaves the reading to the pool, and reports its budget: %j, %s [INPUT-1]',
   async (steps, input, fields) => {

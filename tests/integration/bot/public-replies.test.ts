@@ -3,11 +3,13 @@ import { expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../adapters/discord/encode.ts';
 import { getDiscordMessageText } from '../../../adapters/discord/message.ts';
 import { type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
-import { getProblemCatalog, INTERVIEW_STAGE_IDS, loadRubric } from '../../../src/content/problems/index.ts';
+import { getProblemCatalog, listAgendaQuestions, loadRubric } from '../../../src/content/problems/index.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { loadRecordingLibrary } from '../../../src/content/recordings/index.ts';
 import { getGlossary } from '../../../src/features/course/course.ts';
-import { buildInterviewerGuide } from '../../../src/features/interview/commands/participants.ts';
+import { NEW_DISCUSSION } from '../../../src/features/interview/interview.ts';
+import { buildInterviewerGuide } from '../../../src/features/interview/kit.ts';
+import type { InterviewContext } from '../../../src/features/interview/services.ts';
 import { allCommands, allScenarios, createGroupMember, TestStudyGroup } from '../../support/group.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
 
@@ -93,17 +95,23 @@ it('fits every page of every interviewer guide in one Discord message', async ()
   const group = await TestStudyGroup.open();
   await group.perform(ana, '/mock start pair chat');
   await group.perform(ben, 'mock:join:1:interviewer');
-  const record = (await group.site.store.interviews.get(1))!;
+  await group.perform(ben, 'mock:begin');
+  const { store, services } = group.site;
+  const record = (await store.interviews.get(1))!;
+  const learner = await store.learners.getOrCreate(ben.user, group.now);
+  const context = { ...services, ...ben, learner } as unknown as InterviewContext;
   for (const problem of sampleSweep(getProblemCatalog().problems, 3)) {
     await loadRubric(problem);
-    for (const stage of INTERVIEW_STAGE_IDS) {
-      const state = { ...record.state, problem: problem.id, stage, level: 5 as const };
+    const deepDives = Object.keys(problem.rubric.agenda.deepDives);
+    for (const topic of ['clarify', 'estimate', ...listAgendaQuestions(problem).map(({ id }) => id)]) {
+      const discussions = { [topic]: NEW_DISCUSSION };
+      const state = { ...record.state, problem: problem.id, deepDives, topic, discussions };
       for (let page = 0, hasMore = true; hasMore; page++) {
-        const blocks = buildInterviewerGuide({ ...record, state }, group.now, page);
-        expect(encodeDiscordReply(blocks, { extras: 'first' }).parts, `${problem.id} ${stage}`).toHaveLength(
+        const blocks = await buildInterviewerGuide({ ...record, state }, context, { page });
+        expect(encodeDiscordReply(blocks, { extras: 'first' }).parts, `${problem.id} ${topic}`).toHaveLength(
           1,
         );
-        hasMore = toPlainText(blocks).includes('[More ▶]');
+        hasMore = topic === 'clarify' && /\[(All|More) facts]/.test(toPlainText(blocks));
       }
     }
   }

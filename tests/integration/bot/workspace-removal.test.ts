@@ -105,7 +105,6 @@ it('silently ends all activity in a server that removes the bot, still grades an
   expect(await running()).toEqual([other.id]);
   expect(await store.interviews.get(1)).toMatchObject({
     state: { clock: { status: 'over' } },
-    scorecard: {},
   });
   expect([await store.threads.getOwner(thread), await store.meetings.listActive()]).toEqual([undefined, []]);
 

@@ -8,14 +8,12 @@ import { dailyActions } from '../../../src/features/daily/actions.ts';
 import { examActions } from '../../../src/features/exam/actions.ts';
 import { exerciseActions } from '../../../src/features/exercises/actions.ts';
 import { mockInterviewActions } from '../../../src/features/interview/actions.ts';
-import {
-  createInterviewState,
-  type OpenInterviewQuestion,
-} from '../../../src/features/interview/interview.ts';
-import { buildInterviewButtons } from '../../../src/features/interview/views/interview.ts';
+import { createInterviewState } from '../../../src/features/interview/interview.ts';
+import { buildInterviewStatusBlocks } from '../../../src/features/interview/views/interview.ts';
 import { quizActions } from '../../../src/features/practice/actions.ts';
 import { roundActions } from '../../../src/features/rounds/actions.ts';
 import { simulateActions } from '../../../src/features/run-view/actions.ts';
+import { listControls } from '../../support/group.ts';
 
 const pollActions = defineActions('poll', {
   list: noArgs,
@@ -64,17 +62,18 @@ describe('an action id', () => {
 it('fits the longest interview buttons of every problem', { tags: 'slow' }, () => {
   const place = { platform: 'page', workspaceId: 'page', channel: 'general' } as const;
   for (const problem of getProblemCatalog().problems) {
-    const questions: OpenInterviewQuestion[] = [
-      { kind: 'prediction' },
-      { kind: 'estimate', point: problem.rubric.points.at(-1)!.id, index: 9 },
-    ];
-    for (const open of questions) {
-      const initial = createInterviewState({ problem: problem.id, level: 5, seed: 9999 }, 0);
-      const state = { ...initial, stage: 'failure' as const, openQuestion: open };
-      const record = { id: Number.MAX_SAFE_INTEGER, learner: 1, channelRef: place, at: 0, state };
-      for (const { action } of buildInterviewButtons(record, problem))
-        expect(action.length).toBeLessThanOrEqual(100);
-    }
+    const deepDives = Object.keys(problem.rubric.agenda.deepDives);
+    const initial = createInterviewState(
+      { problem: problem.id, level: 5, interviewer: { kind: 'quorum' }, deepDives },
+      0,
+    );
+    for (const topic of deepDives)
+      for (const kind of ['pushback', 'self-assessment'] as const) {
+        const state = { ...initial, topic, step: { kind } };
+        const record = { id: Number.MAX_SAFE_INTEGER, learner: 1, channelRef: place, at: 0, state };
+        for (const { action } of buildInterviewStatusBlocks(record, problem, 0).flatMap(listControls))
+          expect(action.length).toBeLessThanOrEqual(100);
+      }
   }
 });
 

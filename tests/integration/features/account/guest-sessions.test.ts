@@ -22,7 +22,7 @@ import plan from '../../../../src/features/plan/commands/index.ts';
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { skipToStage, startMockInterview } from '../../../support/interviews.ts';
+import { skipToTopic, startMockInterview } from '../../../support/interviews.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { startTestWebApp } from '../../../support/web-server.ts';
@@ -406,7 +406,7 @@ describe('a guest session', () => {
 
   it('posts nothing in the thread of a server that its owner has left [LINK-9]', async () => {
     await startMockInterview(ana, 'payments');
-    await skipToStage(ana, 'design');
+    await skipToTopic(ana, 'design');
     const guest = await signInAsGuest();
     const submit = (text: string) => guest.call('mock/submit-design', { interviewId: 1, text });
     await submit('As a member');

@@ -7,7 +7,7 @@ import { designActions } from '../../../../src/features/design/actions.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
-import { loadOwnInterview, skipToStage, startMockInterview } from '../../../support/interviews.ts';
+import { loadOwnInterview, skipToTopic, startMockInterview } from '../../../support/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const FREE_FORM =
@@ -87,7 +87,7 @@ it('does not show the text of a design that no learner ran, such as a figure’s
 });
 
 it.each(CASES)('keeps an interview draft and reports its errors (%#)', async (text) => {
-  await skipToStage(ana, 'design');
+  await skipToTopic(ana, 'design');
   const interviewId = (await loadOwnInterview(ana)).id;
   const draft = { name: getInterviewDraftName(interviewId), version: 'first', replaces: [], text };
   await site.store.drafts.save((await ana.learner()).id, draft, 1);

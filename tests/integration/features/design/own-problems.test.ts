@@ -202,10 +202,10 @@ it('treats another member’s problem like one that does not exist [AUTH-12]', a
   expect(await exportData()).toEqual(before);
 });
 
-it('is unavailable during a scored interview', async () => {
+it('is available during an interview', async () => {
   const { id } = await save(LOCKER_PROBLEM);
   await group.perform(ana, '/mock start payments');
-  await expect(submit(id)).rejects.toThrow('scored interview');
+  await expect(submit(id)).resolves.toHaveProperty('submission');
 });
 
 it('is exported, and deleted with its submissions and drafts', async () => {

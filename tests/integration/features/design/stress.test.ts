@@ -56,12 +56,12 @@ it('says what is missing or wrong', async () => {
   expect(await ana.runCommand('/design stress payments kill=nothing')).toContain('You can kill `db`');
 });
 
-it('is unavailable during a scored interview on any problem', async () => {
+it('is available during an interview on another problem', async () => {
   await submit(RIGHT_DESIGN);
   const { action } = ana.button('Stress test');
   await ana.runCommand('/mock start problem=chat');
-  expect(await ana.runCommand('/design stress payments')).toContain('unavailable during a scored interview');
-  expect(await ana.sendEvent({ kind: 'press', action })).toContain('unavailable during a scored interview');
+  expect(await ana.runCommand('/design stress payments')).toContain('every flow keeps up');
+  expect(await ana.sendEvent({ kind: 'press', action })).toContain('every flow keeps up');
 });
 
 it('is unavailable during the design exam, unless that was abandoned', async () => {

@@ -55,7 +55,7 @@ it('goes from the starter to Accepted, which unlocks the follow-up and the other
   expect(getDraft('Start over')).toMatch(/^# Write plain SQL/);
 
   expect(await ana.fill('Edit design', { design: RIGHT_DESIGN })).toMatch(
-    /^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:.*Out of scope:/s,
+    /^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:.*Not tested:/s,
   );
   const followUp = ana.button('Follow-up').action;
   expect(await ana.press('Accepted designs')).toContain('on buy:');

@@ -201,7 +201,7 @@ describe('an interview', () => {
     const context = { ...services, ...createGroupMember('Ben', {}, { platform: 'mcp' }), learner };
     await creditInterviewMove(
       (await store.interviews.get(1))!,
-      { type: 'interviewer-message', message: 'Why?' },
+      { type: 'interviewer-message' },
       context as unknown as InterviewContext,
     );
     await endAfter(20);
