@@ -34,7 +34,7 @@ const DISPUTE_FORM: FormOpener = { label: 'Dispute', title: /Dispute/ };
 /** Every text is different, so that no verdict comes from a cache. */
 const createTableName = (rng: () => number) => `sales${Math.floor(rng() * 1e9)}`;
 export const writeRightDesign = (rng: () => number) => createUnlistedDesign(4, createTableName(rng));
-const writeWrongDesign = (rng: () => number) =>
+export const writeWrongDesign = (rng: () => number) =>
   LOST_CHARGE_DESIGN.replaceAll('payments', createTableName(rng));
 
 export const expectSubmission = (

@@ -77,7 +77,7 @@ export function createBrowserFlow(deployment: TestDeployment): UserFlow {
   };
 }
 
-/** Has an assistant submit a design, and then end an interview whose design has yet to be judged. */
+/** Has an assistant submit a design, and then end an interview whose verdict has yet to be shown. */
 export function createAssistantFlow(deployment: TestDeployment): UserFlow {
   return async function assistant(episode, rng) {
     const [user] = episode.people;
@@ -97,21 +97,21 @@ export function createAssistantFlow(deployment: TestDeployment): UserFlow {
     await conduct('start', { problem: 'payments' }, findInterview);
     const interviewId = Number(await findInterview());
     const loadRoom = () => client.call('mock/room', { interviewId });
+    const answer = prepareTool('interviewer', {
+      action: 'record_message',
+      message: 'I would keep it simple.',
+    });
+    const moveOn = prepareTool('interviewer', { action: 'next_question' });
     for (
       let room = await loadRoom();
       room.stageIndex < room.stages.indexOf('Design');
       room = await loadRoom()
-    ) {
-      const message = `I have nothing to add to section ${room.stageIndex}.`;
-      const isRecorded = async () =>
-        (
-          await prepareTool('interviewer', { action: 'resume' })(
-            AbortSignal.timeout(episode.options.timeoutMs),
-          )
-        )?.includes(message);
-      await conduct('record_message', { message }, isRecorded);
-      await conduct('next_question', {}, async () => (await loadRoom()).stageIndex > room.stageIndex);
-    }
+    )
+      await client.actAndDisconnect(
+        'the next question',
+        async (signal) => (await answer(signal)) && moveOn(signal),
+        async () => (await loadRoom()).stageIndex > room.stageIndex,
+      );
     const text = writeWrongDesign(rng);
     await client.actAndDisconnect(
       'a held verdict',
