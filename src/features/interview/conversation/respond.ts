@@ -55,7 +55,10 @@ export function respond(
 ): Transition {
   if (!pending) return { interview, effects: [] };
   const { text, questions } = pending;
-  if (interview.step.kind === 'upgraded') return resumeAfterUpgrade(interview, problem);
+  if (interview.step.kind === 'upgraded') {
+    const facts = answerQuestions(interview, problem, questions);
+    return prependEffects(facts.effects, resumeAfterUpgrade(facts.interview, problem));
+  }
   if (interview.topic === 'clarify') return discussRequirements(interview, problem, pending, now);
 
   const isAside =

@@ -38,7 +38,12 @@ export interface ArchivedState {
   readonly lastSeenAt: number;
   readonly downtimeMs?: number;
   readonly messageCount: number;
-  readonly pendingMessages?: { readonly text: string; readonly lastEventKey: string; readonly at: number };
+  readonly pendingMessages?: {
+    readonly text: string;
+    readonly lastEventKey: string;
+    readonly at: number;
+    readonly answers?: readonly string[];
+  };
   readonly statedFacts?: readonly string[];
   readonly checks?: readonly {
     readonly kind: string;
@@ -134,7 +139,10 @@ export function upgradeInterviewState(stored: InterviewState | ArchivedState): I
     ...(pendingMessages && {
       pending: {
         ...renameLegacyFields(pendingMessages, { words: 'text', last: 'lastEventKey' }),
-        questions: [],
+        // Version 1 kept the answers that it was about to give, and not the questions.
+        questions: (problem?.factSheet.facts ?? [])
+          .filter(({ answer }) => pendingMessages.answers?.includes(answer))
+          .map(({ id }) => ({ quote: '', factIds: [id] })),
       },
     }),
     archive,
