@@ -430,8 +430,11 @@ describe('a database created by version 1.1, with scored and running interviews'
         words: 'I would send an idempotency key with every charge.',
       });
       expect(readTranscript(interviewId).at(-1)).toContain(central.pushback);
-      // Version 1.1 judged a design only after the predictions.
-      if (name === 'predicting') await pressAndWait(user, 'mock:draw:', { text: design });
+      // Version 1.1 judged a design only after the predictions. After a restart, the first press loads the form's text.
+      if (name === 'predicting') {
+        await pressAndWait(user, 'mock:draw:');
+        await pressAndWait(user, 'mock:draw:', { text: design });
+      }
       await pressAndWait(user, 'mock:end:');
       await pressAndWait(user, 'mock:card:');
       expect(await readAll(user)).toMatch(new RegExp(`Debrief:.*Your design ${verdict}`));

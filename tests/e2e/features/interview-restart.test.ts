@@ -179,12 +179,16 @@ it('resumes every interview where it left off, no matter when the bot is killed'
 
     const after = loadStoredInterviews();
     for (const { name, countBotMessages } of candidates) {
-      const { lines, state, at, thread } = after.get(name)!;
+      const { lines, state, thread } = after.get(name)!;
       expect(lines.filter(({ by }) => by === 'candidate').map(({ words: text }) => text)).toEqual(
         sentMessages.get(name),
       );
       // The timer started once and was never reset, so the remaining time is unaffected.
-      expect(state.clock, name).toMatchObject({ status: 'running', elapsedMs: 0, since: at });
+      expect(state.clock, name).toMatchObject({
+        status: 'running',
+        elapsedMs: 0,
+        since: threads.get(name)!.state.clock.since,
+      });
       const answers = lines.filter(({ by }) => by === 'interviewer').length;
       await expect.poll(() => countBotMessages(thread), { message: name, timeout: 60_000 }).toBe(answers);
     }
