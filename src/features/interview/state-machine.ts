@@ -28,6 +28,7 @@ import {
   isBriefRevealed,
   moveOn,
   recordTicks,
+  revealTrace,
 } from './transitions.ts';
 
 /** Whatever is slow is computed beforehand and carried by the move. */
@@ -155,8 +156,12 @@ function dispatchMove(
     case 'begin':
       if (clock.status !== 'waiting') throw new InvalidInputError('This interview has already started.');
       return { interview, effects: say(`**${SECTIONS.clarify.title}**`) };
-    case 'message':
-      return { interview: recordMessage(interview, move, now), effects: [] };
+    case 'message': {
+      const heard = recordMessage(interview, move, now);
+      return heard.interviewer.kind === 'assistant'
+        ? revealTrace({ ...heard, step: { kind: 'question' } })
+        : { interview: heard, effects: [] };
+    }
     case 'interviewer-message':
       return { interview, effects: [] };
     case 'enter-design':
@@ -223,7 +228,9 @@ function recordMessage(
     { ...before, messageCount: messageCount + 1 },
     volunteered.map((name) => ({ name, outcome: 'right' })),
   );
-  if (isTeamInterview(interview)) return recordAnswer(interview, text);
+  // People and assistants give their own replies, so nothing is left pending.
+  if (isTeamInterview(interview) || interview.interviewer.kind === 'assistant')
+    return recordAnswer(interview, text);
   return {
     ...interview,
     pending: {

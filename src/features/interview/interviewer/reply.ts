@@ -45,7 +45,6 @@ export async function computeReply(
   const { pending, ...state } = record.state;
   const { interviewer, step } = state;
   const heard = revealTrace(recordAnswer({ ...state, step: { kind: 'question' } }, pending?.text ?? ''));
-  if (interviewer.kind === 'assistant') return heard;
   const respond = (from: InterviewState) =>
     context.workers.run(respondJob, { state: from, problemId: problem.id, now: context.now() });
   if (interviewer.kind !== 'model' || step.kind === 'self-assessment') return respond(record.state);
