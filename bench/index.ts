@@ -26,7 +26,6 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
     ...(await import('./transactions.ts')).benchmarkTransactionChecker(),
   ],
   'history-brute-force': async () => (await import('./transactions.ts')).benchmarkAgainstBruteForce(10_000),
-  interviews: async () => (await import('./interviews.ts')).benchmarkInterviewReplies(),
   isolation: async () => (await import('./isolation.ts')).benchmarkIsolationAgainstPostgres(),
   'judge-reductions': async () => (await import('./judge.ts')).benchmarkSearchReductions(),
   'judge-stress': async () => (await import('./judge.ts')).benchmarkStressTest(),
