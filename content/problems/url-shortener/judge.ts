@@ -380,7 +380,15 @@ const generationScenarios: Scenario[] = [
     title: 'A asks for a generated code as an alias for another URL.',
     before: [['A', 'shorten']],
     // With the same URL, the request would look like a retry, which may succeed.
-    clients: [['A', { operation: 'create', fields: ([code]) => ({ code: code ?? null, url: 'url-B' }) }]],
+    clients: [
+      [
+        'A',
+        {
+          operation: 'create',
+          fields: (_, getReply) => ({ code: getReply('shorten')[0] ?? null, url: 'url-B' }),
+        },
+      ],
+    ],
     rules: [
       {
         ...codeIsUnique,
