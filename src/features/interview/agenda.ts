@@ -8,7 +8,6 @@ import {
   type Problem,
   type RubricPoint,
 } from '../../content/problems/index.ts';
-import type { InterviewState } from './interview.ts';
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   3: 'SDE II',
@@ -39,6 +38,14 @@ export interface Topic {
   readonly answer?: string;
 }
 
+/** The part of an interview's state that says how far along its agenda it is. */
+interface AgendaProgress {
+  readonly problem: string;
+  readonly deepDives: readonly string[];
+  readonly topic: string;
+  readonly discussions: Readonly<Record<string, unknown>>;
+}
+
 const OPENING_QUESTIONS = {
   clarify: 'What would you like to know before you start?',
   estimate: 'How much traffic and storage do you expect? Walk me through the math.',
@@ -58,7 +65,7 @@ export function findTopic(problem: Problem, id: string): Topic | undefined {
 export const getTopic = (problem: Problem, id: string): Topic =>
   requireDefined(findTopic(problem, id), `the topic ${id}`);
 
-export const listTopicIds = ({ deepDives }: InterviewState): string[] => [
+export const listTopicIds = ({ deepDives }: AgendaProgress): string[] => [
   'clarify',
   'estimate',
   'api',
@@ -68,7 +75,7 @@ export const listTopicIds = ({ deepDives }: InterviewState): string[] => [
   'operations',
 ];
 
-export function getSectionId({ topic, deepDives }: InterviewState): SectionId {
+export function getSectionId({ topic, deepDives }: AgendaProgress): SectionId {
   if (deepDives.includes(topic)) return 'dive';
   return topic === 'operations' ? 'failure' : (topic as SectionId);
 }
@@ -80,7 +87,7 @@ export function getTopicTitle({ id, section, question }: Topic): string {
 }
 
 /** Returns the ids of the central question and of the further deep dives that `earlier` interviews asked least often. */
-export function chooseDeepDives(problem: Problem, earlier: readonly InterviewState[]): string[] {
+export function chooseDeepDives(problem: Problem, earlier: readonly AgendaProgress[]): string[] {
   const ids = Object.keys(problem.rubric.agenda.deepDives);
   const others = ids.slice(1).map((id) => ({
     id,

@@ -9,7 +9,7 @@ import { listTopicIds } from './agenda.ts';
 import type { CardPosts } from './card/posts.ts';
 import { type Clock, createClock } from './clock.ts';
 import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
-import type { ArchivedState } from './store/legacy-interviews.ts';
+import type { ArchivedState } from './store/archived-state.ts';
 
 export interface InterviewState {
   readonly problem: string;

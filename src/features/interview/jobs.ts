@@ -7,10 +7,16 @@ import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
 import type { SectionId } from './agenda.ts';
 import type { Transition } from './effects.ts';
 import type { InterviewState } from './interview.ts';
+import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
 import type { EstimateAnswer } from './reading/estimates.ts';
-import type { MessageReading } from './reading/index.ts';
 import type { TextVectors } from './reading/similarity.ts';
 import type { VotesView } from './votes/view.ts';
+
+export interface MessageReading {
+  readonly questions: readonly ClarifyingQuestion[];
+  /** The names of the estimates that the message gets right. */
+  readonly rightEstimates: readonly string[];
+}
 
 type ProblemJob<Input, Output> = WorkerJobDescriptor<Readonly<Input & { problemId: string }>, Output>;
 

@@ -20,7 +20,7 @@ import {
   type Readback,
   setAwaiting,
 } from './interview.ts';
-import type { MessageReading } from './reading/index.ts';
+import type { MessageReading } from './jobs.ts';
 import {
   askNextTopic,
   endInterview,

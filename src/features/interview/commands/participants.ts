@@ -67,23 +67,6 @@ export async function handleJoinInterview(
   return confirmJoin(createInterviewCardSource(record.id, context), record.channelRef, context);
 }
 
-/** Adds interviewers who were named or matched, and so don't have to join. */
-export async function seatInterviewers(
-  id: number,
-  learners: readonly number[],
-  { store: { interviews }, now }: InterviewContext,
-): Promise<void> {
-  for (const learner of learners)
-    await interviews.addParticipant(id, learner, 'interviewer', learners.length, now());
-  const unassigned = (await interviews.listParticipants(id)).filter(
-    ({ dimensions }) => dimensions.length === 0,
-  );
-  await interviews.saveAssignments(
-    id,
-    unassigned.flatMap((one) => assignInterviewRoles([one], id)),
-  );
-}
-
 /** Assigns the dimensions, picks a panel's bar raiser and starts the timer. */
 export async function startTeamInterview(
   interaction: ActionInteraction<InterviewIdArgs>,

@@ -25,7 +25,7 @@ import {
   type InterviewState,
   isTeamInterview,
 } from '../interview.ts';
-import { INTERVIEW_FORMATS, INTERVIEWER_COUNT_LIMITS } from '../participants.ts';
+import { assignInterviewRoles, INTERVIEW_FORMATS, INTERVIEWER_COUNT_LIMITS } from '../participants.ts';
 import { warmUpMatching } from '../reading/index.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -40,7 +40,6 @@ import {
 import { formatPrompt } from '../transitions.ts';
 import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
 import { buildTeamStatusBlocks } from './card-details.ts';
-import { seatInterviewers } from './participants.ts';
 
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
 const MAX_REMEMBERED_INTERVIEWS = 500;
@@ -136,6 +135,23 @@ async function createInterview(
     if (record && format) await seatInterviewers(record.id, options.interviewers, context);
     return record;
   });
+}
+
+/** Adds interviewers who were named or matched, and so don't have to join. */
+export async function seatInterviewers(
+  id: number,
+  learners: readonly number[],
+  { store: { interviews }, now }: InterviewContext,
+): Promise<void> {
+  for (const learner of learners)
+    await interviews.addParticipant(id, learner, 'interviewer', learners.length, now());
+  const unassigned = (await interviews.listParticipants(id)).filter(
+    ({ dimensions }) => dimensions.length === 0,
+  );
+  await interviews.saveAssignments(
+    id,
+    unassigned.flatMap((one) => assignInterviewRoles([one], id)),
+  );
 }
 
 /** Creates an interview's first state. Without a target level, it is held at the one at which the problem is usually asked. */

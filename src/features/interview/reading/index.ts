@@ -6,15 +6,9 @@ import type { JobRunner } from '../../../infra/workers/job.ts';
 import { getSectionId } from '../agenda.ts';
 import { getAssumptions } from '../conversation/estimates.ts';
 import type { InterviewState } from '../interview.ts';
-import { listTextsToEmbedJob, readMessageJob } from '../jobs.ts';
-import { type ClarifyingQuestion, listFactExamples } from './clarifying-questions.ts';
+import { listTextsToEmbedJob, type MessageReading, readMessageJob } from '../jobs.ts';
+import { listFactExamples } from './clarifying-questions.ts';
 import { embedTexts } from './similarity.ts';
-
-export interface MessageReading {
-  readonly questions: readonly ClarifyingQuestion[];
-  /** The names of the estimates that the message gets right. */
-  readonly rightEstimates: readonly string[];
-}
 
 interface ReadingModels {
   readonly embeddings?: EmbeddingModel;

@@ -1,63 +1,14 @@
 /** Converts the interviews and behavioral rounds that earlier versions stored. Current values stay as they are. */
 
 import { renameLegacyFields } from '@quorum/util';
-import {
-  getProblemCatalog,
-  type InterviewLevel,
-  type InterviewStageId,
-} from '../../../content/problems/index.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { chooseDeepDives, INTERVIEW_DURATION_MS } from '../agenda.ts';
 import type { BehavioralRoundState } from '../behavioral/round.ts';
-import type { CardPosts } from '../card/posts.ts';
-import type { Clock } from '../clock.ts';
 import type { InterviewEffect } from '../effects.ts';
-import {
-  createInterviewState,
-  type EstimateResult,
-  type Interviewer,
-  type InterviewState,
-  NEW_DISCUSSION,
-} from '../interview.ts';
+import { createInterviewState, type Interviewer, type InterviewState, NEW_DISCUSSION } from '../interview.ts';
 import type { InterviewerBallot } from '../participants.ts';
 import type { RubricLevel } from '../rubric.ts';
-
-/** The fields that are still read from version 1's state. The others are kept for the learner's data export. */
-export interface ArchivedState {
-  readonly problem: string;
-  readonly level?: InterviewLevel;
-  readonly format?: 'pair' | 'panel';
-  readonly conductor?: 'model' | 'assistant';
-  readonly modelReview?: { readonly model: string; readonly debrief?: string };
-  readonly cardPosts?: CardPosts;
-  /** It has only the status, `since` and `elapsedMs`. */
-  readonly clock: Clock;
-  readonly stage: InterviewStageId;
-  readonly stageStartMs: number;
-  readonly stageDurationMs: number;
-  readonly extensionMs: number;
-  readonly lastSeenAt: number;
-  readonly downtimeMs?: number;
-  readonly messageCount: number;
-  readonly pendingMessages?: {
-    readonly text: string;
-    readonly lastEventKey: string;
-    readonly at: number;
-    readonly answers?: readonly string[];
-  };
-  readonly statedFacts?: readonly string[];
-  readonly checks?: readonly {
-    readonly kind: string;
-    readonly title: string;
-    readonly outcome: EstimateResult['outcome'];
-    readonly feedback?: string;
-  }[];
-  /** While designs were load-tested, `designSource` had the candidate's own text. */
-  readonly designSource?: string;
-  readonly design?: string;
-  readonly designId?: string;
-  readonly isTranslated?: true;
-  readonly submissions?: readonly { readonly id: number }[];
-}
+import type { ArchivedState } from './archived-state.ts';
 
 /** The fields that are still read from version 1's scorecard. */
 export interface OldScorecard {

@@ -8,7 +8,7 @@ import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import type { ArchivedState } from '../../../../src/features/interview/store/legacy-interviews.ts';
+import type { ArchivedState } from '../../../../src/features/interview/store/archived-state.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import {
   getListedDesign,

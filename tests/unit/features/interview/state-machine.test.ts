@@ -32,7 +32,7 @@ import {
   isInterviewOver,
 } from '../../../../src/features/interview/interview.ts';
 import { formatBrief } from '../../../../src/features/interview/interviewer/brief.ts';
-import type { MessageReading } from '../../../../src/features/interview/reading/index.ts';
+import type { MessageReading } from '../../../../src/features/interview/jobs.ts';
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
 import { findNextTopicId } from '../../../../src/features/interview/transitions.ts';
 import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';

@@ -7,8 +7,12 @@ import type { MeetingIdArgs } from '../../actions.ts';
 import { createInterviewCardSource } from '../../card/interview-card.ts';
 import { addInvitation } from '../../card/invitation.ts';
 import { syncCard } from '../../card/live-card.ts';
-import { seatInterviewers } from '../../commands/participants.ts';
-import { chooseInterviewProblem, planInterview, startInterview } from '../../commands/start.ts';
+import {
+  chooseInterviewProblem,
+  planInterview,
+  seatInterviewers,
+  startInterview,
+} from '../../commands/start.ts';
 import { formatReplyText } from '../../effects.ts';
 import { getCardPosts, isInterviewOver, isTeamInterview } from '../../interview.ts';
 import type { InterviewContext } from '../../services.ts';
