@@ -54,7 +54,7 @@ describe('an invalid problem', () => {
   it.each([
     ['answer.md', /## Data model/, '## Tables', '`## Data model` is missing'],
     ['rubric.yaml', /formula: \w+/, 'formula: unicorns', 'has no `unicorns`'],
-    ['rubric.yaml', /formerId: design\.2/, 'formerId: design.1', 'points with different former ids'],
+    ['rubric.yaml', /id: ask-analytics/, 'id: ask-traffic', 'points with different ids'],
   ])('is reported when in %s %s became `%s`', (file, from, to, message) => {
     const { error } = editProblem(file, from, to);
     expect(error).toContain(`content/problems/url-shortener/${file}:`);

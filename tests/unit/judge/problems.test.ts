@@ -76,7 +76,7 @@ describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
   it.skipIf(tutorial)('says how much of each deep dive is judged', () => {
     const answer = readFileSync(`content/problems/${id}/answer.md`, 'utf8');
     const section = answer.split(/^## /m).find((one) => one.startsWith('Deep dives'))!;
-    const questions = [...section.matchAll(/^### "?(.+\?)"?$/gm)].map(([, question]) => question);
+    const questions = [...section.matchAll(/^### (.+) <!-- [\w-]+ -->$/gm)].map(([, question]) => question);
     const { deepDives = [] } = specification;
     expect(deepDives.map(({ question }) => question)).toEqual(questions);
     for (const { coverage, followUp, note } of deepDives) {

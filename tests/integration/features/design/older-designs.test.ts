@@ -93,6 +93,6 @@ it.each(CASES)('keeps an interview draft and reports its errors (%#)', async (te
   await site.store.drafts.save((await ana.learner()).id, draft, 1);
   const result = await callEndpoint('mock/submit-design', { interviewId, text });
   const shown = 'failure' in result ? result.message : toPlainText(posts.at(-1)?.blocks ?? []);
-  expect(shown).toMatch(/Line \d+: .*The text has mistakes/s);
+  expect(shown).toMatch(/can’t read it.*Line \d+: /s);
   expect(await callEndpoint('mock/room', { interviewId })).toMatchObject({ output: { draft: { text } } });
 });
