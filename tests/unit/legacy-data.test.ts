@@ -1,7 +1,9 @@
 /** Covers the stored shapes from earlier versions that the fixtures of tests/e2e/app/upgrade.test.ts don't contain. */
+
 import { expect, it } from 'vitest';
 import { deserializeReply } from '../../src/bot/reply-serialization.ts';
 import { upgradeStoredResponse } from '../../src/content/questions/legacy-responses.ts';
+import { isCompletedInterview } from '../../src/features/interview/interview.ts';
 import { upgradeInterviewState } from '../../src/features/interview/store/legacy-interviews.ts';
 import { upgradeMeetingTag } from '../../src/features/interview/store/legacy-meetings.ts';
 
@@ -65,4 +67,14 @@ it('converts an interview once, and archives the fields that are no longer read'
     archive: unread,
   });
   expect(upgradeInterviewState(state)).toEqual(state);
+});
+
+it.each([
+  [{ messageCount: 5 }, true],
+  [{ messageCount: 4 }, false],
+  [{ messageCount: 0, format: 'pair' }, true],
+])('counts a scored interview that was ended early as its version did: %j', (fields, isCompleted) => {
+  const clock = { status: 'over', elapsedMs: 15 * 60_000, since: 9, endReason: 'ended' };
+  const state = upgradeInterviewState({ problem: 'payments', stage: 'dive', clock, ...fields } as never);
+  expect(isCompletedInterview({ state, scorecard: {} })).toBe(isCompleted);
 });

@@ -3,6 +3,7 @@
  * field requires an upgrade in `store/legacy-interviews.ts`.
  */
 
+import { MINUTE_MS } from '@quorum/util';
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { TranslationReview } from '../design/index.ts';
 import { listTopicIds } from './agenda.ts';
@@ -198,10 +199,25 @@ export function getPosition({ topic, step, design }: InterviewState): string {
   return `${topic}.${'index' in step ? step.index : step.kind}`;
 }
 
+/** Version 1 counted an interview after this many messages, or this many minutes with a partner. */
+const OLD_MINIMUM = { messages: 5, minutes: 15 };
+
 /** Checks whether an interview is over, and discussed its central question and at least half of its agenda. */
-export function isCompletedInterview({ state }: { readonly state: InterviewState }): boolean {
+export function isCompletedInterview({
+  state,
+  scorecard,
+}: {
+  readonly state: InterviewState;
+  readonly scorecard?: object;
+}): boolean {
   const { clock, deepDives } = state;
   if (clock.status !== 'over') return false;
+  // An upgrade must not undo a plan's completed tasks.
+  if (scorecard)
+    return (
+      state.messageCount >= OLD_MINIMUM.messages ||
+      (isTeamInterview(state) && clock.elapsedMs >= OLD_MINIMUM.minutes * MINUTE_MS)
+    );
   // People may have talked on a call without ticking anything, and version 1 had another agenda.
   if (clock.endReason === 'done' && (isTeamInterview(state) || state.archive)) return true;
   const ids = listTopicIds(state);
