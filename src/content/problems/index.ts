@@ -21,7 +21,6 @@ export type { Problem } from './problem.ts';
 export {
   type ExpectedEstimate,
   INTERVIEW_LEVELS,
-  INTERVIEW_STAGE_IDS,
   type InterviewLevel,
   type InterviewStageId,
   LEADERSHIP_PRINCIPLES,

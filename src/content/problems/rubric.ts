@@ -3,7 +3,7 @@ import * as z from 'zod';
 import { type FactSheet, QUANTITY_UNITS } from './fact-sheet.ts';
 import { listFormulaFigures } from './formula.ts';
 
-export const INTERVIEW_STAGE_IDS = [
+const INTERVIEW_STAGE_IDS = [
   'clarify',
   'estimate',
   'api',

@@ -19,7 +19,7 @@ export {
   type QuestionGeneratorRegistry,
   toReviewCardId,
 } from './generated.ts';
-export { createWorkerQuestionGenerator, questionGenerationJob } from './jobs.ts';
+export { createWorkerQuestionGenerator } from './jobs.ts';
 export { type AnswerOutcome, type FeedbackLine, OPTION_LETTERS } from './kind.ts';
 export { PLAIN_NUMBER_FIELD } from './kinds/number.ts';
 export { hasMadeEnoughPoints } from './kinds/text.ts';

@@ -28,7 +28,6 @@ export { presentListedDesign } from './judge/listed-designs.ts';
 export { formatTargetTitle, getWorkspacePath, normalizeDesign } from './judge/rules.ts';
 export {
   assertNotInterviewedOn,
-  type PreparedSubmission,
   prepareSubmission,
   requireUnlockedTarget,
 } from './judge/submissions.ts';

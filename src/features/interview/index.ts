@@ -26,4 +26,3 @@ export {
 } from './behavioral/round.ts';
 export { isCompletedInterview } from './interview.ts';
 export type { InterviewServices } from './services.ts';
-export type { InterviewRecord } from './store/interviews.ts';

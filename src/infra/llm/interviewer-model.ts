@@ -40,9 +40,9 @@ export interface ModelTurnRequest {
 }
 
 /** `unavailable` covers a slow, failing or malformed reply, and `looping` a model that never stops calling tools. */
-export type ModelTurnFailure = 'unavailable' | 'looping' | 'over-budget';
+type ModelTurnFailure = 'unavailable' | 'looping' | 'over-budget';
 
-export type ModelTurnResult =
+type ModelTurnResult =
   /** The text has no links, mentions, headings or bold type, so it cannot pass for the bot's own output. */
   | { readonly text: string; readonly failure?: undefined }
   | { readonly text?: undefined; readonly failure: ModelTurnFailure };

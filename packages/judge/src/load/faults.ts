@@ -37,7 +37,7 @@ const FAULT_MISTAKES = {
 } as const;
 
 /** Returns what is overloaded at the peak, if anything is, once the design has changed in this way. */
-export type OverloadFinder = (change: Partial<FlowDesign>) => TestFailure | undefined;
+type OverloadFinder = (change: Partial<FlowDesign>) => TestFailure | undefined;
 
 const describeLoss = (component: Component, cause: string): CounterexampleStep => ({
   text: `A server of \`${component.name}\` (${describeComponent(component)}) fails.`,
@@ -144,7 +144,7 @@ function findOverloadedSurvivors(
 }
 
 /** Returns what goes wrong when one server of a component fails, if anything does. */
-export const loseServerOf = (
+const loseServerOf = (
   design: FlowDesign,
   component: Component,
   findOverload: OverloadFinder,
@@ -306,7 +306,7 @@ function emptyCaches(
   );
 }
 
-export function createOverloadFinder(
+function createOverloadFinder(
   program: Program,
   lineage: Lineage,
   visits: readonly VisitSample[],

@@ -119,8 +119,6 @@ export async function submitDesign(
   return { submission, reward, notice: (await afterCommit?.()) ?? [] };
 }
 
-export type PreparedSubmission = Awaited<ReturnType<typeof prepareSubmission>>;
-
 /**
  * Does the slow part of `submitDesign`, for a caller that saves the submission together with writes of its own.
  *

@@ -1,9 +1,8 @@
 /** Builds and parses the form fields for rubric levels and their supporting quotes. */
 
 import { getElementOrThrow, splitIntoLowercaseWords, truncateAtWord } from '@quorum/util';
-import type { ActionInteraction } from '../../../bot/command.ts';
 import type { FormField } from '../../../chat/index.ts';
-import type { InterviewerBallot, RubricLevelsByDimension } from '../participants.ts';
+import type { InterviewerBallot } from '../participants.ts';
 import { RUBRIC_DIMENSIONS, RUBRIC_LEVEL_NAMES } from '../rubric.ts';
 
 /** Builds one choice field for each of the given rubric dimensions. */
@@ -18,14 +17,6 @@ export const buildRubricRatingFormFields = (dimensionIndexes: readonly number[])
     }));
     return [{ kind: 'one' as const, name: String(i), label: dimension.name, required: true, options }];
   });
-
-export function parseRubricLevels({ fields }: ActionInteraction): RubricLevelsByDimension {
-  const entries = RUBRIC_DIMENSIONS.flatMap((_, i) => {
-    const level = Number([fields[String(i)] ?? ''].flat()[0]);
-    return level >= 1 && level <= 4 ? [[i, level]] : [];
-  });
-  return Object.fromEntries(entries) as RubricLevelsByDimension;
-}
 
 /** Returns one labeled line per dimension, for the rater to fill in with quotes. */
 export const buildBallotQuoteTemplate = (dimensionIndexes: readonly number[]): string =>
