@@ -13,7 +13,7 @@ import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import { recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { getListedDesign } from '../../../support/interviews.ts';
+import { getListedDesign, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
@@ -371,12 +371,15 @@ describe('following a plan', () => {
     const { id } = await user.learner();
     await user.runCommand('/mock start problem=url-shortener');
     const interview = await store.interviews.findActive(id);
-    for (let i = 0; i < 5; i++)
+    // This answers every question up to the central one.
+    while ((await store.interviews.findActive(id))!.state.topic !== interview!.state.deepDives[1]) {
       await user.sendEvent({
         kind: 'submit',
         action: `mock:said:${interview!.id}`,
-        fields: { words: 'How much traffic is there?' },
+        fields: { words: VAGUE_ANSWER },
       });
+      await user.press('Move on');
+    }
     await user.runCommand('/mock end');
     await user.sendEvent({
       kind: 'press',
