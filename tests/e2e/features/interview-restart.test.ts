@@ -13,7 +13,7 @@ import type { InterviewState } from '../../../src/features/interview/interview.t
 import type { TestChatUser } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import { getProblem } from '../../support/interviews.ts';
-import { startScriptedModelServer } from '../../support/llm-server.ts';
+import { type ScriptedTurn, startScriptedModelServer } from '../../support/llm-server.ts';
 import { BotProcess } from '../../support/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
@@ -369,7 +369,7 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
 
 it('takes each kind of interviewer on each platform through a restart to the debrief', async () => {
   let isStalling = false;
-  const model = await startScriptedModelServer(({ messages }) => {
+  const model = await startScriptedModelServer(({ messages }): ScriptedTurn => {
     const [previous, last] = messages.slice(-2);
     if (isStalling) return undefined;
     if (last!.role === 'tool') return 'Tell me about the next part.';
