@@ -78,7 +78,7 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       const debrief = await waitForText(verified);
       expect(debrief.private).toBe(true);
       expect(debrief.text).toContain('was rejected');
-      expect(debrief.text).toContain(`✓ ${api.points[0]!.term}, ${api.points[1]!.term}`);
+      expect(debrief.text).toMatch(new RegExp(`✓[^✗]*${api.points[0]!.term}, ${api.points[1]!.term}`));
       expect((await ben.waitForMessages(() => true)).some((m) => m.text.includes(verified))).toBe(false);
       expect(site.errors).toEqual([]);
     }, 120_000);

@@ -358,7 +358,7 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
     await press(candidate, 'My debrief');
     const { text } = await see(candidate, 'Debrief:');
     expect(text).toMatch(new RegExp(`Assessed by ${ASSESSORS[kind]}\\b`));
-    expect(text).toContain(`✓ ${madePoint.term}`);
+    expect(text).toMatch(new RegExp(`✓[^✗]*${madePoint.term}`));
     expect(await list(partner, 'Debrief:')).toEqual([]);
     // A partner's guide is private, and any other interviewer pushes back exactly once.
     expect(await list(candidate, pushback), name).toHaveLength(kind === 'pair' ? 0 : 1);

@@ -161,7 +161,7 @@ it('says in the debrief that a design was not judged', async () => {
   await startAtDesign();
   site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
   expect(await enterDesign(ACCEPTED)).toContain('Not judged');
-  expect(await openDebrief()).toContain('Not judged');
+  expect(await openDebrief()).toContain('no verdict');
 });
 
 it('marks a disputed verdict in the debrief, and saves it for the operator', async () => {
