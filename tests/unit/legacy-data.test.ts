@@ -1,7 +1,9 @@
 /** Covers the stored shapes from earlier versions that the fixtures of tests/e2e/app/upgrade.test.ts don't contain. */
+
 import { expect, it } from 'vitest';
 import { deserializeReply } from '../../src/bot/reply-serialization.ts';
 import { upgradeStoredResponse } from '../../src/content/questions/legacy-responses.ts';
+import { isCompletedInterview } from '../../src/features/interview/interview.ts';
 import { upgradeInterviewState } from '../../src/features/interview/store/legacy-interviews.ts';
 import { upgradeMeetingTag } from '../../src/features/interview/store/legacy-meetings.ts';
 
@@ -41,27 +43,38 @@ it('converts the stages and end reasons of meetings', () => {
   expect(['half', 'missed', 'over'].map(upgradeMeetingTag)).toEqual(['halftime', 'no-show', 'over']);
 });
 
-it("converts an interview's deferred questions, model review and prediction", () => {
-  const state = upgradeInterviewState({
-    by: 'pair',
-    clock: { is: 'over', used: 5, since: 9, why: 'left' },
-    seen: 9,
+it('converts an interview once, and archives the fields that are no longer read', () => {
+  const unread = {
     deferred: [{ stage: 'api', open: { about: 'check', point: 'p' } }],
-    checks: [],
-    mentions: [],
     modelReview: { judgments: [{ point: 'p', message: 2 }] },
     faultRun: { question: { options: [{ text: 'Yes', why: 'It retries.' }] } },
+  };
+  const state = upgradeInterviewState({
+    problem: 'payments',
+    by: 'pair',
+    clock: { is: 'over', used: 5, since: 9, why: 'left' },
+    stage: 'data',
+    from: 1,
+    for: 2,
+    added: 0,
+    seen: 9,
+    ...unread,
   } as never);
-  expect(state).toEqual({
-    format: 'pair',
-    clock: { status: 'over', elapsedMs: 5, since: 9, endReason: 'left' },
-    lastSeenAt: 9,
-    deferred: [{ stage: 'api', openQuestion: { kind: 'check', point: 'p' } }],
-    checks: [],
-    submissions: [],
-    mentions: [],
-    modelReview: { judgments: [{ point: 'p', messageNumber: 2 }] },
-    faultRun: { question: { options: [{ text: 'Yes', explanation: 'It retries.' }] } },
+  expect(state).toMatchObject({
+    interviewer: { kind: 'pair' },
+    clock: { status: 'over', elapsedMs: 5, since: 9, endReason: 'left', lastSeenAt: 9, sectionEndMs: 3 },
+    topic: 'design',
+    archive: unread,
   });
   expect(upgradeInterviewState(state)).toEqual(state);
+});
+
+it.each([
+  [{ messageCount: 5 }, true],
+  [{ messageCount: 4 }, false],
+  [{ messageCount: 0, format: 'pair' }, true],
+])('counts a scored interview that was ended early as its version did: %j', (fields, isCompleted) => {
+  const clock = { status: 'over', elapsedMs: 15 * 60_000, since: 9, endReason: 'ended' };
+  const state = upgradeInterviewState({ problem: 'payments', stage: 'dive', clock, ...fields } as never);
+  expect(isCompletedInterview({ state, scorecard: {} })).toBe(isCompleted);
 });

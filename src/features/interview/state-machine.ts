@@ -21,7 +21,7 @@ import {
   type Readback,
   setAwaiting,
 } from './interview.ts';
-import type { MessageReading } from './reading/index.ts';
+import type { MessageReading } from './jobs.ts';
 import {
   askNextTopic,
   endInterview,
@@ -29,6 +29,8 @@ import {
   isBriefRevealed,
   moveOn,
   recordTicks,
+  resumeAfterUpgrade,
+  revealTrace,
 } from './transitions.ts';
 
 /** Whatever is slow is computed beforehand and carried by the move. */
@@ -98,8 +100,9 @@ export function applyInterviewMove(
 ): Transition {
   assertCanMove(before, move.type);
   // A double click, or a press that is repeated because the platform reported a failure, must not skip a question.
-  if (move.type === 'next' && move.position !== undefined && move.position !== getPosition(before))
-    return { interview: before, effects: [] };
+  const isStale =
+    move.type === 'next' && move.position !== undefined && move.position !== getPosition(before);
+  if (isStale && before.step.kind !== 'upgraded') return { interview: before, effects: [] };
   if (move.type === 'tick' || (move.type === 'assess' && !isAssessing(before, move.topic)))
     return { interview: applyTicks(before, problem, move), effects: [] };
   const interview = { ...before, clock: recordActivity(before.clock, now) };
@@ -155,8 +158,11 @@ function dispatchMove(
     case 'begin':
       if (clock.status !== 'waiting') throw new InvalidInputError('This interview has already started.');
       return { interview, effects: say(`**${SECTIONS.clarify.title}**`) };
-    case 'message':
-      return { interview: recordMessage(interview, move, now), effects: [] };
+    case 'message': {
+      const heard = recordMessage(interview, move, now);
+      if (heard.interviewer.kind !== 'assistant') return { interview: heard, effects: [] };
+      return heard.step.kind === 'upgraded' ? resumeAfterUpgrade(interview, problem) : revealTrace(heard);
+    }
     case 'interviewer-message':
       return { interview, effects: [] };
     case 'enter-design':
@@ -220,7 +226,9 @@ function recordMessage(
     { ...before, messageCount: messageCount + 1 },
     volunteered.map((name) => ({ name, outcome: 'right' })),
   );
-  if (isTeamInterview(interview)) return recordAnswer(interview, text);
+  // People and assistants give their own replies, so nothing is left pending.
+  if (isTeamInterview(interview) || interview.interviewer.kind === 'assistant')
+    return recordAnswer(interview, text);
   return {
     ...interview,
     pending: {

@@ -11,6 +11,7 @@ import {
   sanitizeTurnText,
 } from '../../../infra/llm/interviewer-model.ts';
 import { requestTranslation } from '../../design/index.ts';
+import { answerQuestions } from '../conversation/facts.ts';
 import { recordAnswer } from '../conversation/respond.ts';
 import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
 import { prependEffects, say, type Transition } from '../effects.ts';
@@ -44,9 +45,11 @@ export async function computeReply(
 ): Promise<Transition> {
   const { pending, ...state } = record.state;
   const { interviewer, step } = state;
-  if (step.kind === 'upgraded') return resumeAfterUpgrade(state, problem);
+  if (step.kind === 'upgraded') {
+    const facts = answerQuestions(state, problem, pending?.questions ?? []);
+    return prependEffects(facts.effects, resumeAfterUpgrade(facts.interview, problem));
+  }
   const heard = revealTrace(recordAnswer({ ...state, step: { kind: 'question' } }, pending?.text ?? ''));
-  if (interviewer.kind === 'assistant') return heard;
   const respond = (from: InterviewState) =>
     context.workers.run(respondJob, { state: from, problemId: problem.id, now: context.now() });
   if (interviewer.kind !== 'model' || step.kind === 'self-assessment') return respond(record.state);
