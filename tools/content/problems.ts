@@ -168,9 +168,12 @@ function findAgendaErrors(problem: Problem): string[] {
   const questions = listAgendaQuestions(problem);
   const pointIds = questions.flatMap(({ points }) => points.map(({ id }) => id));
   return [
-    ...pointIds.map((id, index) => pointIds.indexOf(id) < index && `two questions listen for the point ${id}`),
+    ...pointIds.map(
+      (id, index) => pointIds.indexOf(id) < index && `two questions listen for the point ${id}`,
+    ),
     ...questions.flatMap(({ id, points }) => [
-      points.some(({ weight }) => weight === 'misconception') && `the question ${id} listens for a misconception`,
+      points.some(({ weight }) => weight === 'misconception') &&
+        `the question ${id} listens for a misconception`,
       !points.some(({ level }) => level === 3) && `the question ${id} needs a level 3 point`,
       !points.some(({ hints }) => hints) && `the question ${id} needs a point with hints`,
     ]),
