@@ -311,6 +311,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
 
   await press(page, 'Resume');
   await press(page, 'Move on');
+  await press(page, 'None of these');
   for (const { question } of deepDives) {
     expect(await page.locator('article.bot').last().innerText()).toContain(question);
     await say(page, VAGUE_ANSWER);

@@ -4,7 +4,7 @@
  */
 
 import { joinWithOr, truncateAtWord } from '@quorum/util';
-import { uniqBy } from 'es-toolkit';
+import { sortBy, uniqBy } from 'es-toolkit';
 import {
   buildTextIfNotEmpty,
   buttons,
@@ -49,6 +49,7 @@ const MAX_OPTION_LENGTH = 72;
 const MAX_EARLIER_BUGS = 2;
 /** Further missed points are only named, so that the debrief fits on one screen. */
 const MAX_EXPLAINED_GAPS = 3;
+const MAX_NAMED_POINTS = 8;
 
 /** Returns a few words for a list of interviews. */
 export function describeOutcome(record: InterviewRecord): string {
@@ -146,9 +147,10 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
   );
   return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
-    const { verdict, isAssisted, isDisputed } = submission;
-    const subject =
+    const { verdict, isAssisted, isDisputed, origin } = submission;
+    const name =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
+    const subject = origin === 'translated' ? `${name}, as it was read back,` : name;
     const untested =
       verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
     const line = {
@@ -180,12 +182,15 @@ function describeAssessments(
   const review = assessor === 'model' ? getModelReview(interview) : undefined;
   if (topics.length === 0 && !review) return [];
   const missed = listGaps(interview, problem).flatMap((gap) => (gap.assessor === assessor ? gap.point : []));
-  const listTerms = (label: string, points: readonly RubricPoint[]) =>
-    points.length > 0 ? [`${label}: ${points.map(({ term }) => term).join(', ')}`] : [];
+  const listTerms = (label: string, points: readonly RubricPoint[]) => {
+    const terms = points.slice(0, MAX_NAMED_POINTS).map(({ term }) => term);
+    const rest = points.length > terms.length ? ` and ${points.length - terms.length} more` : '';
+    return terms.length > 0 ? [`${label}: ${terms.join(', ')}${rest}`] : [];
+  };
   const points = [
     ...listTerms(
       '✓ Made',
-      topics.flatMap(({ unaided }) => unaided),
+      sortBy(topics, [({ topic }) => topic.section !== 'dive']).flatMap(({ unaided }) => unaided),
     ),
     ...listTerms(
       '✓ Made with help',

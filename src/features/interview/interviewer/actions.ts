@@ -73,9 +73,9 @@ const nextQuestion = {
     }
     const { question } = getTopic(problem, interview.topic);
     if (interview.topic !== interview.deepDives[0]) return `Now ask: ${question}`;
-    // The central question is asked whatever the model goes on to say.
-    copy.effects = say(`Let’s go deeper on the central question: **${question}**`);
-    return `Your reply will follow this question of Quorum’s: “${question}” Continue from it, with the case of it that their design hasn’t settled yet.`;
+    // The central question follows the model's words, so it is asked whatever they are.
+    copy.effects = say(`*The central question here: ${question}*`);
+    return `Now ask the central question, or the case of it that their design hasn’t settled yet: ${question}`;
   },
 } satisfies InterviewerAction;
 

@@ -99,13 +99,12 @@ async function takeTurn(
   const { text, failure } = await model.takeTurn({ ...request, isFinished: () => needsTranslation });
   if (failure) return failure;
   const { interview, effects } = copy;
-  if (isInterviewOver(interview)) return { interview, effects: [...say(text), ...effects] };
-  if (needsTranslation)
-    return prependEffects(
-      [...effects, ...say(leadIn)],
-      await translate(model, { ...record, state: interview }, problem, context),
-    );
-  return { interview, effects: [...effects, ...say(text)] };
+  if (!needsTranslation || isInterviewOver(interview))
+    return { interview, effects: [...say(text), ...effects] };
+  return prependEffects(
+    [...effects, ...say(leadIn)],
+    await translate(model, { ...record, state: interview }, problem, context),
+  );
 }
 
 /** The translator gets a request of its own, because the interviewer has seen the strong answers and any verdict. */
