@@ -208,7 +208,7 @@ function describeAssessments(
       review.strengths.map(({ quote, comment }) => `- “${quote}”: ${comment}`),
     ),
     ...buildSection(
-      '*What to fix*',
+      '*What cost you*',
       review.errors.map(({ quote, correction }) => `- “${quote}”: ${correction}`),
     ),
     ...buildSection('*Points for this level*', points),

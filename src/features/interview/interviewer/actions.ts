@@ -132,11 +132,11 @@ const debriefInput = z.object({
     .min(1)
     .max(700)
     .describe(
-      'Three or four frank sentences to the candidate: whether this round would be a hire at this level and why, how well they drove it and took pushback, and what most separates them from the bar or the next level. Give no score.',
+      'Three or four frank sentences to the candidate: whether this round would be a hire at this level and why, how well they drove it and took pushback, and the one habit that would most improve their next interview, with the Amazon Leadership Principle under which an interviewer would note it, if one fits. Give no score.',
     ),
   strengths: z
     .array(z.object({ quote: quoteSchema, comment: z.string().trim().min(1).max(250) }))
-    .max(3)
+    .max(2)
     .default([])
     .describe('Their best moments, each with a sentence on why it worked.'),
   points: z
@@ -151,21 +151,23 @@ const debriefInput = z.object({
     .max(50)
     .default([])
     .describe(
-      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative correctly, and not just its name. It was prompted if they got there only after a hint or after you exposed their mistake. Leave out any that your questions gave them no reason to make.',
+      'The agenda’s points. One is made, with a quote, if the candidate said it or an equally good alternative correctly, and not just its name. It was prompted if they got there only after a hint or after you exposed their mistake. Stating a requirement as an assumption counts as asking. Leave out any that they made only in part, or that your questions gave them no reason to make. Nothing here may contradict the rest of your assessment.',
     ),
   errors: z
     .array(z.object({ quote: quoteSchema, correction: z.string().trim().min(1).max(350) }))
-    .max(6)
+    .max(4)
     .default([])
     .describe(
-      'Their false claims, design bugs and thin answers, the most serious first, including any that you let pass. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
+      'Their false claims, design bugs and thin answers, the most serious first, including any that you let pass. Leave out small slips that they fixed at once. A correction says what goes wrong and what is right, and whether they fixed it themselves.',
     ),
   nextStep: z
     .string()
     .trim()
     .min(1)
-    .max(400)
-    .describe('One concrete exercise for their largest gap. Never advise what they already did.'),
+    .max(500)
+    .describe(
+      'One concrete exercise for their largest gap at this level, with an example of what a strong candidate would say. Never advise what they already did.',
+    ),
 });
 
 export const writeDebrief = {
