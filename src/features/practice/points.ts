@@ -43,7 +43,7 @@ export const DAILY_CAP_REASON = 'you had reached the daily cap';
 export const POINT_RULES: readonly string[] = [
   `A right answer earns ${POINTS_PER_LEVEL.firstAnswer} points per difficulty level, or ${POINTS_PER_LEVEL.dueReview} in a due review. A hint or a partial answer halves that.`,
   `Per level, a puzzle earns up to ${POINTS_PER_LEVEL.puzzle}, a coding stage up to ${POINTS_PER_LEVEL.exerciseStage}, a solved design problem ${POINTS_PER_LEVEL.design} and its follow-up ${POINTS_PER_LEVEL.followUp}.`,
-  `A design interview of at least ${INTERVIEW_POINTS.minMinutes} active minutes earns the candidate and each interviewer ${INTERVIEW_POINTS.perMinute} a minute, up to ${INTERVIEW_POINTS.perMinute * INTERVIEW_POINTS.maxMinutes}, whatever the score. A team’s points come with its votes.`,
+  `A design interview of at least ${INTERVIEW_POINTS.minMinutes} active minutes earns the candidate and each interviewer ${INTERVIEW_POINTS.perMinute} a minute, up to ${INTERVIEW_POINTS.perMinute * INTERVIEW_POINTS.maxMinutes}, however it went. A team’s points come with its votes.`,
   `You can earn ${DAILY_CAPS.total} points a day (UTC), with at most ${DAILY_CAPS.quiz} from quizzes and reviews.`,
   'Repeats, tutorials, seen or copied answers and an assistant’s work earn nothing in your group. Practice keeps your streak even without points.',
 ];

@@ -70,7 +70,7 @@ describe('the board', () => {
     expect(await pressInPrivate(ana, 'leaderboard:rules')).toMatchInlineSnapshot(`
       "- A right answer earns 10 points per difficulty level, or 5 in a due review. A hint or a partial answer halves that.
       - Per level, a puzzle earns up to 15, a coding stage up to 30, a solved design problem 40 and its follow-up 20.
-      - A design interview of at least 10 active minutes earns the candidate and each interviewer 5 a minute, up to 225, whatever the score. A team’s points come with its votes.
+      - A design interview of at least 10 active minutes earns the candidate and each interviewer 5 a minute, up to 225, however it went. A team’s points come with its votes.
       - You can earn 750 points a day (UTC), with at most 200 from quizzes and reviews.
       - Repeats, tutorials, seen or copied answers and an assistant’s work earn nothing in your group. Practice keeps your streak even without points."
     `);
