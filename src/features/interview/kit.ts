@@ -57,7 +57,8 @@ export async function buildInterviewerKit(
         `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listFactAnswers(problem, [...keyFacts]))}`,
       topic === 'estimate' &&
         `**The math:**\n${formatList(listEstimates(problem).map(({ calculation }) => calculation))}`,
-      answer && `**A strong answer:** ${answer}`,
+      // These points each bundle several questions or figures.
+      answer ? `**A strong answer:** ${answer}` : 'In this section, any part of a point earns its tick.',
       hint && `**If they’re stuck:** ${hint}`,
     ].flatMap((note) => note || []),
     facts: problem.factSheet.facts.map(
