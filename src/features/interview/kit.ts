@@ -41,7 +41,7 @@ export async function buildInterviewerKit(
     title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title} (${ids.indexOf(topic) + 1} of ${ids.length})`,
     script: [
       held &&
-        `**First ask the judge’s question in the thread.** Its answer is: ${breakLinks(held.verdict.headline)}`,
+        `**First let them answer the judge’s question in the thread, and then press Show result.** The answer is: ${breakLinks(held.verdict.headline)}`,
       `**Ask:** ${question}`,
       pushback && `**Then push back:** ${pushback}`,
     ].flatMap((line) => line || []),
