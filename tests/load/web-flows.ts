@@ -1,9 +1,17 @@
 /** The flows of browsers and assistants. Nothing replays their requests, whose connections are dropped. */
+
 import { readPuzzle } from '../../src/content/puzzles.ts';
+import type { InterviewState } from '../../src/features/interview/interview.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../support/own-problems.ts';
 import type { TestDeployment } from './deployment.ts';
 import type { ExportedTables, UserFlow } from './episode.ts';
-import { expectSubmission, hasSubmission, submitInBrowser, writeRightDesign } from './judge-flows.ts';
+import {
+  expectSubmission,
+  hasSubmission,
+  submitInBrowser,
+  writeRightDesign,
+  writeWrongDesign,
+} from './judge-flows.ts';
 import { signIn } from './web-client.ts';
 
 const countCredits =
@@ -69,7 +77,7 @@ export function createBrowserFlow(deployment: TestDeployment): UserFlow {
   };
 }
 
-/** Has an assistant submit a design, and then end an interview whose design has yet to be judged. */
+/** Has an assistant submit a design, and then end an interview whose verdict has yet to be shown. */
 export function createAssistantFlow(deployment: TestDeployment): UserFlow {
   return async function assistant(episode, rng) {
     const [user] = episode.people;
@@ -89,25 +97,35 @@ export function createAssistantFlow(deployment: TestDeployment): UserFlow {
     await conduct('start', { problem: 'payments' }, findInterview);
     const interviewId = Number(await findInterview());
     const loadRoom = () => client.call('mock/room', { interviewId });
+    const answer = prepareTool('interviewer', {
+      action: 'record_message',
+      message: 'I would keep it simple.',
+    });
+    const moveOn = prepareTool('interviewer', { action: 'next_question' });
     for (
       let room = await loadRoom();
-      room.stageIndex < room.stages.indexOf('High-level design');
+      room.stageIndex < room.stages.indexOf('Design');
       room = await loadRoom()
     )
-      await conduct('move_on', {}, async () => (await loadRoom()).stageIndex > room.stageIndex);
-    const text = writeRightDesign(rng);
+      await client.actAndDisconnect(
+        'the next question',
+        async (signal) => (await answer(signal)) && moveOn(signal),
+        async () => (await loadRoom()).stageIndex > room.stageIndex,
+      );
+    const text = writeWrongDesign(rng);
     await client.actAndDisconnect(
       'a held verdict',
       client.prepareCall('mock/submit-design', { interviewId, text }),
       async () => (await loadRoom()).isVerdictHeld,
     );
-    await conduct('end', { debrief: 'Well done.' }, async () => !(await loadRoom()).isVerdictHeld);
+    const debrief = { summary: 'The design has a bug.', points: [], errors: [], nextStep: 'Repair it.' };
+    await conduct('end', debrief, async () => !(await loadRoom()).isVerdictHeld);
     expectSubmission(episode, user, 'designs of the interview', text);
     episode.expectStored(
       user,
       'designs that the interview counted',
       ({ interviews = [] }) =>
-        interviews.flatMap(({ state }) => (state as { submissions: unknown[] }).submissions).length,
+        interviews.flatMap(({ state }) => (state as InterviewState).design.submissions).length,
     );
   };
 }

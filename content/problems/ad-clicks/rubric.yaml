@@ -1,79 +1,55 @@
 points:
   - id: ask-accuracy
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: accuracy requirement
     text: Asks about the accuracy requirement for billing and for the dashboard.
     facts: [accuracy, consistency]
-    followUp:
-      - Who uses these numbers, and what would you ask about that?
-      - What would you like to know about the cost of a wrong number?
     hints:
       - The numbers have two uses.
       - One of them involves money.
     advice: Ask how exact each use must be, because billing and dashboards need different guarantees.
 
   - id: ask-volume
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: click rate
     text: Asks about the click rate and how soon clicks must be visible.
     facts: [traffic, freshness, latency]
-    followUp:
-      - What would you ask about load and timing?
-      - Which numbers do you need before you design this?
     hints:
       - The evening is busier than the morning.
       - '"During the day" could mean seconds or hours.'
     advice: Ask for the peak rate and the freshness, because they decide between batch and streaming.
 
   - id: ask-invalid-clicks
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: duplicate clicks
     text: Asks about fraudulent and duplicate clicks.
     facts: [fraud, duplicates]
-    followUp:
-      - Is there anything to ask about which clicks count?
-      - What would you like to know about the quality of the input?
     hints:
       - Some people profit from clicks.
       - Networks and impatient users repeat things.
     advice: Ask which clicks are billable, because exclusions shape the whole pipeline.
 
   - id: ask-late-clicks
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: late events
     text: Asks whether clicks can arrive as late events.
     facts: [late-clicks]
-    followUp:
-      - What would you ask about when clicks reach us?
-      - Someone taps an ad in the subway. What would you want to know?
     hints:
       - Each click has two times.
       - They can be hours apart.
     advice: Ask how late events can be, because that decides when a total is final.
 
   - id: shard-count
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: shard count
     text: The peak of 50,000 clicks per second needs a shard count of at least 50, unless clicks are batched.
-    examples:
-      - 50K a second at 1,000 per shard is 50 shards.
-      - The record limit binds, since it's only 10 MB/s.
-      - I'd provision 60 to 80 partitions for the peak.
-      - Fifty Kinesis shards, or fewer with KPL aggregation.
-      - "Stream width: 50 plus headroom."
-      - Size for the evening, so five times the ten shards we'd need on average.
     estimates:
       - name: shards at the peak
         question: With one record per click and no headroom, how many stream shards does the peak need?
@@ -82,28 +58,17 @@ points:
         keywords: [shards, shard, partitions]
         calculation: 50,000 clicks per second ÷ 1,000 records per shard = 50 shards.
     learn: [lesson estimation, question kinesis-shard-count, run kinesis/shard-limits]
-    followUp:
-      - How much ingestion capacity do you need?
-      - How would you size the component that receives the clicks?
     hints:
       - There is a limit on records as well as bytes.
       - Use the peak, not the average.
     advice: Size ingestion for the peak record rate, because small events hit that limit first.
 
   - id: daily-volume
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: raw click storage
     text: Raw click storage is about 170 GB for nearly a billion clicks per day, so all of them can be kept.
-    examples:
-      - 10K times 86,400 is 864 million clicks a day.
-      - About a billion events at 200 bytes is 200 GB daily.
-      - Roughly 63 TB a year, which is cheap in S3.
-      - We can afford to keep every click.
-      - "Raw log: ~170 GB/day."
-      - Under 200 gigs per day before compression.
     estimates:
       - name: clicks per day
         question: How many clicks arrive on an average day?
@@ -117,32 +82,18 @@ points:
         unit: bytes
         keywords: [storage, raw, data, store]
         calculation: 864 million clicks × 200 bytes ≈ 170 GB per day.
-    followUp:
-      - Can you afford to keep every click?
-      - How much data piles up?
     hints:
       - Start with the clicks in a day.
       - Multiply by the size of one event.
     advice: Estimate the raw volume, because keeping every click makes audits and recounts possible.
 
   - id: click-redirect
-    formerId: design.4
     stage: api
     weight: must
     term: click redirect
-    text: The ad links to our endpoint with a unique impression id, and the click redirect follows once we have recorded the click.
-    examples:
-      - GET /click?impression=abc logs it and returns a 302.
-      - The ad points at our tracker, which forwards to the advertiser.
-      - Server-side redirect, so we never miss a click.
-      - Each rendered ad gets its own id in the link.
-      - The click URL carries a token minted when the ad was served.
-      - Record, then send a Location header with the landing page.
+    text: The ad links to our endpoint, and the click redirect follows once we have recorded the click.
     alternatives:
       - An app opens the landing page directly and reports the click and its impression id from a durable retry queue.
-    followUp:
-      - How do you learn that someone clicked?
-      - What does the link in an ad look like?
     hints:
       - The link doesn't have to go straight to the advertiser.
       - Give each displayed ad an identity.
@@ -165,18 +116,8 @@ points:
     level: 4
     term: signed click token
     text: A signed click token means that nobody can forge clicks or change the destination.
-    examples:
-      - HMAC the impression id together with the ad id.
-      - Verify the signature before counting.
-      - Without signing, anyone could invent ids.
-      - The token has an expiration and can't be tampered with.
-      - Sign the landing URL so that we aren't an open redirect.
-      - The ad server issues a JWT that the click service validates.
     alternatives:
       - The click service looks up each id in a store of the impressions that were actually served.
-    followUp:
-      - What stops someone from calling your endpoint with made-up values?
-      - How do you know that a click came from an ad that you showed?
     hints:
       - Deduplication only catches ids that repeat.
       - Your own server created the link.
@@ -194,21 +135,10 @@ points:
       explanation: A signature proves that you issued the URL, not that this is its first use. Replays need deduplication.
 
   - id: minute-rollups
-    formerId: design.3
     stage: data
     weight: must
     term: rollups
     text: Counts are stored per ad and minute, with coarser rollups, so that a query adds up only a few rows.
-    examples:
-      - The table is ad_id, minute, click_count.
-      - Pre-aggregate into an OLAP store like Druid or ClickHouse.
-      - Partition key is the ad, and the sort key is the time bucket.
-      - Roll minutes up into hours and days.
-      - Dashboards read summaries and never the raw events.
-      - One row for each ad per window.
-    followUp:
-      - An advertiser opens a chart of the last seven days. What do you read?
-      - How do you store the numbers that advertisers see?
     hints:
       - You don't want to read millions of clicks.
       - Do the addition ahead of time.
@@ -226,22 +156,11 @@ points:
       explanation: "Use the coarsest rows that fit inside the range: 2 days, 2 hours and 30 minutes."
 
   - id: fraud-adjustments
-    formerId: dive.4
     stage: data
     weight: should
     term: billing adjustments
     text: Fraudulent clicks are removed later through new billing adjustments, never by editing the original records.
-    examples:
-      - Append a negative correction for bot clicks.
-      - The raw log is immutable, and fraud verdicts go in a separate table.
-      - Billing subtracts the invalid clicks that were flagged later.
-      - Issue a credit on the next invoice.
-      - Treat it like a ledger with compensating entries.
-      - The batch job joins against the fraud list and excludes those ids.
     learn: [lesson event-sourcing]
-    followUp:
-      - In the evening you learn that a thousand of this morning's clicks came from a bot. What do you do?
-      - How do you change a number that an advertiser has already seen?
     hints:
       - Someone may ask why it changed.
       - Think about how an accountant fixes a mistake.
@@ -259,22 +178,11 @@ points:
       explanation: An append-only ledger can't overwrite a repeat, so allow at most one credit per click.
 
   - id: durable-stream
-    formerId: design.1
     stage: design
     weight: must
     term: durable stream
     text: Each click is appended to a durable stream and answered at once, and counting happens afterward.
-    examples:
-      - The click service writes to Kafka and responds right away.
-      - Put events on Kinesis and aggregate asynchronously.
-      - Log first, count later.
-      - A replicated log buffers the spikes and decouples the consumers.
-      - Produce with acks=all before we answer.
-      - Ingestion only appends, with no database on the hot path.
     learn: [lesson kinesis, question ingest-ordered-events]
-    followUp:
-      - Someone clicks. What happens before they see the advertiser's page?
-      - What work do you do while the user waits?
     hints:
       - The user shouldn't wait for the counting.
       - But the click must not be lost.
@@ -292,23 +200,13 @@ points:
       explanation: The buffer holds 1,000 × 0.2 = 200 clicks. A click is durable only once the stream confirms the append.
 
   - id: two-paths
-    formerId: design.2
     stage: design
     weight: must
     term: batch billing
-    text: A streaming path feeds the dashboard, and batch billing computes the bill from the raw clicks in S3.
-    examples:
-      - Flink for real-time counts, and Spark over the raw data for billing.
-      - Lambda architecture with a speed layer and a batch layer.
-      - Archive every event to S3 and recompute nightly.
-      - One consumer aggregates by minute while another writes to the data lake.
-      - The invoice comes from the raw log, not the live counters.
-      - A fast approximate path and a slow exact path.
+    text: Batch billing computes the bill from the stored raw clicks, instead of trusting the live counts.
     alternatives:
       - One exactly-once streaming pipeline serves both, and it replays the retained raw log to produce the final numbers.
-    followUp:
-      - The dashboard needs numbers now, and the bill needs them right. How do you serve both?
-      - Where do the dashboard and the invoice get their numbers?
+      - The bill uses exact totals that are committed together with the click IDs, and the raw clicks are kept for audits.
     hints:
       - They don't have to use the same number.
       - One path can take its time and keep everything.
@@ -331,16 +229,6 @@ points:
     learn: [lesson stream-processing]
     term: stream processor
     text: A stream processor sums clicks in memory and writes one total per ad and window.
-    examples:
-      - Flink with one-minute tumbling windows keyed by ad.
-      - Consumers accumulate counts and flush every ten seconds.
-      - Spark Streaming micro-batches reduce the database writes.
-      - Aggregate before writing instead of updating per click.
-      - Kafka Streams does a windowed count.
-      - The database sees one upsert per ad per flush.
-    followUp:
-      - What turns individual clicks into numbers?
-      - How many writes does your database get, and why?
     hints:
       - The database doesn't need to see each click.
       - Add them up somewhere cheaper first.
@@ -358,25 +246,14 @@ points:
       explanation: "Each active ad causes one write per window: 20,000 ÷ 10."
 
   - id: deduplicate
-    formerId: dive.1
     stage: dive
     weight: must
     term: click deduplication
-    text: Click deduplication uses the id, and totals are written idempotently, so retries and replays never count twice.
-    examples:
-      - Drop any event whose impression id we've already seen.
-      - Delivery is at least once, so dedupe on the click id.
-      - Keep recent ids in Flink state with a TTL.
-      - Upsert the window's total so that a replay overwrites it.
-      - Billing counts distinct ids.
-      - Use an idempotency key per click.
+    text: Click deduplication uses an ID that is created when the ad is shown, so every retry carries the same one.
     learn: [question exactly-once-consumer, run sqs/duplicate]
-    followUp:
-      - A phone sends a click, gets no response and sends it again. What does the advertiser pay?
-      - What happens when the same event is processed twice?
     hints:
-      - The stream can repeat records too.
-      - How can you tell that it is the same click?
+      - Two copies of a click need something in common.
+      - Think about who creates the ID, and when.
     advice: Deduplicate by id and overwrite totals, because every hop delivers at least once.
     check:
       question: An aggregator writes a minute's count of 40 and crashes before it saves its offset. After restarting, it computes the same 40 again. Which write keeps the total right?
@@ -391,22 +268,11 @@ points:
       explanation: Writing an absolute value under a deterministic key is idempotent.
 
   - id: event-time
-    formerId: dive.2
     stage: dive
     weight: must
     term: event time
-    text: Clicks are counted by event time, windows stay open for a grace period, and billing waits for late arrivals.
-    examples:
-      - Use watermarks to handle out-of-order events.
-      - Bucket by when the click happened, not when we got it.
-      - Allow five minutes of lateness and update the old window.
-      - Very late clicks get picked up by the batch job.
-      - Close the billing month 48 hours after it ends.
-      - Event time rather than processing time.
+    text: Clicks are counted by event time, so a late one revises the period in which it happened.
     learn: [lesson stream-processing, question late-events-by-the-hour]
-    followUp:
-      - A click from 12:01 arrives at 12:05. Which number changes?
-      - When is the count for a minute final?
     hints:
       - The click has its own time.
       - You have to decide how long to wait.
@@ -424,24 +290,13 @@ points:
       explanation: Early results keep the dashboard fresh, and later revisions put each click in the right minute.
 
   - id: hot-ad
-    formerId: dive.3
     stage: dive
     weight: must
     term: hot shard
-    text: A viral ad would create a hot shard, so its key is split and the partial counts are added up.
-    examples:
-      - Salt the ad id with a random suffix and merge later.
-      - "Two-stage aggregation: local counts, then a global sum."
-      - Partition by impression id so that one ad spreads out.
-      - Break a celebrity ad into ten sub-keys.
-      - A Super Bowl ad would overload one partition, so fan it out.
-      - Append 0 to N to hot keys and strip it when summing.
+    text: To avoid a hot shard, the ad's clicks are spread over several keys, and the partial counts are added up.
     alternatives:
       - Partition the stream by impression id, and combine partial counts by ad in a second step.
     learn: [run kinesis/hot-shard, question kinesis-hot-key]
-    followUp:
-      - Suddenly everyone clicks the same ad. What happens?
-      - How does your design cope with very uneven traffic?
     hints:
       - Follow that one ad's clicks through the system.
       - Counts can be added up in parts.
@@ -459,22 +314,11 @@ points:
       explanation: The suffix must vary between clicks but stay the same for every copy of one click.
 
   - id: replay
-    formerId: failure.1
     stage: failure
     weight: must
     term: checkpoint
-    text: If counting stops, the stream retains the clicks, the job resumes from its checkpoint, and the dashboard shows how stale it is.
-    examples:
-      - Kafka keeps seven days, so we replay from the last offset.
-      - Flink restores its state from the checkpoint.
-      - Nothing is lost, and the numbers are only delayed.
-      - Show an "as of" time while we catch up.
-      - Events pile up in Kinesis until the consumers are back.
-      - Restart the aggregator and let it work through the backlog.
+    text: Clicks are still recorded while counting is down, and the job resumes from its checkpoint without losing any.
     learn: [lesson stream-processing, run kinesis/iterator-age, run event-sourcing/projection-crash]
-    followUp:
-      - Your counting is down for two hours. What is lost, and what do advertisers see?
-      - How do you recover when the aggregation crashes?
     hints:
       - The clicks were already recorded.
       - How long are they kept, and where do you resume?
@@ -492,21 +336,10 @@ points:
       explanation: The backlog of 72 million drains at the spare rate of 5,000 per second.
 
   - id: reconciliation
-    formerId: failure.2
     stage: failure
     weight: must
     term: reconciliation
     text: A daily reconciliation compares the streaming counts with the raw clicks, so we find a discrepancy before the customer does.
-    examples:
-      - Reconcile the real-time totals against the batch results every night.
-      - Alert if the two differ by more than half a percent.
-      - Recount from S3 and diff it with the OLAP table.
-      - An audit job checks that events in equal events counted.
-      - Batch numbers correct the dashboard, and big gaps get investigated.
-      - Cross-check both pipelines per advertiser.
-    followUp:
-      - The dashboard says 10,412 and the bill says 10,388. Who notices first?
-      - How do you know that your counts are right?
     hints:
       - You have two ways to get the same number.
       - Decide how large a difference is acceptable.
@@ -524,23 +357,12 @@ points:
       explanation: Both sides agree about a click that neither saw. Loss before the log needs another source, such as load balancer request counts.
 
   - id: monitoring
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: consumer lag
-    text: Alarms cover consumer lag, rejected events and sudden changes in click volume.
-    examples:
-      - Page on iterator age.
-      - Unparseable events go to a DLQ that we alarm on.
-      - Watch how far behind the aggregator is.
-      - Alert on a drop in clicks by app version.
-      - Track the rate of schema validation failures.
-      - Monitor end-to-end freshness and the ingest rate.
+    text: Alarms catch a pipeline that is quietly falling behind or dropping clicks, with signals such as consumer lag and click volume.
     learn: [question kinesis-poison-record]
-    followUp:
-      - A new app version sends clicks in a format that you can't read. How do you find out?
-      - What do you watch in production?
     hints:
       - Nothing crashes.
       - Count what you discard.
@@ -562,18 +384,8 @@ points:
     weight: should
     level: 5
     term: parallel run
-    text: In a parallel run, a new version of the counting logic works beside the old one and writes to its own table until the results are verified.
-    examples:
-      - Shadow the new job and compare outputs before cutting over.
-      - Backfill into a separate table, then switch the readers.
-      - Blue-green the pipeline with a second consumer group.
-      - Record which code version produced each invoice.
-      - Never reprocess into the live counts.
-      - Dual-run for a billing cycle and migrate advertisers gradually.
+    text: In a parallel run, the new counting logic writes to its own table until its results are verified.
     learn: [run event-sourcing/replay]
-    followUp:
-      - How do you change the counting rules without risking the bills?
-      - How would you roll out a rewrite of the aggregation?
     hints:
       - The input can be read more than once.
       - Keep the old results until you trust the new ones.
@@ -596,16 +408,6 @@ points:
     level: 5
     term: multi-Region ingestion
     text: With multi-Region ingestion, each Region records its own clicks, and billing merges the logs and deduplicates across them.
-    examples:
-      - Ingest active-active, with a local stream in each Region.
-      - A retry can land in another Region, so dedupe globally in batch.
-      - Replicate the raw logs to one place for billing.
-      - Sum the regional counts for the dashboard.
-      - No cross-Region call on the click path.
-      - Don't close the month until every Region's log is complete.
-    followUp:
-      - How would you keep accepting clicks if a whole Region failed?
-      - What changes when you run on several continents?
     hints:
       - The click path can't wait for another continent.
       - A retry may not go to the same place.
@@ -623,21 +425,10 @@ points:
       explanation: Distinct counts can't be added when the sets overlap. The union of the ids gives 1,000, not 1,100.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: dual pipelines
     text: Running dual pipelines adds complexity, in exchange for one fast answer and one exact answer.
-    examples:
-      - The trade-off is maintaining the same logic twice.
-      - We get speed and accuracy, but we pay in operational complexity.
-      - Dashboards are approximate so that they can be fresh.
-      - Kappa would be simpler, but I want an independent check on money.
-      - The two paths can disagree, and we have to explain that.
-      - I gave up simplicity to get both freshness and a correct bill.
-    followUp:
-      - What does your design cost you?
-      - What did you trade away, and why was it worth it?
     hints:
       - Count the places that contain counting logic.
       - Consider what happens when a rule changes.
@@ -655,22 +446,11 @@ points:
       explanation: Each rule has to be implemented twice and kept in agreement.
 
   - id: weak-spot
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: deduplication state
     text: At ten times the load, the weak spots are hot ads and the size of the deduplication state.
-    examples:
-      - The dedup store is what breaks first.
-      - Skew from hot ads is my biggest worry.
-      - Remembering billions of ids makes checkpoints slow.
-      - The bottleneck at 10x would be the processor's state.
-      - Late data and fraud corrections are the weakest part.
-      - I'd shorten the live dedup window as we grow.
-    followUp:
-      - What breaks first with ten times the clicks?
-      - Which part of the design worries you most?
     hints:
       - Clicks aren't spread evenly.
       - What do you have to remember for each click?
@@ -692,13 +472,6 @@ points:
     weight: misconception
     term: database counters
     text: Incrementing database counters for each click scales, as long as you add shards.
-    examples:
-      - Just UPDATE ads SET clicks = clicks + 1.
-      - Shard by ad id, and the database handles any rate.
-      - An atomic increment per click in DynamoDB is enough.
-      - Write each click straight to the counter row.
-      - If it's slow, use a bigger database.
-      - Row increments are cheap, so we don't need a stream.
     learn: [question hot-row-ceiling]
     advice: Aggregate before writing, because a popular ad's row can take only so many updates.
     check:
@@ -718,13 +491,6 @@ points:
     weight: misconception
     term: exactly-once processing
     text: Turning on exactly-once processing in Kafka or Flink removes all duplicate clicks.
-    examples:
-      - Kafka has exactly-once, so duplicates aren't a concern.
-      - Flink checkpoints guarantee that each click is counted once.
-      - The idempotent producer takes care of double clicks.
-      - We don't need click ids with EOS enabled.
-      - The framework handles deduplication for us.
-      - Transactions in the stream make it exactly-once end to end.
     learn: [question exactly-once-claim]
     advice: Deduplicate by a business id, because a framework can't tell that two records describe the same click.
     check:
@@ -745,13 +511,6 @@ points:
     learn: [lesson probabilistic-data-structures]
     term: probabilistic structures
     text: Probabilistic structures such as Bloom filters and sketches are accurate enough for billing.
-    examples:
-      - Use a Bloom filter to dedupe the billable clicks.
-      - HyperLogLog gives us the unique clicks for the invoice.
-      - A count-min sketch is close enough to charge from.
-      - The errors average out, so the bill is fine.
-      - Sample 10% of the clicks and multiply.
-      - At this scale nobody counts exactly, even for money.
     advice: Count exact ids for the bill, because each advertiser is owed its own correct number.
     check:
       question: Billing drops any click whose id is already in a Bloom filter with a 1% false-positive rate. What is the effect?
@@ -765,16 +524,86 @@ points:
           why: That is true only if positives are confirmed in an exact store.
       explanation: A false positive makes a new click look like a duplicate.
 
-twists:
-  - Advertisers can now set a daily budget and must never be charged a click beyond it. What changes?
-  - A country requires its residents' click data to stay within its borders. How do you comply?
-  - An advertiser says that last month's bill is wrong. What can you show them?
+  - id: reporting-api
+    stage: api
+    weight: should
+    term: reporting call
+    text: A reporting call returns an ad's click counts for a time range and granularity.
+    advice: Cover the advertiser's side of the API too, because its queries decide what you store.
 
-principles:
-  - name: Earn Trust
-    question: Tell me about a time you gave a customer a number that turned out to be wrong.
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you insisted on fixing the last 1% of a problem.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time you argued for giving up revenue because it was the right thing to do.
+  - id: crash-safe-count
+    stage: dive
+    weight: should
+    term: replayed batch
+    text: A replayed batch changes nothing, because totals are recomputed, overwritten or committed together with the IDs.
+    advice: Walk through a crash between remembering a click and counting it.
 
+  - id: one-key-limit
+    stage: dive
+    weight: should
+    term: one partition
+    text: With the ad as the key, one partition or row takes all of its clicks, however many shards there are.
+    advice: Work out the rate on the busiest key, because more shards don't divide it.
+
+  - id: copies-meet
+    stage: dive
+    weight: should
+    level: 4
+    term: copies of a click
+    text: Copies of a click still meet in one place, for example because they are routed by impression ID rather than at random.
+    advice: When you split a key, check that deduplication still sees both copies.
+
+  - id: billing-cutoff
+    stage: dive
+    weight: should
+    term: cutoff
+    text: A bill becomes final only after a cutoff that allows for late clicks.
+    advice: Say when a number stops changing, and what happens to clicks after that.
+
+  - id: clock-bounds
+    stage: dive
+    weight: should
+    level: 4
+    term: phone's clock
+    text: The phone's clock is checked against times that we trust, such as when the ad was served and the click was received.
+    advice: Bound a client's timestamp before you let it decide a bill.
+
+  - id: stale-dashboard
+    stage: failure
+    weight: should
+    term: stale dashboard
+    text: Advertisers see a stale dashboard that says how old it is, rather than zeros or errors.
+    advice: Show the age of the numbers, or a delay will look like a campaign that has stopped.
+
+agenda:
+  api:
+    points: [click-redirect, reporting-api, signed-token]
+    pushback: I copy an ad's link, and write a script that calls it with other ad IDs and my own landing page. What happens?
+    answer: The ad links to `GET /click?token=...`, which records the click and returns a 302 to the landing page. The ad server creates the token each time it shows an ad, with the impression, ad, price and destination. It's signed with an HMAC, so I reject any link that has been edited. Advertisers call `GET /ads/{adId}/clicks` with a time range and a step, and get a series of counts, after I check that they own the ad.
+  design:
+    points: [durable-stream, stream-aggregation, minute-rollups]
+    pushback: Your top ad gets 500 million clicks a month, and its owner opens a chart of the last week. How many rows does that read?
+    answer: The click service appends each click to a replicated stream and redirects as soon as that's confirmed. Recording is urgent, while counting can take a minute. A stream processor sums clicks in memory, and writes totals every ten seconds, keyed by ad and minute, so the database never sees 50,000 writes per second. I roll those up by hour and day, so a week's chart reads 168 rows, however popular the ad is. Billing reads the same stream.
+  deepDives:
+    exactly-once:
+      points: [deduplicate, crash-safe-count, two-paths, fraud-adjustments]
+      pushback: A phone resends a click a day later, and your counting crashes halfway through that batch. After the invoice goes out, the click turns out to be a bot's. What is the advertiser charged?
+      answer: I deduplicate by the impression ID in the link, because a framework's exactly-once mode sees a phone's retry as a new record. The dashboard can be rough, but the bill comes from a batch job over the archived raw clicks, which keeps one per impression. After a crash, I rerun it, and it publishes each day's result only once. So that click is charged once, and the fraud verdict then adds a credit to an append-only ledger.
+    viral-ad:
+      points: [one-key-limit, hot-ad, copies-meet]
+      pushback: Nobody warned you which ad it would be, and many of its clicks arrive twice. Do the two copies still count as one?
+      answer: If I partitioned by ad, one partition and its worker would take all 5,000 and delay their other ads too. So I partition by impression ID, which spreads clicks evenly, with no hot ad to detect. Both copies of a click reach the same worker, which a random suffix wouldn't guarantee. Each worker drops duplicates and sends a partial count every ten seconds, and a second stage adds up about 60 of those for the ad.
+    late-clicks:
+      points: [event-time, billing-cutoff, clock-bounds]
+      pushback: Phones can report up to 48 hours late, and some have the wrong time. On February 2, one reports a click from January 31. Do you believe it, and which bill is it on?
+      answer: I count a click when it happened, publish early and revise. The stream processor keeps a minute open until its watermark is five minutes past it, and the daily recount adds anything later. A month closes only after the 48-hour cutoff, so a click that makes the cutoff goes on January's bill. I believe the phone's time only if it falls between the token's signed issue time and our receipt time, and otherwise use the nearer of the two.
+  failure:
+    question: Whatever counts your clicks goes down for an hour at the evening peak. What do users and advertisers see, and how do you recover?
+    points: [replay, stale-dashboard, multi-region]
+    pushback: Now suppose that you run in two Regions. One records a click and goes down before replying, so the phone retries in the other. What ends up on the bill?
+    answer: Users notice nothing, because a redirect needs only the stream, which keeps seven days. Advertisers see old numbers, labeled with their time. The job resumes from its checkpoint, and needs spare capacity to clear the backlog while new clicks arrive. With two Regions, each logs its own clicks, so both have this one. Billing waits for both logs and counts distinct impression IDs across them, since adding the two totals would charge twice.
+  operations:
+    question: What do you monitor, and how would you find out that the counts are wrong before an advertiser does?
+    points: [reconciliation, monitoring, reprocessing]
+    pushback: You find a bug that has been undercounting by 2% for three days. How do you ship the fix, and know that the new numbers are right?
+    answer: I alarm on consumer lag, rejected events and drops in volume per app version. A wrong count raises no error, so a daily reconciliation compares each advertiser's streaming totals with a recount of the raw clicks. Two pipelines can drift apart, so they share their counting code. The fix runs as a second consumer group, which replays those days into its own table. I compare it with the old table and the recount, and only then switch the readers.

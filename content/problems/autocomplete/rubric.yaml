@@ -1,79 +1,55 @@
 points:
   - id: ask-speed-and-load
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: latency target
     text: Asks about the latency target and the request volume.
     facts: [latency, traffic]
-    followUp:
-      - What would you like to know about performance?
-      - Which numbers do you need before you start?
     hints:
       - People type about five letters per second.
       - An answer for the previous letter is useless.
     advice: Ask for the latency target and the load, because they rule out computing suggestions on demand.
 
   - id: ask-ranking
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: suggestion ranking
     text: Asks about suggestion ranking and whether it is personalized.
     facts: [ranking, personalization]
-    followUp:
-      - Thousands of searches start with "ip". What would you ask about that?
-      - What do you need to know to choose among the matches?
     hints:
       - Something has to be counted.
       - The answer may or may not depend on who is typing.
     advice: Ask how results are ranked, because a shared ranking can be precomputed and cached.
 
   - id: ask-freshness
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: freshness requirement
     text: Asks about the freshness requirement for suggestions.
     facts: [freshness]
-    followUp:
-      - A product launches this morning. What would you ask about that?
-      - What would you like to know about how suggestions change?
     hints:
       - This decides whether a nightly job is enough.
       - Ordinary terms and breaking news may differ.
     advice: Ask about freshness, because it decides between batch and stream processing.
 
   - id: ask-quality
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: blocked terms
     text: Asks about typos and blocked terms.
     facts: [typos, blocked-terms]
-    followUp:
-      - Is every frequent search a good suggestion?
-      - What would you ask about the things that people actually type?
     hints:
       - People make mistakes, and some search for terrible things.
       - Someone will take a screenshot.
     advice: Ask about typos and moderation, because both change the serving path.
 
   - id: request-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: requests per second
     text: Five billion keystrokes per day are about 60,000 requests per second on average.
-    examples:
-      - 500M searches times 10 keystrokes is 5 billion requests a day.
-      - That's about 58K QPS.
-      - Roughly 60,000 lookups per second, double at peak.
-      - Each search makes ten calls, so 6K searches a second become 60K.
-      - "Read load: ~60k rps average."
-      - Five billion over 86,400 is just under sixty thousand a second.
     estimates:
       - name: average request rate
         question: How many suggestion requests arrive per second on average?
@@ -82,28 +58,17 @@ points:
         keywords: [requests, qps, rps, keystrokes, lookups]
         calculation: 500 million searches × 10 requests ÷ 86,400 seconds ≈ 58,000 per second.
     learn: [lesson estimation, question daily-users-to-rate]
-    followUp:
-      - How much traffic does this service get?
-      - What load do you design for?
     hints:
       - Count keystrokes, not searches.
       - A day has 86,400 seconds.
     advice: Count a request per keystroke, because that is ten times the search traffic.
 
   - id: index-size
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: index size
     text: The index size for all the suggestions is about 15 GB, which fits in one server's memory.
-    examples:
-      - 50M prefixes at 300 bytes is 15 GB.
-      - The whole index fits in RAM on one box.
-      - The trie is only a few gigabytes.
-      - About fifteen gigs, so no disk is needed.
-      - "Dataset: ~15 GB, tiny."
-      - Even with overhead, the prefix table is tens of GB.
     estimates:
       - name: size of the suggestions
         question: How much space does one copy of the suggestions for all prefixes take?
@@ -111,9 +76,6 @@ points:
         unit: bytes
         keywords: [memory, ram, index, trie, size, storage]
         calculation: 50 million prefixes × 300 bytes = 15 GB.
-    followUp:
-      - How large is everything that you could ever suggest?
-      - How much data does the service need at hand?
     hints:
       - Multiply the prefixes by the size of an answer.
       - Compare the result with one machine.
@@ -124,13 +86,6 @@ points:
     weight: should
     term: write rate
     text: The write rate is low, because only about 6,000 completed searches per second have to be counted.
-    examples:
-      - 500M a day is about 5,800 searches per second to log.
-      - The write side is only 6K events a second.
-      - The counting pipeline sees a tenth of the read traffic.
-      - About six thousand submitted queries per second go to Kafka.
-      - "Ingest: ~6k/s."
-      - We log around 6,000 finished searches each second.
     estimates:
       - name: search log rate
         question: How many completed searches are logged per second on average?
@@ -138,9 +93,6 @@ points:
         unit: per second
         keywords: [log, logged, completed, write, events]
         calculation: 500 million searches ÷ 86,400 seconds ≈ 5,800 per second.
-    followUp:
-      - How much data feeds the ranking?
-      - What is the load on the write side?
     hints:
       - Not every keystroke is a vote.
       - Count only the searches that are submitted.
@@ -151,16 +103,6 @@ points:
     weight: must
     term: cacheable GET
     text: A cacheable GET takes the normalized prefix and returns the ranked suggestions.
-    examples:
-      - GET /suggestions?prefix=iph returns ten strings.
-      - One read-only endpoint with the query text and a limit.
-      - suggest(prefix, k) gives back an ordered list.
-      - Keep the user id out of the URL so that responses are shareable.
-      - /autocomplete?q=ip with a Cache-Control header.
-      - The client sends what's typed so far and gets a JSON array.
-    followUp:
-      - What does the search box send, and what comes back?
-      - Describe the request for suggestions.
     hints:
       - Many people send exactly the same text.
       - Let HTTP infrastructure reuse the answer.
@@ -178,24 +120,13 @@ points:
       explanation: Everything in the cache key splits the cache. Send analytics identifiers outside of that key.
 
   - id: debounce
-    formerId: dive.4
     stage: api
     weight: should
     term: debouncing
-    text: The client uses debouncing for keystrokes and discards responses that arrive out of order.
-    examples:
-      - Wait 50 ms after the last key before calling.
-      - Debounce on the frontend to cut the traffic.
-      - Cancel the previous request with AbortController.
-      - Ignore a response if the input has changed since.
-      - Echo the prefix so that the client can drop stale results.
-      - Don't fire on every letter when someone types fast.
-    followUp:
-      - I type five letters in a second. What does the client do?
-      - What happens in the browser when someone types quickly?
+    text: The client uses debouncing, so a burst of keystrokes sends one request.
     hints:
-      - Responses can overtake each other.
-      - The client knows what is in the box right now.
+      - Not every keystroke needs a request.
+      - Think about waiting briefly for the next one.
     advice: Debounce and match responses to the current text, because fast typing wastes requests and reorders answers.
     check:
       question: A search box sends a request only after 150 ms with no keystroke. A customer types six letters, with gaps of 100, 100, 300, 100 and 200 ms between them, and then stops. How many requests are sent?
@@ -210,23 +141,12 @@ points:
       explanation: Requests go out after the third, fifth and sixth letters. Several can be in flight, so responses can still arrive out of order.
 
   - id: top-k-per-prefix
-    formerId: design.1
     stage: data
     weight: must
     term: precomputed suggestions
     text: Precomputed suggestions hold the top ten for every prefix, so a request is a single lookup.
-    examples:
-      - A trie with the top 10 stored at each node.
-      - Map each prefix to its best completions ahead of time.
-      - Key is the prefix, value is the ranked list.
-      - Cache top-k in the nodes so we never walk the subtree.
-      - Materialize the answers offline for O(1) reads.
-      - Redis hash from prefix to ten suggestions.
     alternatives:
       - A weighted finite-state transducer, such as Elasticsearch's completion suggester, finds the best completions without scanning the matches.
-    followUp:
-      - I've typed "ip". What data do you read to answer?
-      - How is the suggestion data organized?
     hints:
       - There is no time to search.
       - The answer for "ip" is the same for everyone all day.
@@ -247,19 +167,9 @@ points:
     stage: data
     weight: should
     term: search counts
-    text: Search counts are kept per normalized query and day, separately from the serving data.
-    examples:
-      - A frequency table of query, date and count.
-      - Aggregate the logs into daily counts per search term.
-      - Sum the last 30 daily partitions to get a score.
-      - The source of truth is query to frequency, and the trie is derived.
-      - Lowercase and trim queries before counting them.
-      - Bucket counts by time so that old ones age out.
+    text: Search counts are kept per query and day, so old searches can drop out of the ranking.
     alternatives:
       - Each query has one score that decays exponentially.
-    followUp:
-      - What do you store in order to know what is popular?
-      - What data is the ranking derived from?
     hints:
       - Last year's hit shouldn't stay on top forever.
       - Think about how old searches stop counting.
@@ -277,22 +187,11 @@ points:
       explanation: Add the day that enters the window, and subtract the day that leaves it.
 
   - id: serve-from-memory
-    formerId: design.2
     stage: design
     weight: must
     term: CDN caching
-    text: Suggestions are served from memory, and browser and CDN caching keep the answers close to the customer.
-    examples:
-      - Keep the trie in RAM on the suggestion servers.
-      - Put a CDN in front for the popular prefixes.
-      - Serve out of Redis, with no disk on the read path.
-      - The browser caches results for a few minutes.
-      - CloudFront absorbs one- and two-letter queries.
-      - In-memory lookups plus edge caching keep us under 100 ms.
+    text: Suggestions come from memory or from browser and CDN caching, so a keystroke rarely waits for a database.
     learn: [lesson caching, question zipf-cache-size]
-    followUp:
-      - How does an answer reach the customer in time?
-      - Where does the time in a request go, and how do you cut it?
     hints:
       - Both disks and distance are slow.
       - Many people ask for the same few prefixes.
@@ -310,24 +209,13 @@ points:
       explanation: The origin normally gets 25% of 80,000, or 20,000 per second. With a cold CDN, it can get all 80,000.
 
   - id: offline-pipeline
-    formerId: design.3
     stage: design
     weight: must
     term: background pipeline
     text: Searches are logged and counted by a background pipeline that is separate from serving.
-    examples:
-      - Search logs go to S3, and a nightly Spark job builds the index.
-      - Send queries to Kafka and aggregate them asynchronously.
-      - A MapReduce job computes the frequencies offline.
-      - Split it into a data-gathering service and a query service.
-      - The read path never updates counts.
-      - Firehose collects searches, and a batch job ranks them.
     alternatives:
       - A stream processor maintains the counts and publishes the rankings periodically.
     learn: [lesson kinesis]
-    followUp:
-      - How do you find out which searches are the most popular?
-      - What happens after a customer submits a search?
     hints:
       - It doesn't happen while someone is typing.
       - Every search can be recorded for later.
@@ -345,18 +233,10 @@ points:
       explanation: The worst-case delay is the interval between runs plus the time that a run takes.
 
   - id: like-query
-    formerId: design.4
     stage: design
     weight: misconception
     term: LIKE query
     text: A LIKE query against the product table on every keystroke is good enough.
-    examples:
-      - Just run SELECT with LIKE 'ip%' for each keystroke.
-      - An index on the name column makes prefix queries fast enough.
-      - Query the products table, order by popularity and limit 10.
-      - Postgres can handle autocomplete directly.
-      - Hit MySQL on every letter and add read replicas.
-      - No special structure is needed, since SQL does prefix search.
     advice: Precompute the results, because an index finds the matches but doesn't rank them.
     check:
       question: A table has a B-tree index on text. You run WHERE text LIKE 'i%' ORDER BY popularity DESC LIMIT 10, and 400,000 rows match. How much work is it through that index?
@@ -371,24 +251,13 @@ points:
       explanation: The index is ordered by text, so every match has to be examined to rank by popularity.
 
   - id: replicate
-    formerId: dive.1
     stage: dive
     weight: must
     term: full replication
     text: The data is small, so use full replication to every server, and shard by prefix only if it outgrows memory.
-    examples:
-      - Every node holds a full copy, so any node can answer.
-      - It's 15 GB, so add replicas instead of shards.
-      - Scale reads with identical servers behind a load balancer.
-      - If it gets too big, partition by prefix range.
-      - Hash the prefix across Redis shards, each with replicas.
-      - Split the ranges by traffic, since the letters are uneven.
     alternatives:
       - Shard by a hash of the prefix, and replicate or cache the hot prefixes.
     learn: [question shard-key-choice, question shard-or-not]
-    followUp:
-      - One machine can't handle the traffic. How do you use more?
-      - How is the data laid out across your servers?
     hints:
       - Is the problem the data size or the request rate?
       - If it fits in memory, why divide it?
@@ -406,24 +275,13 @@ points:
       explanation: Replicas add throughput but no capacity for data. Once the index outgrows one server, you have to shard it.
 
   - id: atomic-swap
-    formerId: dive.2
     stage: dive
     weight: must
     term: atomic swap
-    text: Each server loads the new version beside the old one and then makes an atomic swap.
-    examples:
-      - Build a new trie and flip the pointer.
-      - Publish an immutable snapshot to S3 that servers download.
-      - Blue-green the index so that readers never see half of it.
-      - Write under a new key version, then switch the alias.
-      - Keep the previous snapshot for rollback.
-      - Double-buffer the table and hot swap it.
+    text: New rankings replace the old ones in an atomic swap, so no request sees a half-built list.
     alternatives:
       - Start a new fleet with the new version, and shift the traffic to it.
     learn: [question s3-publish-many-files]
-    followUp:
-      - Tonight's rankings are ready. How do they get into the running servers?
-      - How do you update the data while serving traffic?
     hints:
       - Nobody should see a half-finished update.
       - There is enough memory for two copies.
@@ -441,21 +299,10 @@ points:
       explanation: Two copies must share the remaining 56 GB, so an atomic swap halves the usable memory.
 
   - id: trending
-    formerId: dive.3
     stage: dive
     weight: should
     term: trending searches
-    text: Counts from the last hour are merged with the long-term ranking so that trending searches appear quickly.
-    examples:
-      - A Flink job keeps a small trending index that we merge at query time.
-      - Weight recent searches more heavily with exponential decay.
-      - Overlay the last hour's hot queries on the nightly build.
-      - Boost terms whose rate spikes above their baseline.
-      - Add a speed layer for breaking news.
-      - Blend a sliding window with the monthly counts.
-    followUp:
-      - Something happens, and everyone starts searching for it. When do you suggest it?
-      - How do sudden changes in interest reach your customers?
+    text: Trending searches are scored by recent activity, such as a jump in rate or a decayed count, so they can beat long-term totals.
     hints:
       - One hour barely affects a month's totals.
       - A second, much smaller list could help.
@@ -477,17 +324,7 @@ points:
     weight: should
     level: 4
     term: minimum user count
-    text: Popularity counts distinct users and requires a minimum user count, which resists manipulation and keeps private searches out.
-    examples:
-      - Count each user once per query per day.
-      - Filter bot traffic before aggregating.
-      - Only suggest queries that many different people have typed.
-      - A k-anonymity threshold keeps personal data out.
-      - Sellers will try to game it, so cap each account's contribution.
-      - Use HyperLogLog for unique searchers instead of raw hits.
-    followUp:
-      - What could go wrong when customers' input decides what others see?
-      - Who would want to influence your rankings, and how do you respond?
+    text: Popularity counts distinct users or requires a minimum user count, so one script can't create a trend.
     hints:
       - One script can search a million times.
       - Count something that is more expensive to fake.
@@ -505,22 +342,11 @@ points:
       explanation: Counting distinct accounts stops repetition, but it is only as strong as the cost of creating an account.
 
   - id: graceful-degradation
-    formerId: failure.1
     stage: failure
     weight: must
     term: graceful degradation
     text: If autocomplete fails, graceful degradation lets customers search without suggestions.
-    examples:
-      - Search still works when suggestions are down.
-      - Fail silently and show an empty dropdown.
-      - It's a soft dependency with a short timeout.
-      - On error, fall back to recent searches on the device.
-      - Never block the search box on this call.
-      - Worst case, people type the whole query themselves.
     learn: [lesson circuit-breaker]
-    followUp:
-      - Your service is down. What does a customer experience?
-      - How does an outage of this feature affect the store?
     hints:
       - This feature is a convenience.
       - Nobody should have to wait for it.
@@ -538,22 +364,11 @@ points:
       explanation: Retries triple the load and prevent recovery. An optional feature should drop a failed request, since the next keystroke replaces it anyway.
 
   - id: warm-replicas
-    formerId: failure.2
     stage: failure
     weight: must
     term: Availability Zones
-    text: Replicas run in several Availability Zones, and a new one loads its data before it takes traffic.
-    examples:
-      - Run copies in three AZs behind a load balancer.
-      - The readiness probe passes only once the trie is loaded.
-      - A replacement pulls the snapshot from S3 and warms up first.
-      - If a node dies, the others have the same data.
-      - Redis replicas in another zone take over.
-      - Don't route to a cold server.
+    text: Replicas in other Availability Zones carry the traffic until the new servers have loaded their data.
     learn: [question static-stability-zones, question fast-failing-host]
-    followUp:
-      - A server dies, and another one starts. What happens?
-      - How do you keep serving when machines fail?
     hints:
       - The new server starts with nothing in memory.
       - Think about what "healthy" should mean.
@@ -571,21 +386,10 @@ points:
       explanation: A server that does no work looks idle, so its health check must fail until the data is loaded.
 
   - id: blocklist
-    formerId: failure.3
     stage: failure
     weight: should
     term: blocklist
     text: A blocklist is applied at serving time, so an offensive suggestion is gone within minutes.
-    examples:
-      - Filter results against a denylist just before returning them.
-      - Push banned terms through config without rebuilding.
-      - We need a kill switch for individual suggestions.
-      - Block it on the servers and purge the CDN.
-      - A moderation layer sits in front of the trie.
-      - Hide it right away, and drop it from the next build.
-    followUp:
-      - An offensive suggestion is in the news. How quickly is it gone?
-      - How do you remove one suggestion in a hurry?
     hints:
       - You can't wait for a rebuild.
       - Check a short list last.
@@ -608,17 +412,7 @@ points:
     level: 5
     term: canary release
     text: Each new index is validated and starts with a canary release, because one bad build would otherwise break every replica.
-    examples:
-      - Treat data pushes like deployments, with a staged rollout.
-      - Sanity check the snapshot's size and top queries before publishing.
-      - Send it to one zone and watch the click-through rate.
-      - Roll back automatically if empty results jump.
-      - Diff against yesterday's index and refuse big changes.
-      - Replication doesn't help when every copy gets the same bad file.
     learn: [lesson observability, question config-is-a-deployment]
-    followUp:
-      - What single event could break all of your servers at once?
-      - How do you know that tonight's data is safe to serve?
     hints:
       - All the replicas have one thing in common.
       - Data can be as dangerous as code.
@@ -640,18 +434,8 @@ points:
     weight: should
     level: 4
     term: acceptance rate
-    text: Monitoring covers the age of the index and the acceptance rate of suggestions, as well as latency.
-    examples:
-      - Track the click-through rate on suggestions.
-      - Alarm when the snapshot is more than a day old.
-      - Watch the share of empty responses.
-      - Measure p99 from the client, not only on the server.
-      - A stalled pipeline is silent, so monitor freshness.
-      - Dashboards for cache hit ratio, index age and how often people pick a result.
+    text: Monitoring covers quality too, with signals such as the acceptance rate, empty responses or the age of the data.
     learn: [question silent-alarm]
-    followUp:
-      - How do you know that the feature is working well?
-      - What would you put on the dashboard?
     hints:
       - It can be fast and still useless.
       - Some failures produce no errors.
@@ -669,24 +453,13 @@ points:
       explanation: Measure the age of the data itself. Reloading or recaching an old snapshot doesn't make it fresh.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: freshness trade-off
-    text: The freshness trade-off is that precomputing gives up freshness and memory for low latency.
-    examples:
-      - We accept stale suggestions in return for speed.
-      - I spend memory to avoid computing at read time.
-      - The trade-off is offline work for O(1) reads.
-      - Rankings lag by a day, which buys us the 100 ms.
-      - Each query is stored under many prefixes, but lookups are instant.
-      - I picked latency over real-time accuracy.
-    followUp:
-      - What did the low latency cost you?
-      - What did you give up in this design?
+    text: "Names the freshness trade-off: ranking ahead of time makes reads fast, but leaves the results somewhat out of date."
     hints:
-      - Something is a day old.
-      - Something is stored many times.
+      - Think about what you give up for speed.
+      - An answer that was computed earlier misses the newest searches.
     advice: State what precomputation costs, because it shows when the design would stop fitting.
     check:
       question: You precompute a top-ten list for every prefix, which takes 15 GB. Product now wants a separate ranking for each of 20 regions, over the same prefixes. With lists stored the same way, what happens to total memory and to lookups per request?
@@ -701,22 +474,11 @@ points:
       explanation: Precomputing keeps reads cheap, but each new ranking dimension multiplies the stored answers.
 
   - id: next-steps
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: personalization
     text: The next steps are personalization and typo tolerance, added on top of the shared results.
-    examples:
-      - Next I'd add personalized re-ranking.
-      - With more time, fuzzy matching for typos.
-      - Blend in the user's recent searches on the device.
-      - Version two would handle misspellings with edit distance.
-      - Later, fetch 50 candidates and reorder them per customer.
-      - "Future work: spell correction and per-user history."
-    followUp:
-      - What would you add next?
-      - How would this evolve over the next year?
     hints:
       - Watch someone type on a phone.
       - Or consider what they searched for last week.
@@ -738,18 +500,8 @@ points:
     weight: should
     level: 5
     term: Regional deployment
-    text: Each Regional deployment serves its own copy of the index for its locale, so no request depends on another Region.
-    examples:
-      - Build once and replicate the snapshot to every Region.
-      - One index per marketplace and language.
-      - Route users to the nearest Region with latency-based DNS.
-      - If the build Region is down, the others keep serving the last version.
-      - Serving is read-only, so active-active is easy.
-      - Ship artifacts across Regions instead of making cross-Region calls.
+    text: Each Regional deployment serves its own copy of the index, so no request depends on another Region.
     learn: [question control-or-data-plane]
-    followUp:
-      - The store expands to three continents. How does your design change?
-      - How would you run this worldwide?
     hints:
       - Which parts have to be near the customer?
       - The serving data is read-only and can be rebuilt.
@@ -771,13 +523,6 @@ points:
     weight: misconception
     term: sharding by first letter
     text: Sharding by first letter spreads the load evenly.
-    examples:
-      - Use 26 shards, one per letter, for an even split.
-      - A to M on one server and N to Z on the other balances it.
-      - Each letter gets its own machine, so each takes 1/26.
-      - Partition alphabetically and there are no hot spots.
-      - The first character is a perfectly good shard key.
-      - Split the trie at the root for uniform load.
     learn: [lesson sharding, question hot-shard-share]
     advice: Check the distribution before you choose a shard key, because letters are far from equally popular.
     check:
@@ -797,13 +542,6 @@ points:
     weight: misconception
     term: real-time updates
     text: The suggestions need real-time updates on every search, or they will be wrong.
-    examples:
-      - Each search increments the trie right away.
-      - We need strong consistency so that rankings are accurate.
-      - Update the top-k on every query in real time.
-      - Write through to all replicas whenever someone searches.
-      - Counts must be exact, so lock the node and bump it.
-      - Batch updates would give users incorrect suggestions.
     advice: Update rankings in batches, because a single search almost never changes a top ten.
     check:
       question: The top ten searches for "ip" each have millions of hits this month. You switch from updating on every search to updating hourly. What do customers notice on an ordinary day?
@@ -822,13 +560,6 @@ points:
     weight: misconception
     term: query cache
     text: A query cache in front of a slow query is enough to meet the latency target.
-    examples:
-      - Just put Redis in front of the database and we're under 100 ms.
-      - With a 90% hit rate, p99 is fine.
-      - Misses are rare, so their latency doesn't matter.
-      - Cache-aside solves the latency problem.
-      - The average is low, so we meet the SLO.
-      - Most prefixes are cached, so the backend can be slow.
     learn: [question p99-meaning]
     advice: Make the miss path fast too, because misses determine the p99.
     check:
@@ -843,16 +574,90 @@ points:
           why: No request takes that long. Each is either a hit or a miss.
       explanation: The slowest 10% of requests are all misses, and that includes the 99th percentile.
 
-twists:
-  - The store launches in Japan, where customers type through an input method editor. What changes?
-  - A seller pays a thousand people to search for their brand. How do you respond?
-  - Suggestions must now show product images and current prices. How does your design change?
+  - id: stale-response
+    stage: api
+    weight: should
+    term: outdated response
+    text: The client discards an outdated response that no longer matches what is in the search box.
+    advice: Match each response to its prefix, because responses can overtake each other.
 
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time a small improvement in latency mattered to your customers.
-  - name: Bias for Action
-    question: Tell me about a time you tried something before you had all the information you wanted.
-  - name: Are Right, A Lot
-    question: Tell me about a time an experiment proved you wrong.
+  - id: fast-counts
+    stage: dive
+    weight: should
+    term: streaming job
+    text: A streaming job or frequent small batches get recent searches into the results without a full rebuild.
+    advice: Give the few searches that must be fresh their own fast path.
 
+  - id: prefix-skew
+    stage: dive
+    weight: should
+    term: uneven prefixes
+    text: Shards account for uneven prefixes, with a hash or ranges balanced by load instead of one shard per letter.
+    advice: Check a shard key against real traffic, because letters aren't equally popular.
+
+  - id: hot-prefix
+    stage: dive
+    weight: should
+    level: 4
+    term: hot prefix
+    text: A single hot prefix is cached or replicated, because sharding can't divide one key.
+    advice: Treat the shortest prefixes separately, since a few of them get much of the traffic.
+
+  - id: cache-deadline
+    stage: dive
+    weight: should
+    term: cache lifetimes
+    text: The cache lifetimes of all layers, including the client, add up to less than the five minutes.
+    advice: Add up the TTLs along the path, because you can't purge a phone.
+
+  - id: lasting-block
+    stage: dive
+    weight: should
+    level: 4
+    term: stored separately
+    text: The block is stored separately from the rankings, so new searches or restored data can't undo it.
+    advice: Record the decision to block, because anything that adds data can undo a deletion.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: p99 latency
+    text: Alarms cover what customers feel, such as errors and p99 latency.
+    advice: Measure latency at the client, because the network uses much of the budget.
+
+agenda:
+  api:
+    points: [suggest-endpoint, debounce, stale-response]
+    pushback: A fast typist enters "iph" on a bad connection, and the response for "ip" arrives last. How many requests went out, and what's on the screen?
+    answer: '`GET /suggest?q=iph&locale=en-US` returns the prefix and up to ten ranked suggestions. The app lowercases the prefix and sends no user ID, so everyone can share a cached response. It debounces by waiting about 50 ms after a keystroke, so it sends three requests at most, and fewer for a quick burst. Each response repeats its prefix, so the app discards the late one for "ip" and keeps showing the list for "iph."'
+  design:
+    points: [serve-from-memory, offline-pipeline, query-counts]
+    pushback: Popularity covers the last 30 days. A search was huge five weeks ago, and nobody types it now. How does it leave your suggestions?
+    answer: I separate serving from counting, because only serving is urgent. A keystroke goes through the app's cache and a CDN to a suggest server, which answers from an index in memory. Completed searches go to a stream and then to S3. A background job counts them by normalized query and day, and updates the index. Each day, it adds the newest counts and subtracts the oldest, so a hit from five weeks ago has already dropped out.
+  deepDives:
+    top-ten:
+      points: [top-k-per-prefix, trade-offs, atomic-swap]
+      pushback: The prefix "sh" matches 100,000 searches, and a request for it arrives while you're updating the rankings. How much work does it do, and what does it see?
+      answer: Ranking the matches is the expensive part, and even a plain trie would visit all 100,000. So I precompute the top ten for every prefix, in a hash map or on the trie's nodes, and "sh" is one lookup. That costs 15 GB of memory and a ranking that's about a day old. A server loads each new snapshot beside the old one and swaps a pointer, so a request never waits or sees a half-built list.
+    trending:
+      points: [fast-counts, trending, manipulation]
+      pushback: The new search has 90,000 hits this hour, and its rivals have 2 million each this month. Does it make the top ten? What if one script sent all 90,000?
+      answer: Rebuilding more often isn't enough, because 90,000 never beats a month's total. A streaming job compares each search's rate in the last hour with its usual rate, and publishes the few thousand biggest risers every few minutes. Servers give those up to two of the ten places. I count distinct customers and require a minimum number of them, so one script can't create a trend, and one person's private search is never suggested.
+    spread-load:
+      points: [replicate, prefix-skew, hot-prefix]
+      pushback: Next year, the data is 20 times larger, and far more people still type "s" than "x." What does your busiest server look like?
+      answer: Fifty million prefixes at 300 bytes each take 15 GB, so the problem is traffic rather than size. Every server holds a full copy, and I add replicas behind a load balancer. If the data outgrew memory, I'd split it by locale, drop rare long prefixes, and then shard by a hash of the prefix. Sharding by first letter would overload "s." Even with a hash, a popular prefix lands on one shard, so I'd cache or replicate it.
+    takedown:
+      points: [blocklist, cache-deadline, lasting-block]
+      pushback: People keep searching for that term, a phone fetched it a second before you acted, and tonight someone restores yesterday's data. Can anyone see it after the five minutes?
+      answer: I add it to a blocklist that servers poll every few seconds and apply to every response. The blocklist is separate from the rankings, so neither new searches nor a restore can bring the term back. Cached copies last three minutes in the CDN and one in the app, which adds up to less than five even if a purge fails. I do purge the CDN, but only after the servers have the new list.
+  failure:
+    question: At the peak, a zone goes down with a third of your suggestion servers, and their replacements start with nothing in memory. What do customers see?
+    points: [warm-replicas, graceful-degradation, multi-region]
+    pushback: Now the whole suggestion service in that Region stops answering. What happens in the search box, and what would it take to keep suggesting?
+    answer: They should see nothing, because I run in three Availability Zones with enough spare capacity to lose one. A replacement reports ready only after it has loaded the snapshot. If the whole service is down, the app times out quickly, hides the list and doesn't retry, and search itself still works. To keep suggesting, I'd copy each snapshot to a second Region, which serves it without depending on the first, and send the traffic there.
+  operations:
+    question: You're on call for autocomplete. What do you monitor, and how do you release new rankings safely?
+    points: [alarms, quality-metrics, staged-rollout]
+    pushback: One night, half of the search logs go missing, and every job still succeeds. Responses are fast, with no errors. What tells you?
+    answer: I page on errors and on p99 latency as the client measures it. Suggestions can be fast and useless, so I also watch the age of the data, the share of empty responses and how often people accept a suggestion. Every replica loads the same data, so I release it like code. Comparing the build's coverage with the previous one's should catch the missing logs, and a canary comes next. Meanwhile, the last good snapshot keeps serving.

@@ -1,79 +1,55 @@
 points:
   - id: ask-dependencies
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: downstream services
     text: Asks which downstream services take part in an order and what they guarantee.
     facts: [dependencies, payment-service]
-    followUp:
-      - Who else has a say in an order?
-      - What would you ask about the systems around yours?
     hints:
       - An item has to exist, be paid for and be sent.
       - You may not own any of those steps.
     advice: Ask who owns each step, because service boundaries decide where transactions end.
 
   - id: ask-invariants
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: overselling
     text: Asks what must never happen, such as overselling or charging for goods that never ship.
     facts: [invariants, priorities, consistency]
-    followUp:
-      - Which mistakes would you want to rule out?
-      - What do you need to know about correctness?
     hints:
       - One book is left, and two people want it.
       - Think of money without goods, and goods without money.
     advice: Ask for the invariants first, because they determine the order of your steps.
 
   - id: ask-confirmation
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: confirmation latency
     text: Asks about the confirmation latency, and whether a failure may be reported later.
     facts: [confirmation, latency]
-    followUp:
-      - What would you ask about the thank-you page?
-      - What do you need to know about the customer's wait?
     hints:
       - The package doesn't have to be packed yet.
       - Stores sometimes send bad news by email.
     advice: Ask what the response must promise, because everything else can leave the request path.
 
   - id: ask-volume
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: peak traffic
     text: Asks about the order volume and the peak traffic during a sale.
     facts: [traffic, hot-items]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - A store has a few days that are unlike the others.
       - Ask how those compare with a normal day.
     advice: Ask about sale days, because the peak is when a failed checkout costs the most.
 
   - id: order-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: orders per second
     text: There are about 120 orders per second on average, and 1,200 during a sale.
-    examples:
-      - 10M a day over 86,400 is about 116 a second.
-      - On Prime Day that's 10x, so roughly 1,200 TPS.
-      - Around a hundred orders each second normally, and a thousand at peak.
-      - Avg ~120/s, sale ~1.2k/s.
-      - I'll size for twelve hundred checkouts a second.
-      - Ten million daily orders is only about 100 QPS.
     estimates:
       - name: average order rate
         question: How many orders per second are there on average?
@@ -87,9 +63,6 @@ points:
         unit: per second
         keywords: [peak, sale, prime]
         calculation: 120 per second × 10 = 1,200 per second.
-    followUp:
-      - How many orders per second do you expect?
-      - What are the rates on a normal day and during a sale?
     hints:
       - A day has 86,400 seconds.
       - Then apply the sale's multiple.
@@ -99,18 +72,10 @@ points:
       - question daily-users-to-rate
 
   - id: in-flight
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: Little's law
     text: By Little's law, a two-second payment keeps about 2,400 orders in flight during a sale.
-    examples:
-      - 1,200 a second times 2 seconds is 2,400 concurrent payments.
-      - We'd have a couple thousand threads blocked on payment.
-      - Concurrency is rate times latency, so about 2.4k.
-      - Roughly 2,300 orders are waiting at any given moment.
-      - Each order calls three services, and the slow one keeps thousands of connections open.
-      - "In flight at peak: ~2,400."
     estimates:
       - name: orders waiting for payment
         question: During a sale, how many orders are waiting for a payment call at any moment?
@@ -118,9 +83,6 @@ points:
         unit: count
         keywords: [concurrent, flight, waiting, threads, concurrency]
         calculation: About 1,200 per second × 2 s ≈ 2,400 orders.
-    followUp:
-      - How many orders are in progress at once during a sale?
-      - What does the payment service's latency mean for your capacity?
     hints:
       - Consider how many start each second and how long each stays.
       - Multiply the two.
@@ -135,18 +97,8 @@ points:
     weight: must
     term: idempotency key
     text: The place-order request carries an idempotency key, so a double click or a reload creates one order.
-    examples:
-      - POST /orders with an Idempotency-Key header returns the order ID.
-      - The review page gets a checkout token, and submitting it twice gives the same order.
-      - The client generates the order's UUID, so resubmits collide.
-      - A unique index on the checkout session ID stops duplicate orders.
-      - If the user clicks twice, we return the existing order.
-      - Create-order is safe for the browser to retry, thanks to a request ID.
     alternatives:
       - Create a draft order first, and place it with a PUT to its ID.
-    followUp:
-      - What does the request to place an order look like?
-      - A customer's connection drops just after the click, and they click again. What happens?
     hints:
       - The first request may have worked.
       - The server needs a way to recognize the second.
@@ -169,19 +121,9 @@ points:
     stage: data
     weight: must
     term: order snapshot
-    text: An order snapshot stores the items, prices and address, which the server computed at checkout.
-    examples:
-      - order_items has the SKU, quantity and unit price at the time of purchase.
-      - Copy the price into the order instead of joining to the catalog.
-      - Orders table plus line items, with the shipping address denormalized.
-      - Later catalog changes mustn't alter what the customer agreed to pay.
-      - We freeze the cart's contents and total when the order is created.
-      - Each line records what it cost then, as calculated on the server.
+    text: An order snapshot stores the items, prices and address as they were at checkout.
     alternatives:
       - Reference immutable versions of the price and the address.
-    followUp:
-      - What do you store for an order?
-      - Which tables and fields do you need?
     hints:
       - Products and addresses change.
       - An invoice must look the same next year.
@@ -201,21 +143,10 @@ points:
       explanation: The snapshot must hold a price that the server computed and the customer accepted. The client's figure serves only to detect a change.
 
   - id: cart-available
-    formerId: design.4
     stage: data
     weight: should
     term: cart storage
     text: Cart storage is separate and favors availability, because a slightly stale cart is better than none.
-    examples:
-      - Carts live in DynamoDB keyed by user, and eventual consistency is fine.
-      - Add to cart should never fail, so we merge conflicting versions.
-      - The basket is AP, while orders are CP.
-      - Keep the cart in its own key-value store, apart from the order database.
-      - We revalidate the cart at checkout, so it can be a little out of date.
-      - Redis with persistence for carts, since nobody has paid yet.
-    followUp:
-      - Does the cart follow the same rules as the order?
-      - How do you store what a customer has picked before they buy?
     hints:
       - Nobody has paid for a cart.
       - Compare an outdated cart with an error page.
@@ -239,16 +170,6 @@ points:
     weight: should
     term: pending status
     text: The API returns an order ID with a pending status, and a separate endpoint or notification reports the outcome.
-    examples:
-      - Respond 202 with the order ID, and the client polls GET /orders/{id}.
-      - There's a status endpoint showing pending, confirmed, shipped or canceled.
-      - We email or push the final result.
-      - The response says "received", not "paid".
-      - GET /orders lists the customer's orders and where each one stands.
-      - The app subscribes to order updates over SSE.
-    followUp:
-      - How does a customer find out what became of an order?
-      - What does your API return, and what can the client do with it?
     hints:
       - The result isn't known when you respond.
       - The client needs something to ask about later.
@@ -268,23 +189,12 @@ points:
       explanation: Customers need read-your-writes consistency for an order that they have just placed.
 
   - id: accept-then-process
-    formerId: design.1
     stage: design
     weight: must
     term: asynchronous processing
     text: With asynchronous processing, the order is saved as pending and acknowledged, and the remaining steps run in the background.
-    examples:
-      - Persist the order, return thank you, and process it asynchronously.
-      - The order service writes to the database and publishes OrderCreated to a queue.
-      - Payment and shipping happen off the request path.
-      - All we do synchronously is durably record the order.
-      - Accept first, then workers pick it up from SQS.
-      - The customer doesn't wait for the charge, only for the insert.
     alternatives:
       - Reserve inventory synchronously under a short timeout, and do the rest in the background.
-    followUp:
-      - What has happened by the time the customer reads "Thank you"?
-      - Which work is on the request path?
     hints:
       - Do as little as possible, but nothing that can be lost.
       - It is enough to record the customer's intent.
@@ -304,23 +214,12 @@ points:
       explanation: By Little's law, 1,200 × 2 orders are in progress at once. Responding early moves the work but doesn't reduce it.
 
   - id: saga
-    formerId: design.2
     stage: design
     weight: must
     term: saga
-    text: A saga reserves inventory, takes the payment and ships, with a compensating action for each step that can be undone.
-    examples:
-      - Reserve stock, then charge, and release the stock if the card is declined.
-      - An orchestrator runs the steps and compensates in reverse on failure.
-      - Step Functions coordinates inventory, payment and fulfillment with rollback steps.
-      - Each service commits locally, and we undo earlier steps if a later one fails.
-      - "Choreography: PaymentFailed triggers the inventory release."
-      - If shipping rejects the order, void the authorization and put the units back.
+    text: A saga runs the steps separately, with a compensating action that undoes each earlier one if the order fails.
     alternatives:
       - Try-confirm-cancel, with reservations that expire unless they are confirmed.
-    followUp:
-      - In what order do you call the other services, and what if one refuses?
-      - How do you keep three teams' systems in agreement about an order?
     hints:
       - No transaction spans the three.
       - For each step, think of what would undo it.
@@ -341,25 +240,14 @@ points:
       explanation: A compensation can overtake the step that it undoes, so it must leave a record that blocks that step.
 
   - id: conditional-decrement
-    formerId: design.3
     stage: design
     weight: must
     term: conditional update
     text: Stock is decremented with a conditional update that succeeds only if enough is left.
-    examples:
-      - UPDATE inventory SET qty = qty - 1 WHERE sku = ? AND qty > 0.
-      - A DynamoDB condition expression keeps the count from going negative.
-      - Optimistic locking with a version on the stock row.
-      - Check and decrement atomically, so only one buyer gets the last unit.
-      - If zero rows are affected, it's sold out.
-      - Let the database refuse the reservation when there isn't enough.
     alternatives:
       - SELECT FOR UPDATE in a short transaction.
       - A single writer per SKU that processes reservations in order.
       - An atomic Lua script, backed by durable reservations.
-    followUp:
-      - One book is left, and two orders arrive in the same millisecond. Who gets it?
-      - How exactly does the stock count change?
     hints:
       - Reading and then writing leaves a gap.
       - The database can refuse for you.
@@ -380,18 +268,10 @@ points:
       explanation: The losing statements succeed without changing anything. Code that ignores the row count will still oversell.
 
   - id: distributed-transaction
-    formerId: design.5
     stage: design
     weight: misconception
     term: distributed transaction
     text: Use one distributed transaction across all the services, or call them one after another while the customer waits.
-    examples:
-      - Two-phase commit across inventory, payment and shipping keeps it all consistent.
-      - Wrap the three calls in one transaction and roll back on error.
-      - XA gives us atomicity over all the microservices with no downside.
-      - The order service synchronously calls stock, then payment, then shipping, and then responds.
-      - The user just waits until every service has confirmed.
-      - I'd use 2PC so that checkout stays available and atomic.
     advice: Use local transactions and compensations, because a global one holds locks across teams and fails whenever any of them does.
     learn:
       - run two-phase-commit/coordinator-crash
@@ -409,21 +289,10 @@ points:
       explanation: Two-phase commit blocks, so one crash can stop all sales of a popular item.
 
   - id: idempotent-steps
-    formerId: dive.1
     stage: dive
     weight: must
     term: idempotent steps
     text: The workflow has idempotent steps, each with a key for the order and step that makes a repeat harmless.
-    examples:
-      - Use orderId plus the step name as the dedupe key for each downstream call.
-      - Retrying the charge with the same key doesn't bill twice.
-      - Messages are at least once, so consumers record what they've processed.
-      - Inventory ignores a second reservation for the same order.
-      - Each service stores the request ID with its result and replays it.
-      - A redelivered event must not create a second shipment.
-    followUp:
-      - You request a payment, hear nothing and ask again. What does the customer pay?
-      - What happens when a step runs twice?
     hints:
       - The first attempt may have worked.
       - The other service needs to recognize the repeat.
@@ -444,23 +313,12 @@ points:
       explanation: A step is idempotent only while its key is remembered. Before a late replay, look up what happened to the payment.
 
   - id: durable-progress
-    formerId: dive.2
     stage: dive
     weight: must
     term: durable workflow state
     text: Each order has durable workflow state, so another worker resumes it after a crash.
-    examples:
-      - The orchestrator saves its state after every step.
-      - Temporal or Step Functions keeps the workflow's history and picks up where it left off.
-      - We update the order's status and write the next command to an outbox in one commit.
-      - If the coordinator dies, a new one reads the saga log and continues.
-      - Nothing lives only in memory, and the message isn't acked until the step is recorded.
-      - Workers are stateless, since the current step is in the database.
     alternatives:
       - Choreography in which each service commits its change and its event together.
-    followUp:
-      - The card is charged, and then the server dies. Who ships the package?
-      - How does an order survive a crash halfway through?
     hints:
       - Whatever was only in memory is gone.
       - Record each step before you take the next.
@@ -481,21 +339,10 @@ points:
       explanation: The saved state says which step is uncertain, and repeating that step reveals its result safely.
 
   - id: irreversible-last
-    formerId: dive.3
     stage: dive
     weight: should
     term: irreversible step
     text: The irreversible step, shipping, comes last.
-    examples:
-      - You can't un-ship a package, so that goes at the end.
-      - Do the compensatable steps first and the pivot after them.
-      - We only release to the warehouse once stock and payment are secured.
-      - Order the steps by how easy they are to undo.
-      - Fulfillment is the point of no return.
-      - A hold is cheap to cancel and a truck isn't, so dispatch is final.
-    followUp:
-      - Why are your steps in that order?
-      - What would go wrong if you ran all the steps at once?
     hints:
       - Not every step has a way back.
       - That one should wait for the others to agree.
@@ -515,22 +362,11 @@ points:
       explanation: After the irreversible step, a saga can only move forward. Every later step must be one that can be retried until it succeeds.
 
   - id: semantic-lock
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
     term: reserved inventory
-    text: Other orders can see a half-finished one, so its units are marked as reserved inventory and nobody counts on them.
-    examples:
-      - Sagas have no isolation, so I use a semantic lock.
-      - Track available and reserved quantities separately.
-      - Units sit in a held state with an expiry until payment clears.
-      - Other shoppers see on-hand minus reservations.
-      - An in-between status tells everyone that this stock isn't sold yet.
-      - To avoid dirty reads, reports count only confirmed allocations.
-    followUp:
-      - For two seconds, an item is taken but not paid for. What do others see?
-      - How do concurrent orders interact with one that may still be undone?
+    text: A half-finished order holds reserved inventory, which others can't buy and which returns if the order fails.
     hints:
       - Each step is visible as soon as it commits.
       - There is a state between available and sold.
@@ -555,13 +391,6 @@ points:
     weight: misconception
     term: saga isolation
     text: Saga isolation and automatic rollback match those of a database transaction.
-    examples:
-      - The saga makes the whole checkout ACID.
-      - Nobody sees any changes until the saga completes.
-      - If a step fails, everything rolls back as if it never happened.
-      - Sagas give strong consistency across microservices.
-      - Compensations always succeed, so there's no partial state.
-      - The orchestrator commits all the services atomically at the end.
     advice: Plan for visible intermediate states, because each step of a saga commits on its own.
     learn:
       - question saga-missing-isolation
@@ -582,13 +411,6 @@ points:
     weight: misconception
     term: dual write
     text: A dual write, saving the order and then publishing an event, is reliable enough by itself.
-    examples:
-      - We commit the order and then send to Kafka, so both always happen.
-      - Put the publish call inside the @Transactional method and it's atomic.
-      - Kafka is durable, so the event can't get lost after the insert.
-      - Just write to the database and SQS back to back.
-      - A try/catch with a retry around the publish covers every failure.
-      - No outbox is needed, since the broker is highly available.
     advice: Use an outbox or change data capture, because a process can die between two writes.
     learn:
       - question outbox-dual-write
@@ -605,21 +427,10 @@ points:
       explanation: The event has to be saved in the same transaction as the order, or be derived from it.
 
   - id: payment-outage
-    formerId: failure.1
     stage: failure
     weight: must
     term: circuit breaker
-    text: When payment is down, orders are still accepted and wait, and a circuit breaker keeps the failure from spreading.
-    examples:
-      - Orders pile up in the queue and get charged when payment recovers.
-      - Trip the breaker and retry later with backoff.
-      - The store stays open, and orders just remain pending longer.
-      - Timeouts and a bulkhead stop payment from eating all our threads.
-      - We keep taking orders during a payment outage and drain the backlog afterward.
-      - Pause the consumers instead of hammering a dead dependency.
-    followUp:
-      - The payment service is down for 20 minutes during a sale. Does the store close?
-      - What happens when one of the other teams has an outage?
+    text: Orders are still accepted and wait, while a circuit breaker or backoff limits the calls to payment.
     hints:
       - An order that is waiting is still an order.
       - Don't let every thread wait for one service.
@@ -640,21 +451,10 @@ points:
       explanation: 1.44 million ÷ 300 per second = 4,800 seconds, so reservations must outlast a long recovery.
 
   - id: stuck-orders
-    formerId: failure.2
     stage: failure
     weight: must
     term: stuck orders
     text: Stuck orders are detected by their age and driven to completion by a job or a person.
-    examples:
-      - A sweeper finds orders that have been pending too long and retries or cancels them.
-      - Poison messages go to a dead-letter queue with an alarm and a runbook.
-      - Reconcile orders against payments and shipments every hour.
-      - Alert on the oldest order in each state.
-      - If compensation keeps failing, open a ticket for an operator.
-      - Every order has a deadline to reach a terminal state.
-    followUp:
-      - One order in a million stops halfway. Who finds it, and when?
-      - How do you know that every order eventually finishes?
     hints:
       - It shouldn't be the customer, a week later.
       - Decide how old an unfinished order may be.
@@ -674,22 +474,11 @@ points:
       explanation: Activity isn't progress. Measure the time since the order entered its current state.
 
   - id: degrade
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: graceful degradation
     text: During a sale, graceful degradation turns off optional features so that ordering continues.
-    examples:
-      - Use feature flags to drop recommendations and reviews under load.
-      - Shed low-priority traffic first and protect place-order.
-      - Show a generic delivery estimate if that service is struggling.
-      - Checkout gets priority over order history and analytics.
-      - We have kill switches for everything that isn't needed to buy.
-      - Brown out the extras on Black Friday.
-    followUp:
-      - The sale is on, and everything is overloaded. What do you give up first?
-      - How do you protect revenue when you run out of capacity?
     hints:
       - The store lives on one button.
       - Much of the page isn't needed for buying.
@@ -713,17 +502,7 @@ points:
     weight: should
     level: 5
     term: independent cells
-    text: Customers are split across independent cells that are deployed one at a time, which limits the blast radius of a bad change.
-    examples:
-      - Cell-based architecture, with each cell owning a slice of the customers.
-      - A poison order or a bad deploy takes out only one partition of the stack.
-      - Roll out in waves, one cell first, with automatic rollback.
-      - Run ten isolated copies of the order pipeline behind a thin router.
-      - Shard the queues, workers and databases together so that failures stay contained.
-      - Multi-AZ doesn't protect us from our own bugs, so I want fault isolation boundaries.
-    followUp:
-      - How do you keep one bad deployment from stopping every order?
-      - What limits the damage of a failure that redundancy doesn't cover?
+    text: A release reaches a few customers first, for example through independent cells that are deployed one at a time.
     hints:
       - Replicas all run the same code on the same data.
       - Not every customer has to share one stack.
@@ -744,21 +523,12 @@ points:
       explanation: Cells limit the blast radius only if the bake time between them is longer than a bug takes to show.
 
   - id: eventual-outcome
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: eventual consistency
-    text: "States the price of eventual consistency: for a while, nobody knows whether an accepted order will succeed."
-    examples:
-      - The trade-off is that we may thank someone and then cancel by email.
-      - I gave up immediate certainty for availability and speed.
-      - An accepted order isn't a confirmed order.
-      - Async processing means more states and more complexity than one transaction.
-      - Customers occasionally learn later that the item ran out.
-      - We trade atomicity for a checkout that stays up.
-    followUp:
-      - What can you no longer promise because you respond within a second?
-      - What did you give up in this design?
+    text: "States the price of eventual consistency: some customers are thanked, and learn later that their order failed."
+    alternatives:
+      - Reserve the unit before thanking the customer, and accept that ordering then depends on inventory.
     hints:
       - "\"Thank you\" doesn't mean \"it's on its way\"."
       - Sometimes an email has to follow.
@@ -778,21 +548,10 @@ points:
       explanation: Certainty at response time requires a synchronous claim, which costs latency and availability.
 
   - id: hot-item
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: first bottleneck
-    text: Names the first bottleneck in a sale, such as one popular item's stock row or the payment service.
-    examples:
-      - A hot SKU serializes every order on one row.
-      - The weakest link is payment, which we don't own.
-      - Inventory contention on a doorbuster breaks first.
-      - For a flash deal, I'd split the stock count into buckets.
-      - The order database is a single point of failure.
-      - My biggest worry is one product that everybody wants.
-    followUp:
-      - What breaks first during a sale?
-      - Which part of this design is the weakest?
+    text: Names the deal's stock row as the first bottleneck, and relieves it, for example by splitting the stock over several rows.
     hints:
       - Orders aren't spread evenly.
       - Think of one item that everybody wants, or a service that you don't own.
@@ -817,16 +576,6 @@ points:
     level: 5
     term: workflow version
     text: Each order records its workflow version, so that steps and event schemas can change while older orders are in flight.
-    examples:
-      - In-flight orders finish on the definition that they started with.
-      - Version the saga, and keep the old handlers until they drain.
-      - Event schemas stay backward compatible, with consumers deployed first.
-      - Adding a fraud step mustn't break orders that are halfway through.
-      - Use a schema registry and contract tests between the teams.
-      - Expand and contract, so a rollback can still read the new states.
-    followUp:
-      - How do you add a step next year, with a million orders in progress?
-      - How do four teams change this flow without breaking each other?
     hints:
       - Orders outlive deployments.
       - An order has to know which rules it started under.
@@ -844,14 +593,126 @@ points:
         - option: Switch a few workers to the new definition, then the rest
           why: One order could alternate between two definitions.
       explanation: Saved progress has meaning only under the definition that produced it.
-twists:
-  - An order has three items from two warehouses, and one item is missing. What happens?
-  - Customers may now edit an order for ten minutes after placing it. What changes?
-  - A wrong price was live for an hour, and 40,000 people ordered. What do you do?
-principles:
-  - name: Ownership
-    question: Tell me about a time you took on a problem that fell between two teams.
-  - name: Deliver Results
-    question: Tell me about a time you were responsible for a day that had to go well.
-  - name: Have Backbone; Disagree and Commit
-    question: Tell me about a time you disagreed about where a service boundary belonged.
+
+  - id: server-price
+    stage: api
+    weight: should
+    term: order total
+    text: The server computes the order total, and asks the customer to confirm again if it has changed since the review page.
+    advice: Never take a price from the client, or charge one that the customer hasn't seen.
+
+  - id: reliable-handoff
+    stage: design
+    weight: should
+    level: 4
+    term: outbox
+    text: An outbox, a change stream or a scan of pending orders ensures that every saved order gets processed.
+    advice: Don't save and then publish as two steps, because a crash between them strands the order.
+
+  - id: isolate-deal
+    stage: dive
+    weight: should
+    level: 4
+    term: own queue
+    text: The deal gets its own queue or limit, so its backlog can't delay other orders.
+    advice: Keep one hot item from occupying the workers that every order needs.
+
+  - id: one-decision
+    stage: dive
+    weight: should
+    term: atomic decision
+    text: One atomic decision, such as a conditional change to the order's status, picks either canceling or shipping.
+    hints:
+      - The status can change right after you read it.
+      - Make both sides compete for the same write.
+    advice: Let one write or one owner decide, because checking and then shipping leaves a gap.
+
+  - id: cancel-outcome
+    stage: dive
+    weight: should
+    term: cancellation
+    text: The customer is told that the cancellation worked only once it has won, and otherwise that it is too late.
+    advice: Confirm a cancellation only when the package can no longer leave.
+
+  - id: late-step
+    stage: dive
+    weight: should
+    level: 4
+    term: late call
+    text: A late call can't strand the stock, because it is waited for, refused or undone again, or its reservation expires.
+    advice: Expect a compensation to overtake the step that it undoes.
+
+  - id: stock-before-charge
+    stage: dive
+    weight: should
+    term: before any money moves
+    text: The stock is secured before any money moves, so a sold-out order needs no refund.
+    advice: Begin with the steps that are likely to fail and cheap to undo.
+
+  - id: authorize-capture
+    stage: dive
+    weight: should
+    level: 4
+    term: authorization
+    text: The payment is split into an early authorization and a capture when the order is ready to ship.
+    advice: Authorize first, because voiding a hold is cheaper than refunding a charge.
+
+  - id: holds-expire
+    stage: dive
+    weight: should
+    level: 4
+    term: holds expire
+    text: Holds expire, on both cards and stock, so a delayed order confirms or renews them before shipping.
+    advice: Check that an earlier step still stands before you pass the point of no return.
+
+  - id: drain-backlog
+    stage: failure
+    weight: should
+    level: 4
+    term: backlog
+    text: The backlog is drained at a controlled rate, which needs capacity beyond the new orders.
+    advice: Size the backlog, and clear it without knocking over the service that has just recovered.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: business outcomes
+    text: Alarms watch business outcomes, such as orders per minute or the share of orders that fail.
+    advice: Compare orders with the forecast, because a broken checkout may log no errors.
+
+agenda:
+  api:
+    points: [place-order-once, order-status, server-price]
+    pushback: A customer reviews a $50 order, and then the price goes up to $55. They click "Place order" in two tabs. How many orders are there, and at what price?
+    answer: "`POST /checkouts` prices the cart on the server, and returns a checkout ID and a total. `POST /orders` takes only that ID and returns 202 with a pending order, which the customer follows with `GET /orders/{id}` or cancels. Since the price changed, both tabs ask them to confirm the new total first. The checkout ID is also the idempotency key, so confirming the same checkout twice creates one order, at the $55 that they agreed to."
+  design:
+    points: [accept-then-process, price-snapshot, reliable-handoff]
+    pushback: The thank-you page is due in one second, and a payment takes two. If your server dies right after its first write, what exactly is stored, and who acts on it?
+    answer: Carts live in a separate key-value store that favors availability. Orders are in a relational database, keyed by order ID, with a copy of the items, prices and address. Payment doesn't fit in the request, so checkout saves a pending order and says thank you, and workers deal with inventory, payment and shipping afterward. The order commits together with an outbox row, which a relay copies to a queue, so it's processed even if the server dies right then.
+  deepDives:
+    all-or-nothing:
+      points: [saga, idempotent-steps, durable-progress, semantic-lock]
+      pushback: A payment call for the last unit times out, and then the machine that made it crashes. What happens to that order, and what does another shopper who wants the unit see meanwhile?
+      answer: No transaction spans three teams' APIs, so I use an orchestrated saga, with compensations such as releasing the stock. The orchestrator saves its progress after each step, so another worker resumes the order. A timeout isn't a refusal, so it repeats the payment call with the same idempotency key, and compensates if the card is declined. Meanwhile, the other shopper sees the item as sold out. The unit is only reserved, so it returns if the order fails or the reservation expires.
+    hot-deal:
+      points: [conditional-decrement, hot-item, eventual-outcome, isolate-deal]
+      pushback: The deal sells out while thousands of orders for it are still in progress. What do those customers see, and what about someone who only ordered toothpaste?
+      answer: Inventory decrements stock only if enough is left, in one conditional update. At 5 ms per lock, that row takes 200 orders per second, and the deal brings 600, so I'd have its units split over ten rows. The deal also gets its own queue, so toothpaste never waits behind it. Our thank-you only means that we received the order, so late buyers get an apology by email. For a very scarce deal, I'd reserve a unit when they click on it.
+    cancel-race:
+      points: [one-decision, cancel-outcome, late-step]
+      pushback: Another customer cancels early, while a slow call to set their items aside is still in flight. It lands after you've finished canceling. What happens to that stock?
+      answer: Canceling and shipping are both conditional updates to the order's status, so exactly one succeeds. I call shipping only after winning that write. If the customer wins, I undo the payment and release the units, and otherwise I tell them that it's too late. A slow reserve call can land after its release, so ideally inventory remembers the release and refuses it. Failing that, I release again after the late call, and the reservation's expiration is the backstop.
+    step-order:
+      points: [irreversible-last, stock-before-charge, authorize-capture, holds-expire]
+      pushback: The warehouse is backed up, and an order waits ten days to be packed. What's on the customer's card during that time, and can you still count on the money and the stock?
+      answer: I start with the steps that are likely to fail and cheap to undo. I reserve the units first, so a sold-out order never touches the card. Then I authorize the payment, which I can void without a refund. I capture it just before the package leaves, and ship last, because that can't be undone. During the wait, the customer sees only a hold. Holds and reservations both expire, so I confirm the reservation and authorize again, under a new key, before capturing.
+  failure:
+    question: The payment service goes down for 20 minutes in the middle of a sale. What do customers see, and what does your system do?
+    points: [payment-outage, drain-backlog, degrade]
+    pushback: It comes back. New orders are still arriving at 1,200 per second, and your own systems are close to their limit. How do you get back to normal?
+    answer: Customers can still order, and their orders stay pending. A circuit breaker stops the payment calls, and I extend the reservations, accepting that unchecked cards tie up stock. Twenty minutes leaves 1.44 million orders, and only capacity beyond the 1,200 new ones per second clears them. So I drain the backlog at a rate that payment can take. If we're short of capacity ourselves, I turn off recommendations and order history before I touch ordering.
+  operations:
+    question: You're on call for checkout. What pages you, and how do you limit the damage from a bad release?
+    points: [alarms, stuck-orders, workflow-versioning, cells]
+    pushback: A release adds a step while thousands of orders are half done, and a few of them stop moving without any error. How do you find them, and how could you have prevented it?
+    answer: I page on orders per minute against the forecast, the compensation rate and the oldest order in each state. That last alarm finds these orders. A sweeper retries or cancels them, and repeated failures go to a person. To prevent it, each order records its workflow version and finishes under that version, so only new orders get the new step. As we grow, I'd split customers into independent cells and deploy to one at a time.

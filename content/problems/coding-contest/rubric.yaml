@@ -6,9 +6,6 @@ points:
     text: Asks about the submitted code, including its limits and whether it can be trusted.
     learn: [lesson interview-method]
     facts: [untrusted-code, run-time, security]
-    followUp:
-      - What would you ask about the programs that people send?
-      - What do you need to know before you run anything?
     hints:
       - Anyone can sign up.
       - Not every program ends.
@@ -20,9 +17,6 @@ points:
     term: scoring rules
     text: Asks about the scoring rules, including repeated and last-second submissions.
     facts: [scoring, resubmission, deadline]
-    followUp:
-      - What would you ask about who wins?
-      - Which of the contest's rules affect your design?
     hints:
       - People try more than once.
       - Some code is still waiting when the time is up.
@@ -34,9 +28,6 @@ points:
     term: peak load
     text: Asks about the peak load, and whether it is known in advance.
     facts: [traffic, users, schedule]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers would shape your design?
     hints:
       - A weekly average says very little.
       - Everyone has the same deadline.
@@ -48,13 +39,6 @@ points:
     term: cores
     text: Testing keeps about 2,000 cores busy at the peak.
     learn: [lesson estimation]
-    examples:
-      - 1,000 a second times 2 seconds is 2,000 cores.
-      - By Little's law, two thousand submissions run at once.
-      - We need about 2k concurrent sandboxes.
-      - Roughly 63 machines with 32 cores each, plus headroom.
-      - "Compute: 2,000 CPU-seconds per second."
-      - A couple of thousand workers for the final rush.
     estimates:
       - name: busy cores
         question: How many cores are busy running submissions at the peak?
@@ -62,9 +46,6 @@ points:
         unit: count
         keywords: [cores, cpus, workers, sandboxes, concurrent]
         calculation: 1,000 per second × 2 s = 2,000 cores.
-    followUp:
-      - How much compute do you need?
-      - How many programs are running at once?
     hints:
       - Each occupies a core for a while.
       - Multiply the rate by the duration.
@@ -76,13 +57,6 @@ points:
     term: leaderboard reads
     text: There are about 20,000 leaderboard reads per second.
     learn: [lesson estimation]
-    examples:
-      - 100k users polling every 5 seconds is 20k QPS.
-      - Twenty thousand standings requests a second.
-      - "Leaderboard: ~20k/s."
-      - Ranking views outnumber submissions twenty to one.
-      - Refreshes come to 1.2 million a minute.
-      - About 20,000 reads per second, all for the same page.
     estimates:
       - name: leaderboard read rate
         question: How many leaderboard requests per second are there at the peak?
@@ -90,9 +64,6 @@ points:
         unit: per second
         keywords: [leaderboard, reads, polling, refresh]
         calculation: 100,000 ÷ 5 s = 20,000 per second.
-    followUp:
-      - What is the read load?
-      - How often are the standings requested?
     hints:
       - Every open page refreshes.
       - Divide the people by the interval.
@@ -104,13 +75,6 @@ points:
     term: code storage
     text: The code storage is only about 5 GB per contest.
     learn: [lesson estimation]
-    examples:
-      - A million submissions at 5 KB is 5 GB.
-      - About 260 GB of source a year.
-      - Five gigs per contest, which is tiny.
-      - Storage fits in one database.
-      - "Disk: ~5 GB a week."
-      - A year of code is about a quarter of a terabyte.
     estimates:
       - name: storage per contest
         question: How much code is stored per contest, before replication?
@@ -118,9 +82,6 @@ points:
         unit: bytes
         keywords: [storage, code, data, disk]
         calculation: 1 million × 5 KB = 5 GB.
-    followUp:
-      - How much data do you keep?
-      - Is storage a concern?
     hints:
       - Programs are short.
       - Multiply their size by their number.
@@ -130,18 +91,8 @@ points:
     stage: api
     weight: must
     term: asynchronous submission
-    text: An asynchronous submission returns an ID at once, and the browser asks for the verdict later.
+    text: An asynchronous submission returns an ID at once, and the verdict is polled for or pushed later.
     learn: [lesson api-design]
-    examples:
-      - POST /submissions returns 202 with a submission ID.
-      - The client polls for the result every second.
-      - Reply pending, and run the tests in the background.
-      - GET /submissions/{id} gives the status.
-      - Don't hold the request open while the code runs.
-      - Acknowledge first, and push the verdict over SSE.
-    followUp:
-      - What does the browser get back when someone submits?
-      - How does a contestant learn the result?
     hints:
       - The tests take seconds.
       - Receiving and finishing are different events.
@@ -163,16 +114,6 @@ points:
     weight: should
     term: receipt time
     text: The server records a receipt time, which decides whether a submission counts.
-    examples:
-      - Stamp the submission when the API receives it.
-      - Use the submit time, not the time when judging finishes.
-      - Never trust a timestamp from the client.
-      - Code that is queued before the deadline still counts.
-      - The server sets submitted_at.
-      - Tie-breaks use the arrival time, so queue delay doesn't matter.
-    followUp:
-      - Someone submits with one second left. Does it count?
-      - Which time do you store with a submission?
     hints:
       - There are several moments to choose from.
       - A contestant shouldn't pay for your backlog.
@@ -195,16 +136,6 @@ points:
     term: solved task
     text: A solved task is recorded once for each contest, user and task, and the score follows from those rows.
     learn: [lesson data-modeling]
-    examples:
-      - A unique key on (contest, user, problem).
-      - The score is the count of distinct problems solved.
-      - Only the first accepted solution adds a point.
-      - Insert into solves, and increment only if the row is new.
-      - Keep each user's best result per task.
-      - Recompute the total from the passing submissions, grouped by problem.
-    followUp:
-      - What do you store when a submission passes?
-      - Where does a contestant's score come from?
     hints:
       - Someone can pass twice.
       - What is it that earns a point?
@@ -228,16 +159,6 @@ points:
     term: immutable versions
     text: Tests are stored as immutable versions, and each verdict names the version that produced it.
     learn: [lesson s3]
-    examples:
-      - Keep versioned test bundles in S3.
-      - Workers cache test cases by content hash.
-      - Record the test set version with the result.
-      - A fixed test is a new version, which triggers a rejudge.
-      - Never overwrite test data in place.
-      - Pin the tests and the compiler image for each run.
-    followUp:
-      - Where do the tests live, and how do they change?
-      - A test is wrong. Which verdicts are affected?
     hints:
       - Workers keep copies.
       - You need to know which copy was used.
@@ -260,16 +181,6 @@ points:
     term: job queue
     text: A job queue feeds a separate fleet of workers, which take work as they have room.
     learn: [lesson sqs]
-    examples:
-      - Put submissions on SQS, and let runners pull them.
-      - A queue buffers the spike between the API and the judges.
-      - Workers scale independently of the web servers.
-      - Each free core takes the next job.
-      - Decouple execution with a message broker.
-      - Runners claim pending rows with SKIP LOCKED.
-    followUp:
-      - How does code get to a machine that runs it?
-      - What happens when more code arrives than you can run?
     hints:
       - The API shouldn't run it.
       - Work needs somewhere to wait.
@@ -290,20 +201,10 @@ points:
     stage: design
     weight: must
     term: sorted set
-    text: The leaderboard is a sorted set that follows the durable scores, with its first page cached.
+    text: The ranking is kept ready, for example in a sorted set, so no view sorts scores in the database.
     learn: [lesson caching]
-    examples:
-      - Keep the ranking in a Redis ZSET.
-      - ZADD the new total, and read the top 50 with ZREVRANGE.
-      - Precompute the standings instead of aggregating on each request.
-      - Cache the top of the leaderboard for a second.
-      - The database is the truth, and Redis is a ranked view.
-      - Update the ranking incrementally after each accepted solution.
     alternatives:
       - Sort the totals every few seconds, and serve that snapshot from a CDN.
-    followUp:
-      - How do you serve the standings?
-      - What happens when everyone refreshes the leaderboard?
     hints:
       - They all want the same answer.
       - It can be a little old.
@@ -325,13 +226,6 @@ points:
     weight: misconception
     term: Reactive autoscaling
     text: Reactive autoscaling is enough for the rush in a contest.
-    examples:
-      - Autoscaling will handle the spike.
-      - Scale on CPU when the contest starts.
-      - We add machines once the queue grows, so nobody waits.
-      - There's no need to provision ahead.
-      - Kubernetes scales instantly.
-      - Start from zero workers and let the fleet grow on demand.
     advice: Provision for a scheduled peak beforehand, because machines arrive minutes after the alarm.
     check:
       question: Submissions triple for the last two minutes of a contest, overloading the workers. The scaling alarm takes one minute to fire, and new machines take three more to be ready. What do those machines achieve?
@@ -352,16 +246,6 @@ points:
     term: per-user limit
     text: A per-user limit on unfinished submissions keeps one person from delaying the rest.
     learn: [lesson rate-limiting]
-    examples:
-      - Allow each contestant two running jobs at a time.
-      - Rate limit submissions by account.
-      - Use fair queuing across users.
-      - Return 429 to someone who spams submit.
-      - Cap in-flight work per person.
-      - Give contest jobs priority over rejudges, and throttle heavy submitters.
-    followUp:
-      - Someone submits from a script in a loop. What do the others see?
-      - How do you share the workers fairly?
     hints:
       - A queue serves whoever fills it.
       - Some submissions cost much more than others.
@@ -383,16 +267,6 @@ points:
     weight: must
     term: sandbox
     text: Each submission runs in a fresh sandbox with no network, credentials or expected answers.
-    examples:
-      - Run the code in a Firecracker microVM.
-      - Use gVisor with networking disabled.
-      - A throwaway container with seccomp, no root and a read-only file system.
-      - Isolate untrusted code, and destroy the environment afterward.
-      - Compile and execute inside a jail.
-      - Compare the output outside the sandbox.
-    followUp:
-      - A submission is hostile. What can it reach?
-      - Where exactly does the code run?
     hints:
       - It can make any system call.
       - Think about what is in there with it.
@@ -413,17 +287,7 @@ points:
     stage: dive
     weight: must
     term: Resource limits
-    text: Resource limits on CPU time, elapsed time, memory, processes and output are enforced from outside.
-    examples:
-      - Use cgroups to cap CPU and memory.
-      - Kill the run after a timeout.
-      - Limit PIDs to stop a fork bomb.
-      - A watchdog enforces wall-clock time as well as CPU time.
-      - Truncate stdout and set a disk quota.
-      - An infinite loop gets Time Limit Exceeded.
-    followUp:
-      - A program never ends. What happens?
-      - How could one submission exhaust a worker?
+    text: Resource limits, including memory, CPU time and elapsed time, are enforced from outside the program.
     hints:
       - List what a program can use up.
       - It can also do nothing for a very long time.
@@ -445,13 +309,6 @@ points:
     weight: misconception
     term: default container
     text: A default container isolates hostile code as well as a virtual machine does.
-    examples:
-      - Docker makes it completely safe.
-      - Each container has its own kernel.
-      - Code can't escape from a container.
-      - Containers are just lightweight VMs with the same isolation.
-      - A plain docker run is all the security we need.
-      - No hardening is needed, since it's in a pod.
     advice: Say what a container shares with its host, and add a boundary for hostile code.
     check:
       question: A submission exploits a Linux kernel bug through an ordinary, permitted system call, and gains control of that kernel. In which setup does it still need another exploit to reach the host?
@@ -471,16 +328,6 @@ points:
     level: 4
     term: fair timing
     text: For fair timing, each run gets its own core on the same kind of machine.
-    examples:
-      - Pin each sandbox to a dedicated core.
-      - Use one instance type for all the judges.
-      - Noisy neighbors cause false time limit verdicts.
-      - Measure CPU time and don't oversubscribe.
-      - Rerun results that are close to the limit.
-      - Avoid burstable instances and shared hyperthreads.
-    followUp:
-      - The same code passes once and times out once. Why?
-      - How do you make a time limit mean the same for everyone?
     hints:
       - A program isn't alone on its machine.
       - Machines differ too.
@@ -502,17 +349,7 @@ points:
     weight: should
     level: 4
     term: final standings
-    text: The final standings are computed from the durable record, once every timely submission has a verdict.
-    examples:
-      - Wait for pending submissions before declaring winners.
-      - The live board is provisional.
-      - Recompute the final ranking from the database.
-      - Finalize only when nothing from before the deadline is unjudged.
-      - Snapshot the results after the backlog and rejudges finish.
-      - Don't award prizes from the cache.
-    followUp:
-      - The clock reaches zero. Who has won?
-      - When can you publish the results?
+    text: The final standings wait until every submission that was received in time has a verdict.
     hints:
       - Some code is still waiting.
       - Some may be stuck.
@@ -535,16 +372,6 @@ points:
     term: redelivery
     text: A job is acknowledged after its verdict is saved, so redelivery covers a worker's crash.
     learn: [lesson sqs]
-    examples:
-      - The visibility timeout returns the job to the queue.
-      - Delete the message only after writing the result.
-      - Another runner retries when the lease expires.
-      - At-least-once execution with an idempotent result write.
-      - Workers heartbeat, and stuck submissions are requeued.
-      - After three crashes, the job goes to a dead-letter queue.
-    followUp:
-      - A worker dies in the middle of a run. What happens?
-      - How do you make sure that every submission gets a verdict?
     hints:
       - Taking a job isn't finishing it.
       - Someone else must be able to take it again.
@@ -567,13 +394,6 @@ points:
     term: durable queue
     text: A durable queue ensures that every saved submission is tested.
     learn: [lesson timeout-retry]
-    examples:
-      - Save to the database and then enqueue, and nothing can be lost.
-      - SQS is durable, so every submission gets run.
-      - Exactly-once delivery means that no job goes missing.
-      - We don't need an outbox or a sweeper.
-      - Kafka guarantees that the row and the message stay in sync.
-      - Once the row is inserted, the queue takes care of it.
     advice: Close the gap between the database and the queue, because a queue protects only what it has received.
     check:
       question: An API saves a submission and then sends a job. It crashes between the two. The browser retries, and the API finds the row and replies with success. Which mechanism gets the code tested?
@@ -593,16 +413,6 @@ points:
     term: leaderboard rebuild
     text: A leaderboard rebuild restores a lost ranking from the database.
     learn: [lesson caching]
-    examples:
-      - If Redis dies, reload the sorted set from the totals.
-      - The ranking is derived data, so we can recompute it.
-      - Serve the last snapshot while the board is rebuilt.
-      - Replay the accepted submissions to restore the scores.
-      - Periodically reconcile the cache with the database.
-      - Losing the leaderboard loses no results.
-    followUp:
-      - The store that holds the ranking fails. What is lost?
-      - How do you recover the standings during a contest?
     hints:
       - The verdicts are somewhere else.
       - There are only 100,000 totals.
@@ -626,16 +436,6 @@ points:
     term: blast radius
     text: Workers have minimal privileges, which limits the blast radius of a sandbox escape.
     learn: [lesson cells]
-    examples:
-      - Run the judges in a separate AWS account.
-      - Workers have no database credentials.
-      - A token lets a runner report only its own job.
-      - Assume an escape, and recycle hosts often.
-      - Record which host produced each verdict, so that we can rerun them.
-      - Defense in depth, with an isolated VPC and least privilege.
-    followUp:
-      - Someone escapes from the sandbox. What do they have?
-      - How would you recover from a compromised worker?
     hints:
       - They have whatever the worker has.
       - You need to know which results to distrust.
@@ -656,21 +456,11 @@ points:
     stage: wrap
     weight: must
     term: time to a verdict
-    text: Alarms cover the time to a verdict, and known solutions check that verdicts are right.
+    text: Beyond the time to a verdict, monitoring checks that verdicts are right, with known solutions or pass rates by language.
     learn: [lesson observability]
-    examples:
-      - Alert on the age of the oldest pending submission.
-      - Track p99 from submit to result.
-      - Submit canary solutions in every language.
-      - Monitor queue lag and worker utilization.
-      - Compare the timeout rate between hosts.
-      - Load test by replaying last week's contest.
-    followUp:
-      - How do you know that a contest is going well?
-      - What would you be paged for?
     hints:
-      - A verdict can be late.
-      - It can also be quick and wrong.
+      - A verdict can be on time and wrong.
+      - Submit something whose verdict you already know.
     advice: Send code whose verdict you know, because your failures can look like contestants' mistakes.
     check:
       question: A bad image makes every program in a rarely used language fail to compile. Workers report that as an ordinary verdict. Which alarm catches it?
@@ -689,18 +479,8 @@ points:
     weight: should
     level: 5
     term: Scheduled capacity
-    text: Scheduled capacity pays for the peak only around contests, with a policy for when it falls short.
+    text: Scheduled capacity pays for the peak only around contests.
     learn: [lesson estimation]
-    examples:
-      - Rent the fleet for three hours a week.
-      - Pre-warm workers from the number of registrations, and scale down afterward.
-      - Reserve capacity for the contest, and use spot for rejudges.
-      - Idle headroom for a few hours is cheaper than a ruined contest.
-      - Agree beforehand on when a round is extended or unrated.
-      - Compute dominates the bill, so don't run it all week.
-    followUp:
-      - Finance asks you to cut the bill. Where do you look?
-      - What do you trade between cost and fairness?
     hints:
       - A week has 168 hours.
       - Few of them have a contest.
@@ -716,14 +496,117 @@ points:
         - option: Moving it to spare capacity at an 80% discount
           why: That leaves 20% of the bill, and adds interruptions.
       explanation: Six hours' worth out of 168 is under 4%, so the schedule matters more than the rate.
-twists:
-  - A test turns out to be wrong halfway through the contest. What do you do?
-  - The leaderboard must freeze for the last 15 minutes, while people still see their own verdicts. What changes?
-  - A million people enter, and you can get only twice the machines. What do you give up?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you delayed a result because you could not yet trust it.
-  - name: Frugality
-    question: Tell me about a time you handled a large peak without paying for it all year.
-  - name: Ownership
-    question: Tell me about a security risk that you found and saw through to a fix.
+
+  - id: submit-retry
+    stage: api
+    weight: should
+    term: client-generated ID
+    text: A client-generated ID lets a retry find the original submission and keep its time.
+    advice: Make submitting idempotent, because a retry may arrive after the deadline.
+
+  - id: stored-submission
+    stage: design
+    weight: should
+    term: stored durably
+    text: Each submission is stored durably, with its user, task and code, before it is acknowledged.
+    advice: Keep submissions as the record, because every other result can be computed from them.
+
+  - id: kernel-boundary
+    stage: dive
+    weight: should
+    level: 4
+    term: host's kernel
+    text: A plain container shares the host's kernel, so it needs a stronger boundary, such as a microVM, gVisor or strict system call filtering.
+    advice: Compare sandboxes by what one kernel bug gives an attacker.
+
+  - id: shared-top
+    stage: dive
+    weight: should
+    term: shared copy
+    text: Everyone gets one shared copy of the top 50, which is cached or broadcast and may be a few seconds old.
+    advice: Use the allowed lag, instead of sending every change to every viewer.
+
+  - id: own-rank
+    stage: dive
+    weight: should
+    level: 4
+    term: own rank
+    text: A contestant's own rank is a cheap lookup that doesn't scan everyone ahead of them.
+    advice: Separate the personal part of the page from the part that everyone shares.
+
+  - id: prescale
+    stage: dive
+    weight: should
+    term: started in advance
+    text: Workers are started in advance, because autoscaling reacts too slowly for a rush of a few minutes.
+    hints:
+      - A new machine takes three minutes to be ready.
+      - You know the date and the number of contestants weeks ahead.
+    advice: Scale by the calendar when you know the time of the peak.
+
+  - id: atomic-score
+    stage: dive
+    weight: should
+    term: unique key
+    text: A unique key, a conditional write or a recount keeps two simultaneous verdicts from both adding a point.
+    advice: Let the store settle a race, because two workers can both see a task as unsolved.
+
+  - id: whole-totals
+    stage: dive
+    weight: should
+    level: 4
+    term: whole totals
+    text: The leaderboard gets whole totals rather than increments, so a repeated update changes nothing.
+    advice: Make the last hop idempotent too, or the board will drift from the database.
+
+  - id: poison-job
+    stage: failure
+    weight: should
+    level: 4
+    term: dead-letter queue
+    text: A submission that keeps crashing workers is set aside after a few attempts, such as in a dead-letter queue.
+    advice: Limit retries, or one bad job will work its way through the fleet.
+
+  - id: verdict-delay
+    stage: failure
+    weight: should
+    term: how long submissions wait
+    text: An alarm watches how long submissions wait, such as the age of the oldest pending one.
+    advice: Page on the wait that contestants feel, rather than on how busy the workers are.
+
+agenda:
+  api:
+    points: [async-submit, receipt-time, submit-retry]
+    pushback: A contestant submits two seconds before the end. Your reply is lost, and the browser tries again five seconds later. Does it count?
+    answer: "`POST /contests/{id}/submissions` takes a submission ID, task, language and source. It returns 202 at once, and the browser polls `GET /submissions/{id}` for the verdict. Other calls return the tasks, the top 50 and the user's own score. I stamp a submission with our clock when all of it has arrived. The browser creates the ID, so the retry finds the original submission with its original time, and it counts."
+  design:
+    points: [job-queue, stored-submission, test-versions]
+    pushback: Halfway through the contest, one task's tests turn out to be wrong and get fixed. From what you've stored, how do you know which verdicts to redo?
+    answer: Accepting code is cheap and urgent, while testing is expensive and can wait. So the API saves the submission in a relational database, under its ID, and replies. The database's change stream feeds a queue, from which separate workers pull jobs. Their verdicts update the scores and the leaderboard. Tests live in object storage as immutable versions, and each verdict names its version. After a fix, I rerun the stored code of every submission that was judged by the old one.
+  deepDives:
+    untrusted-code:
+      points: [sandbox, limits, kernel-boundary, containment]
+      pushback: One program sleeps forever, another searches the disk for the expected answers, and a third has a working Linux kernel exploit. How far does each get?
+      answer: I compile and run each submission in a fresh microVM with no network or credentials. A supervisor outside limits CPU, memory, output and elapsed time, which stops the sleeper. It also keeps the answers and compares the output, so there's nothing to find on disk. A container would share the host's kernel, but here the exploit gets only a disposable one. In case someone still escapes, workers live in a separate account without database access, and can report only their own jobs.
+    leaderboard:
+      points: [sorted-board, shared-top, own-rank]
+      pushback: The contestant in 61,204th place wants to see their own rank too, and so does everyone else, every five seconds. What does each of those requests cost?
+      answer: Polling every five seconds makes 20,000 reads per second, while scores change far less often. So I rank on write, by copying each new total from the database to a Redis sorted set. The top 50 are the same for everyone, so each API server caches them for a second. A personal rank is a count of the users with more points, which the set answers in logarithmic time. Pushing every change to everyone would take tens of millions of messages per second.
+    last-minute:
+      points: [prescale, fair-timing, fair-share, final-standings]
+      pushback: One person's script sends 5,000 submissions, and when the contest ends, other people's code is still waiting. What happens to them, and when can you name the winner?
+      answer: At two seconds each, that rate keeps 2,000 cores busy. Machines take three minutes to start, so I bring up 3,000 cores beforehand. Each run gets its own core on the same type of machine, since crowding would make correct programs time out. A user may have only two jobs running, so the script mostly delays itself. Code counts by when we received it, and I name the winner once the database shows no timely submission still pending.
+    score-once:
+      points: [solve-key, atomic-score, whole-totals]
+      pushback: Each task is worth one point. The contestant now sends two different correct solutions to one task, and both finish at the same instant. What does the leaderboard show?
+      answer: A queue can't tell a dead worker from a slow one, so repeats will happen, and I let the first verdict stand. But it's each task that must count once, not each submission. One transaction inserts a row keyed by contest, user and task, and adds a point only if that row is new. Both solutions meet the same key, so they earn one point. I send the leaderboard whole totals and keep the higher one, so repeated or reordered updates are harmless.
+  failure:
+    question: In the middle of a contest, you lose a third of the machines that are running code, and whatever holds the live leaderboard. What happens?
+    points: [worker-crash, rebuild, poison-job]
+    pushback: It turns out that one submission crashes every machine that runs it. What stops it, and what is its author told?
+    answer: A job is deleted only after its verdict is saved, so the lost jobs reappear and other workers run them. We keep accepting code throughout. The leaderboard is only a copy, so I reload the totals from the database and serve the last cached page meanwhile. After three attempts, the bad submission goes to a dead-letter queue for a person to examine. Its author sees it as pending, because I never report our failure as a wrong answer.
+  operations:
+    question: What do you watch during a contest, and how do you keep the cost down when there's only one a week?
+    points: [verdict-delay, monitoring, fleet-cost]
+    pushback: A broken compiler makes every Java submission fail. Verdicts are fast, and no server reports an error. How do you find out?
+    answer: I page on the age of the oldest pending submission, since a verdict is due within 30 seconds. A broken compiler looks just like a contestant's mistake, so known right and wrong solutions run every minute in each language, and an unexpected verdict pages me. The workers drive the bill. At about $120 per hour, they'd cost $20,000 for the whole week, so I schedule them for three hours around the contest, for $360.

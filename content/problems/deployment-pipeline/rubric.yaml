@@ -5,9 +5,6 @@ points:
     term: fleet size
     text: Asks about the fleet size, the Regions and the number of releases.
     facts: [users, traffic, geography, data-size]
-    followUp:
-      - What would you like to know about the scale?
-      - What do you need to know about where the code goes?
     hints:
       - Ten hosts and ten thousand need different designs.
       - They may not all be in one place.
@@ -20,9 +17,6 @@ points:
     term: rollback time
     text: Asks how far a bad release may spread and what rollback time is required.
     facts: [rollback, blast-radius, bad-releases]
-    followUp:
-      - What would you ask about releases that go wrong?
-      - Which guarantees would you like to confirm?
     hints:
       - Tests do not catch everything.
       - Both the reach and the duration of the damage matter.
@@ -34,9 +28,6 @@ points:
     term: kinds of change
     text: Asks what is being deployed and which kinds of change are in scope.
     facts: [workloads, configuration, builds]
-    followUp:
-      - What would you ask about the things that you deploy?
-      - Is there anything about the services that would shape your design?
     hints:
       - Some of them store data.
       - Not every change is code.
@@ -48,9 +39,6 @@ points:
     term: health signals
     text: Asks which health signals exist to judge a release.
     facts: [health-signals]
-    followUp:
-      - Nobody watches these deployments. What would you ask about that?
-      - What do you need from the teams that own the services?
     hints:
       - Something must decide whether to continue.
       - A process can be running and still be wrong.
@@ -61,13 +49,6 @@ points:
     weight: should
     term: concurrent builds
     text: There are about 140 concurrent builds in the busiest hour.
-    examples:
-      - 5,000 a day at 10 minutes each is 35 builders on average and 140 at peak.
-      - About 0.23 builds per second times 600 seconds.
-      - We need roughly 150 build workers.
-      - Little's law gives ~140 in flight.
-      - 833 builds in the peak hour, six per machine.
-      - A pool of a couple hundred runners covers it.
     estimates:
       - name: concurrent builds at the peak
         question: How many builds are running at once in the busiest hour?
@@ -75,9 +56,6 @@ points:
         unit: count
         keywords: [build, builder, worker, runner, concurrent]
         calculation: 5,000 ÷ 86,400 seconds × 4 × 600 seconds ≈ 140 builds.
-    followUp:
-      - How many build machines do you need?
-      - How much is being built at the busiest moment?
     hints:
       - You know how often builds start and how long they take.
       - Multiply the peak rate by the duration.
@@ -89,13 +67,6 @@ points:
     weight: must
     term: transfer volume
     text: The transfer volume for the largest service is about 5 TB per release.
-    examples:
-      - 500 MB to 10,000 hosts is 5 TB.
-      - The biggest rollout moves five terabytes.
-      - At 10 Gbps, 5 TB takes over an hour from one server.
-      - 10k x 0.5 GB = 5,000 GB
-      - Downloads add up to 40 terabits for the large fleet.
-      - Fan-out of the binary is about 5 TB each time.
     estimates:
       - name: bytes per release of the largest service
         question: How much data do the hosts of the largest service download for one release?
@@ -103,9 +74,6 @@ points:
         unit: bytes
         keywords: [download, transfer, package, artifact, rollout, distribute]
         calculation: 10,000 hosts × 500 MB = 5 TB.
-    followUp:
-      - How much data does a release move?
-      - What does the network see when the largest service deploys?
     hints:
       - Every host needs its own copy.
       - Multiply the hosts by the size of the package.
@@ -116,13 +84,6 @@ points:
     weight: must
     term: check-in rate
     text: The check-in rate is about 10,000 per second, which is far more than the rate of releases.
-    examples:
-      - 100k hosts every 10 seconds is 10k requests per second.
-      - Agents generate about 10,000 QPS of polling.
-      - Heartbeats are 1,000 a second in each Region.
-      - "polls: 100000 / 10"
-      - Releases are under one per second, but status checks are ten thousand.
-      - 600,000 check-ins a minute.
     estimates:
       - name: check-ins per second
         question: How many check-ins do the hosts send per second?
@@ -130,9 +91,6 @@ points:
         unit: per second
         keywords: [poll, check, heartbeat, agent, host]
         calculation: 100,000 hosts ÷ 10 seconds = 10,000 per second.
-    followUp:
-      - What is the busiest request in your system?
-      - How much traffic do the hosts send you?
     hints:
       - It is not the releases.
       - Every host gets in touch regularly.
@@ -142,17 +100,7 @@ points:
     stage: api
     weight: should
     term: deployment resource
-    text: Starting a release returns a deployment resource that can be watched, paused and rolled back, and a repeated request returns the same one.
-    examples:
-      - POST /deployments returns 202 and an ID to poll.
-      - There are endpoints for status, pause and rollback.
-      - Dedupe the merge webhook on service and commit.
-      - Creating a rollout is asynchronous and idempotent.
-      - GET /releases/{id} shows the current wave.
-      - The CLI starts it and then follows its progress.
-    followUp:
-      - What does an engineer or a webhook call, and what comes back?
-      - How does someone interact with a rollout that takes all day?
+    text: Starting a release returns a deployment resource that can be watched, paused and rolled back.
     hints:
       - No connection stays open for that long.
       - The same merge can be reported twice.
@@ -175,18 +123,8 @@ points:
     weight: must
     term: desired state
     text: An agent on each host fetches the desired state, converges to it and reports what it runs.
-    examples:
-      - Agents poll for the target version and reconcile.
-      - It is pull-based and declarative, like a kubelet.
-      - A host that comes back asks what it should be running.
-      - GET /target returns a digest, and the heartbeat reports the actual one.
-      - A control loop compares wanted and observed versions.
-      - GitOps style, so no SSH pushes.
     alternatives:
       - A controller pushes to hosts, and keeps comparing every host with the stored target until they agree.
-    followUp:
-      - How does a host find out that it should change?
-      - A host is offline during a rollout. What happens when it returns?
     hints:
       - A command that was missed is gone.
       - A fact can be read at any time.
@@ -208,16 +146,6 @@ points:
     weight: must
     term: immutable artifact
     text: Build one immutable artifact, identify it by its digest, and promote the same bytes through every stage.
-    examples:
-      - Store the package in S3 under its SHA-256.
-      - The same image goes from staging to prod, with no rebuild.
-      - Pin by content hash and not by a tag like latest.
-      - Builds are versioned and never overwritten.
-      - Hosts verify the checksum before starting it.
-      - Build once, deploy many.
-    followUp:
-      - What exactly do you store for a release, and how is it named?
-      - How do you know that production runs what you tested?
     hints:
       - Two builds of one commit can differ.
       - A name can be pointed at something else.
@@ -239,16 +167,8 @@ points:
     weight: must
     term: release history
     text: Keep a durable release history with a status for each version that changes only by conditional writes.
-    examples:
-      - A releases table keyed by service and version, with a state machine.
-      - UPDATE SET status = promoted WHERE status = canary.
-      - Failed is terminal, so a late promotion cannot revive it.
-      - The last known good version comes from the deployment log.
-      - Compare-and-swap on the rollout row.
-      - Postgres stores each deployment, its wave and who started it.
-    followUp:
-      - What do you store about releases?
-      - An alarm and a promotion arrive together. What decides the outcome?
+    alternatives:
+      - A single writer for each service applies promotions and failures in order, against the stored status.
     hints:
       - The current version alone does not say where to go back to.
       - Some changes of status must be refused.
@@ -271,16 +191,6 @@ points:
     weight: must
     term: isolated build workers
     text: A queue feeds isolated build workers, which test each change in a fresh environment and upload the result.
-    examples:
-      - A merge webhook enqueues a job for ephemeral runners.
-      - Each build gets a new VM that is destroyed afterward.
-      - CI workers pull from SQS, compile, test and push to the registry.
-      - Hermetic builds with pinned dependencies.
-      - Autoscaled builders hold a lease and retry on a crash.
-      - commit -> build queue -> sandbox -> artifact store
-    followUp:
-      - A change is merged. What happens until there is something to deploy?
-      - Where does the code get compiled and tested?
     hints:
       - Many merges arrive at once.
       - One build must not affect the next.
@@ -302,17 +212,7 @@ points:
     stage: design
     weight: must
     term: waves
-    text: Roll out in waves that start with a canary and grow by zone and Region, with a bake time after each.
-    examples:
-      - One box, then one AZ, then a Region, then the rest.
-      - Canary at 1%, wait, and go to 10, 50 and 100.
-      - Progressive delivery with soak time between stages.
-      - Staggered rollout to limit the blast radius.
-      - Deploy ring by ring, starting with a small Region.
-      - Never touch all Regions at once.
-    followUp:
-      - A build has passed its tests. How does it reach 10,000 hosts?
-      - How do you limit the harm of a bug that the tests missed?
+    text: Roll out in waves that start with a few hosts and grow by zone and Region.
     hints:
       - Not every host needs it at the same time.
       - Some problems take a while to appear.
@@ -334,17 +234,7 @@ points:
     stage: design
     weight: should
     term: regional caches
-    text: Distribute packages through regional caches or peers, and download them before the switch.
-    examples:
-      - Replicate the artifact to a bucket in every Region.
-      - Use P2P like BitTorrent or Kraken inside the data center.
-      - A pull-through mirror in each AZ.
-      - Pre-stage the image so that activation is only a restart.
-      - Tree fan-out instead of one origin.
-      - Hosts fetch only the changed layers from a nearby cache.
-    followUp:
-      - How do the bytes get to 10,000 hosts?
-      - What limits the speed of a large rollout?
+    text: Packages come from regional caches or peers, so thousands of downloads don't wait on one source.
     hints:
       - One release is 5 TB of downloads.
       - They are all the same bytes.
@@ -366,19 +256,10 @@ points:
     stage: design
     weight: should
     term: rolling batches
-    text: Replace hosts in rolling batches that keep enough capacity, and drain each host before stopping it.
-    examples:
-      - Take 10% out of the load balancer at a time.
-      - Drain connections, restart, and wait for the readiness check.
-      - maxUnavailable keeps a minimum of healthy hosts.
-      - Rolling update with surge capacity.
-      - Stop if the new instances do not become healthy.
-      - Graceful shutdown gives zero downtime.
+    text: Hosts switch in rolling batches that are large enough for the deadline, but leave enough capacity to serve.
     alternatives:
       - Start a second fleet with the new version, and shift traffic to it gradually (blue-green).
-    followUp:
-      - How do you replace a running process without failing requests?
-      - What do customers notice while a zone is being updated?
+      - Keep the old fleet running, and move the traffic back to it.
     hints:
       - A restarting host serves nothing.
       - It also had requests in progress.
@@ -401,13 +282,6 @@ points:
     weight: misconception
     term: staging
     text: A change that passes its tests in staging can safely go to all of production at once.
-    examples:
-      - If CI is green, push to every server.
-      - Staging mirrors prod, so no canary is needed.
-      - Deploy globally in parallel for speed.
-      - With full test coverage we can skip the phased rollout.
-      - Flip all Regions at the same moment after QA.
-      - Blue-green means that a 100% cutover has no risk.
     advice: Roll out gradually even after good tests, because production has traffic and data that staging lacks.
     check:
       question: A bad release fails every request that it serves, and detection plus rollback takes 10 minutes. Team A switches all traffic to a new fleet at once. Team B starts with 2% of traffic, but needs 20 minutes. How do their failed requests compare?
@@ -426,16 +300,6 @@ points:
     weight: must
     term: canary analysis
     text: Automated canary analysis compares the new version's own errors and latency with those of the old version at the same time.
-    examples:
-      - Compare canary and baseline metrics side by side.
-      - Tag metrics by version and gate on error rate and p99.
-      - Require a minimum number of requests before promoting.
-      - Kayenta-style statistical comparison with a control group.
-      - Fleet-wide averages would hide one bad box.
-      - The one-box stage has its own alarms.
-    followUp:
-      - How does the pipeline decide that a release is healthy?
-      - What do you look at while the first hosts run the new version?
     hints:
       - One host in a hundred barely moves the total.
       - Traffic also changes over the day.
@@ -457,17 +321,7 @@ points:
     stage: dive
     weight: must
     term: automatic rollback
-    text: An automatic rollback points hosts at the last good artifact, which they still have, without a new build.
-    examples:
-      - On an alarm, set the desired version back to the last known good.
-      - Keep the previous release on disk and flip a symlink.
-      - Revert automatically, with no human in the loop.
-      - Rollback skips the bake times.
-      - Shift traffic back to the blue fleet.
-      - Redeploy the prior digest instead of rolling forward.
-    followUp:
-      - An alarm fires halfway through a rollout. What happens?
-      - How do you get customers back to a working version in ten minutes?
+    text: An automatic rollback returns to the last good artifact, without a new build.
     hints:
       - A build alone takes ten minutes.
       - The hosts were running something good a moment ago.
@@ -489,16 +343,6 @@ points:
     weight: must
     term: two-phase change
     text: Ship a new data format or schema as a two-phase change, so that neighboring versions can run together and be rolled back.
-    examples:
-      - Expand and contract for migrations.
-      - Add the column first, and drop the old one several releases later.
-      - Deploy readers before writers.
-      - Version N and N-1 must be compatible.
-      - Prepare, bake, and then activate the new format.
-      - Test the downgrade with mixed versions in staging.
-    followUp:
-      - A release changes how records are stored. How does it go out?
-      - When would going back to the old version make things worse?
     hints:
       - Both versions run for hours.
       - What the new one wrote stays.
@@ -521,21 +365,11 @@ points:
     weight: should
     level: 4
     term: release ordering
-    text: Enforce release ordering for each service and stage, so that an older release never overtakes a newer one and waiting releases are combined.
-    examples:
-      - One active deployment per service and environment.
-      - A newer commit supersedes the ones that are waiting.
-      - Versions are monotonic, so a stale build is skipped.
-      - Lock the stage while it bakes.
-      - Batch queued changes into the next rollout.
-      - Pipeline the waves, but never let v5 pass v6.
-    followUp:
-      - A second change is merged while the first is still rolling out. What happens?
-      - How do you handle a service that merges every few minutes?
+    text: Release ordering follows the commits, so an older release never overtakes a newer one.
     hints:
-      - A rollout takes far longer than the gap between merges.
-      - The later build contains the earlier change.
-    advice: Admit one release at a time to a stage, because overlapping rollouts overwrite each other and confuse the alarms.
+      - Builds can finish out of order.
+      - Think about where a version's number comes from.
+    advice: Number releases by commit, because a slow build of older code can finish last.
     check:
       question: A service merges three changes per hour. Its canary stage holds one release at a time for an hour, and every change goes through separately, in order. About how long does a change that is merged after eight hours wait to enter?
       correct: 16 hours
@@ -553,17 +387,7 @@ points:
     weight: should
     level: 4
     term: artifact signing
-    text: Use artifact signing with provenance, and keep signing keys and production credentials out of the builds.
-    examples:
-      - Agents check a signature before running anything.
-      - Attest which commit and builder produced the image.
-      - Build jobs have no prod access.
-      - SLSA provenance protects the supply chain.
-      - Keys stay in KMS, outside the runner.
-      - Only reviewed commits from main get signed.
-    followUp:
-      - How could an attacker use your pipeline?
-      - How does a host know that a package is legitimate?
+    text: With artifact signing, a host runs only what our own build system produced.
     hints:
       - A checksum says only that the bytes are intact.
       - A build runs scripts from its dependencies.
@@ -585,13 +409,6 @@ points:
     weight: misconception
     term: reversibility
     text: Every release has full reversibility, because redeploying the old version undoes whatever the new one did.
-    examples:
-      - If anything breaks, we just roll back, migrations included.
-      - Rollback is always safe.
-      - Blue-green lets us undo any change instantly.
-      - Run the down migration and everything is as before.
-      - Schema changes need no special care, since we can revert.
-      - The old binary puts us back where we were.
     advice: Ask what a release leaves behind, because a rollback restores only the code.
     check:
       question: A release drops a column that the old code reads, and takes orders for an hour. You run the reverse migration, which adds the column again, and redeploy the old code. What does that code find?
@@ -610,16 +427,6 @@ points:
     weight: must
     term: durable workflow
     text: Run each rollout as a durable workflow with idempotent steps, so that another worker resumes it after a crash.
-    examples:
-      - Persist the current wave, and any orchestrator can pick it up.
-      - Use Step Functions or Temporal for the rollout.
-      - Steps are safe to retry after a crash.
-      - The bake deadline is a row and not a sleep.
-      - Controllers hold a lease and write conditionally.
-      - A stateless reconciler resumes from the database.
-    followUp:
-      - The process that runs a rollout dies in the third wave. What happens?
-      - Where is the progress of a deployment kept?
     hints:
       - A rollout lasts for hours.
       - Its successor may repeat the last step.
@@ -642,16 +449,6 @@ points:
     weight: must
     term: static stability
     text: "Services have static stability: they keep running their current version when the pipeline is down."
-    examples:
-      - If the control plane is unreachable, agents change nothing.
-      - Hosts cache the last target on disk.
-      - Each Region has its own copy of targets and artifacts, so scaling still works.
-      - A deploy outage only stops deploys.
-      - Fail static rather than stopping processes.
-      - The data plane does not depend on the orchestrator.
-    followUp:
-      - Your deployment system is down for two hours. What do customers notice?
-      - What does an agent do when it gets no answer?
     hints:
       - The code is already on the hosts.
       - New hosts still have to start.
@@ -674,17 +471,7 @@ points:
     weight: should
     level: 4
     term: missing metrics
-    text: Treat missing metrics as a reason to pause, and require enough traffic before a wave passes.
-    examples:
-      - No data is not a pass.
-      - If monitoring is down, halt all rollouts.
-      - The gate fails closed.
-      - Wait for a minimum sample size as well as the bake time.
-      - Send synthetic traffic to quiet services.
-      - A canary that emits nothing counts as unhealthy.
-    followUp:
-      - The monitoring system is down during a rollout. What happens?
-      - When could a broken release raise no alarm?
+    text: Too little traffic or missing metrics hold the rollout, because silence isn't evidence of health.
     hints:
       - An alarm needs data.
       - A quiet service at night produces very little.
@@ -706,13 +493,6 @@ points:
     weight: misconception
     term: configuration changes
     text: Configuration changes are not code, so they can safely go to every host at once.
-    examples:
-      - Config is pushed globally in seconds.
-      - Flags do not need a canary.
-      - It is only a settings change, so it skips the pipeline.
-      - We validate the JSON and then apply it everywhere.
-      - Feature toggles are risk-free since we can flip them back.
-      - Only binaries need staged rollouts.
     advice: Send configuration through the same waves, because it changes behavior just as code does.
     learn: [question config-is-a-deployment]
     check:
@@ -731,20 +511,10 @@ points:
     stage: wrap
     weight: should
     term: bake time
-    text: The main trade-off is bake time, which catches more bugs but delays every change, including urgent fixes.
-    examples:
-      - Longer soaks are safer but slow delivery.
-      - I traded speed for a smaller blast radius.
-      - Hotfixes get a shorter path with extra approval.
-      - Early waves are slow, and later ones go in parallel.
-      - A day to reach everywhere is the price of safety.
-      - Lead time versus change failure rate.
-    followUp:
-      - What did you trade away in this design?
-      - Teams say that the pipeline is too slow. What do you tell them?
+    text: Each stage has a bake time, which slows every release in return for catching bugs that take a while to show.
     hints:
-      - Most of a rollout is waiting.
-      - The first waves teach you the most.
+      - A memory leak doesn't show in the first minute.
+      - Think about what happens between one stage and the next.
     advice: Say what your waiting buys, because slow pipelines lead to larger and riskier releases.
     check:
       question: Ten Regions deploy one after another, and each takes three hours. You regroup them into waves of one, two, three and four Regions. What changes for a bug that shows within an hour in any Region?
@@ -763,17 +533,7 @@ points:
     weight: should
     level: 5
     term: circular dependency
-    text: Avoid a circular dependency with an audited emergency path that works without the pipeline, and update the pipeline itself in waves.
-    examples:
-      - A break-glass tool can set a regional target directly.
-      - The deployer must not be needed to fix the deployer.
-      - Roll out the agent itself slowly, with a watchdog.
-      - If auth is down, we still need a way to roll back auth.
-      - Keep a bootstrap path and rehearse it.
-      - Run the previous pipeline version as a standby.
-    followUp:
-      - A bad release breaks the deployment system itself. What now?
-      - What does your pipeline depend on, and who deploys that?
+    text: An emergency path that works without the pipeline avoids a circular dependency.
     hints:
       - You cannot use it to repair it.
       - Its login service is deployed by it too.
@@ -796,16 +556,6 @@ points:
     level: 5
     term: safe defaults
     text: Drive adoption with safe defaults and measured outcomes, so that 2,000 services get safety without designing it.
-    examples:
-      - A paved road with standard waves and alarms.
-      - Track change failure rate and time to restore across teams.
-      - Migrate low-risk services first, and make exceptions expire.
-      - Templates enforce the policy centrally.
-      - Measure false rollbacks, or people will disable the gates.
-      - DORA metrics show whether the platform helps.
-    followUp:
-      - How do you get 2,000 services to use this well?
-      - How would you know in a year that the platform has succeeded?
     hints:
       - Most teams never change a default.
       - People switch off checks that they do not trust.
@@ -822,14 +572,86 @@ points:
           why: That is the share of good releases that it lets through.
       explanation: For each bad release, about five good ones are stopped, so teams will learn to override the gate.
 
-twists:
-  - A security fix must reach every host within an hour. What changes?
-  - One service is a database whose replicas must keep a quorum. How do you deploy it?
-  - We also need to update devices in stores that are often offline. What changes?
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you stopped a release that others wanted to ship.
-  - name: Ownership
-    question: Tell me about a time a change of yours caused an outage. What did you do afterward?
-  - name: Invent and Simplify
-    question: Tell me about a time you automated a risky manual process.
+  - id: named-version
+    stage: api
+    weight: should
+    term: names a version
+    text: A rollback call names a version or carries an idempotency key, so repeating it doesn't go back further.
+    advice: Avoid relative commands, because a retry applies them again.
+
+  - id: data-stays
+    stage: dive
+    weight: should
+    term: old code
+    text: Recognizes that old code will meet new data, during the rollout or after a rollback.
+    advice: Ask what the previous version does with the records that the new one writes.
+
+  - id: rollback-floor
+    stage: dive
+    weight: should
+    level: 4
+    term: oldest safe version
+    text: The pipeline knows the oldest safe version, and won't roll back past it on its own.
+    advice: Record how far back each release can go, so that a rollback can't cause a worse outage.
+
+  - id: failed-is-final
+    stage: dive
+    weight: should
+    term: failed version
+    text: A failed version stays failed, so a late or repeated request can't bring it back.
+    advice: Keep a permanent record of a failure, instead of only moving a pointer back.
+
+  - id: alarms
+    stage: failure
+    weight: should
+    term: stuck rollouts
+    text: Alarms cover the pipeline's own job, such as stuck rollouts, slow rollbacks and hosts on the wrong version.
+    hints:
+      - A rollout can stop without any error.
+      - Compare what should be running with what is.
+    advice: Page on the promises that the pipeline makes, and leave each service's alarms to its owners.
+
+  - id: false-alarms
+    stage: failure
+    weight: should
+    level: 4
+    term: false alarms
+    text: False alarms are measured and reduced, because teams bypass checks that they don't trust.
+    advice: Work out what share of rollbacks are needless before you tighten a gate.
+
+agenda:
+  api:
+    points: [async-deployment, named-version]
+    pushback: An engineer asks for a rollback, the call times out, and their script sends it twice more. Which version do they end up on?
+    answer: '`PUT /services/{s}/releases/{version}` takes a commit and a package digest. A rollout lasts hours, so the call creates a resource, and a `GET` on it returns the status and progress. Engineers can post to its `/pause`, or to `/fail` to roll it back. Every call names a version, so marking version 9 as failed three times still leaves them on version 8. A call that meant "go back one" would have gone back three.'
+  design:
+    points: [build-workers, immutable-artifact, desired-state, signed-artifacts]
+    pushback: During a release to 10,000 hosts, 100 are unreachable, and autoscaling adds 50 more afterward. What do those hosts end up running, and how do they know that it's really our build?
+    answer: A merge queues a build on a fresh virtual machine. It produces one artifact, stored under its digest, and those same bytes go through every stage. A database holds releases by service and version, and an orchestrator sets a target digest for each group of hosts. An agent on each host checks its target every ten seconds and converges to it, so returning and new hosts catch up by themselves. A separate service signs each artifact, and agents refuse anything unsigned.
+  deepDives:
+    bad-release:
+      points: [waves, canary-analysis, speed-and-safety, missing-signals]
+      pushback: This bug fails 1% of requests. It's 3 a.m., the new version has served 100 requests, and no alarm has fired. Does the release move on?
+      answer: I roll out in waves, from a canary of a few hosts to one Region, zone by zone, and then to more Regions. Each wave bakes, because some bugs take an hour to show. A canary disappears in fleet-wide metrics, so I compare its errors and latency with those of old hosts, and roll back if it's worse. This release waits, since that bug has a 37% chance of hiding in 100 requests. A wave needs enough traffic to pass, and missing metrics pause it.
+    fast-rollback:
+      points: [automatic-rollback, rolling-capacity, distribution]
+      pushback: It's peak traffic, a restart takes 90 seconds, and 3,000 of the hosts are so new that they never had the old 500 MB package. Do you still make it, without downtime?
+      answer: A build alone takes ten minutes, so I point the hosts back at the last good package, which they keep on disk. They drain and restart in five batches of 20%, which takes 7.5 minutes, plus about one for check-ins. That's safe because a service can spare a third of its hosts. The new hosts need 1.5 TB in all, too much for one server, so they download from a cache in each zone while the first batch restarts.
+    data-format:
+      points: [data-stays, compatible-changes, rollback-floor]
+      pushback: A million records are already in the new format when someone finds an older bug, and asks to go back three versions. What does your system do?
+      answer: A rollback restores the code and leaves the data, and old and new versions run side by side for hours. So I use two releases. The first reads both formats and still writes the old one. Once it's everywhere and has baked, the second starts writing the new one. Going back one version is then safe, but three versions back, nothing can read those records. Each release declares the oldest version that it can return to, and the pipeline pages a person instead of going further.
+    promotion-race:
+      points: [release-history, failed-is-final, overlapping-releases]
+      pushback: Version 5 has failed, and version 6 is live. Now a stalled request to promote 5 arrives, and a slow build of version 4 finishes. What do the hosts run?
+      answer: I keep a row for each release, and every change of status is a conditional write. Failed is final, so the alarm wins in either order, and the stalled promotion of 5 changes nothing. A lease wouldn't be enough, because its holder can stall after checking it. The fleet runs the highest version whose status is promoted. Versions follow the order of commits rather than of finished builds, so 4 can't overtake 6, and the hosts stay on 6.
+  failure:
+    question: Your deployment system goes down with hundreds of rollouts half done. What happens to those services, and to the rollouts?
+    points: [static-stability, orchestrator-recovery, self-deployment]
+    pushback: The cause is a bad release of the deployment system itself, and another team needs a rollback right now. How do you do either fix?
+    answer: Services keep running what they have, because an agent never treats silence as an order to stop. Each Region has its own targets and packages, so autoscaling still works. Progress is in the database, and steps are safe to repeat, so any orchestrator can resume the rollouts later. For both fixes, I use an audited emergency tool that marks a version as failed directly in a Region, without the pipeline. That mark wins over anything sent later, and we rehearse it.
+  operations:
+    question: Two thousand services depend on your pipeline. What pages you, and how do you know that it makes them safer?
+    points: [alarms, false-alarms, platform-adoption]
+    pushback: One release in a hundred is bad, but your checks also stop 5% of the good ones, and teams start switching them off. What do you do?
+    answer: I page on stuck rollouts, on hosts that differ from their target, and on the time from an alarm to a finished rollback. For safety, I track how far bad releases get. With those numbers, five of every six rollbacks are false alarms, so the teams have a point. I'd track false alarms for each check, and fix the noisiest first. Most teams never change a default, so I'd provide waves and alarms that are safe without any tuning.

@@ -1,14 +1,10 @@
 points:
   - id: ask-conflicts
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: edit conflicts
     text: Asks how to handle edit conflicts, when two people or devices change the same file.
     facts: [conflicts, offline]
-    followUp:
-      - Which edge cases would you like to settle first?
-      - What would you ask about how people use several devices?
     hints:
       - One person edits on a train while another edits in the office.
       - Keeping only the last save would upset one of them.
@@ -16,65 +12,45 @@ points:
     learn: [question cap-lww-after-heal]
 
   - id: ask-sizes
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: file size
     text: Asks about the maximum file size and how much data there is in total.
     facts: [data-size, file-size, users]
-    followUp:
-      - What would you like to know about the files?
-      - Which numbers do you need before you can size this?
     hints:
       - A file could be a letter or a movie.
       - You need both the largest file and the total.
     advice: Ask for the maximum file size and the total volume, because they decide how you upload and store data.
 
   - id: ask-delay-and-versions
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: version history
     text: Asks how soon a change must arrive and whether a version history is kept.
     facts: [sync-delay, versions, latency, retention]
-    followUp:
-      - What would you ask about what happens after a user saves?
-      - Which expectations about time would you confirm?
     hints:
       - The user picks up another device right away.
       - People also delete things by accident.
     advice: Ask about sync delay and history, because they drive notifications and storage cleanup.
 
   - id: ask-sharing
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: shared folders
     text: Asks whether there are shared folders and with which permissions.
     facts: [sharing]
-    followUp:
-      - What would you ask about who uses a folder?
-      - Is there anything about ownership that affects your design?
     hints:
       - Families and teams use this too.
       - Reading and writing are different rights.
     advice: Ask about sharing, because a shared folder can't be partitioned by a single user.
 
   - id: total-storage
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: total storage
     text: The total storage is about an exabyte, so identical content should be stored only once.
-    examples:
-      - 100M users times 10 GB is 1 EB.
-      - We're looking at a thousand petabytes before deduplication.
-      - Raw storage is 10^18 bytes.
-      - About an exabyte, so dedupe will save real money.
-      - 'total: 1e8 x 10 GB = 1,000 PB'
-      - A billion gigabytes of file content in all.
     estimates:
       - name: total file storage
         question: How much file data is there in total, before deduplication and replication?
@@ -82,28 +58,17 @@ points:
         unit: bytes
         keywords: [storage, total, exabyte, content, capacity]
         calculation: 100 million users × 10 GB = 1 EB.
-    followUp:
-      - How much do you have to store?
-      - What do all of the users' files add up to?
     hints:
       - Start with one user.
       - Multiply 10 GB by the number of users.
     advice: Compute the total storage, because at this size small savings are worth a great deal.
 
   - id: change-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: changes per second
     text: Ten changes per user per day come to about 12,000 changes per second on average.
-    examples:
-      - A billion edits a day is roughly 12k per second.
-      - 100M x 10 / 86,400 = 11,600 writes/s.
-      - Commit QPS averages about twelve thousand.
-      - Around 12K uploads per second, and double that at peak.
-      - The metadata store sees on the order of 10,000 writes a second.
-      - 'file updates: 1B/day, ~11.5k/s'
     estimates:
       - name: average changes per second
         question: How many file changes are there per second on average?
@@ -111,9 +76,6 @@ points:
         unit: per second
         keywords: [change, write, edit, upload, commit, update]
         calculation: 100 million users × 10 changes ÷ 86,400 seconds ≈ 12,000 per second.
-    followUp:
-      - How busy is the write path?
-      - How often do files change across the whole service?
     hints:
       - Each user changes only a few files a day.
       - Divide the daily total by 86,400.
@@ -124,13 +86,6 @@ points:
     weight: should
     term: metadata size
     text: The metadata size for 500 billion files is about 500 TB, so it must be sharded.
-    examples:
-      - 500B files at 1 KB each is 500 TB of metadata.
-      - The file index alone is half a petabyte.
-      - Metadata won't fit in one database, at hundreds of terabytes.
-      - 5 MB of rows per user, 500 TB overall.
-      - 'metadata: 1e8 x 5,000 x 1 KB = 0.5 PB'
-      - Half a trillion file records means that we need many shards.
     estimates:
       - name: metadata size
         question: How much metadata is there for the current files, before replication?
@@ -138,32 +93,18 @@ points:
         unit: bytes
         keywords: [metadata, index, rows, records]
         calculation: 100 million users × 5,000 files × 1 KB = 500 TB.
-    followUp:
-      - Apart from the file contents, what do you store, and how much?
-      - How large is the record of what everyone has?
     hints:
       - Every file has a name, a version and a location.
       - Count the files first.
     advice: Size the metadata separately, because it is the part that you have to shard yourself.
 
   - id: direct-upload
-    formerId: design.4
     stage: api
     weight: should
     term: presigned URLs
-    text: Clients transfer blocks directly to and from object storage with presigned URLs.
-    examples:
-      - The API hands out a signed URL, and the client PUTs straight to S3.
-      - File bytes never pass through our application servers.
-      - Upload directly to blob storage using temporary credentials.
-      - Downloads come from the bucket or CDN through a short-lived link.
-      - Keep the data plane off the API fleet.
-      - Client gets an upload ticket, sends to the store, then calls commit.
+    text: Clients transfer contents directly to and from object storage with presigned URLs.
     alternatives:
       - A separate fleet of block servers streams the bytes, isolated from the metadata API.
-    followUp:
-      - Which path do the bytes of a 50 GB upload take?
-      - What does a client call in order to upload a file?
     hints:
       - Your API servers add nothing to those bytes.
       - The store can verify a permission that you issued.
@@ -182,24 +123,13 @@ points:
       explanation: A presigned URL is a bearer credential for one operation on one key. Keep it short-lived, and sign the block's checksum.
 
   - id: change-cursor
-    formerId: design.3
     stage: api
     weight: must
     term: sync cursor
-    text: Devices are notified that something changed, and then fetch all changes after their last sync cursor.
-    examples:
-      - A long poll wakes the client, which calls GET /changes?since=cursor.
-      - Push a small nudge over WebSocket and let the device pull the delta.
-      - Each folder has a journal with sequence numbers, and clients remember their position.
-      - After reconnecting, the laptop asks for everything after revision 812.
-      - Notifications are only hints, and the change log is the truth.
-      - SSE to signal, sync token to catch up.
-    followUp:
-      - I save a file on my laptop. How does my phone find out?
-      - How does a device learn what it is missing?
+    text: A device fetches only the changes after its last sync cursor.
     hints:
-      - Hundreds of millions of devices can't ask every second.
-      - Each device can remember how far it got.
+      - A device shouldn't have to compare every file.
+      - It can remember how far it got last time.
     advice: Pair notifications with a cursor, because a device must be able to catch up on anything that it missed.
     learn: [run event-sourcing/append-and-project, question polling-or-push]
     check:
@@ -215,21 +145,10 @@ points:
       explanation: The cursor decides what is fetched, so a lost notification only delays a change, and a repeated one is harmless.
 
   - id: metadata-and-blocks
-    formerId: design.2
     stage: data
     weight: must
     term: metadata database
-    text: Names, versions and block lists live in a metadata database, while the blocks live in object storage.
-    examples:
-      - File contents go in S3, and the folder tree goes in MySQL.
-      - Separate the metadata service from the blob store.
-      - A files table holds the path, version and an ordered list of chunk hashes.
-      - DynamoDB for file records, with pointers to objects in a bucket.
-      - The database only knows which pieces make up a file, never the bytes.
-      - 'Two stores: small transactional metadata, huge immutable data.'
-    followUp:
-      - What do you store, and where?
-      - Where is a file's name kept, and where are its bytes?
+    text: Names, folders and versions live in a metadata database, while the contents live in object storage.
     hints:
       - The two differ greatly in size.
       - One needs transactions and the other needs cheap capacity.
@@ -252,17 +171,7 @@ points:
     weight: should
     level: 4
     term: sharding by namespace
-    text: Use sharding by namespace for the metadata, where a namespace is a user's root or a shared folder, so that commits and listings stay on one shard.
-    examples:
-      - Partition key is the workspace or shared folder ID.
-      - All of a folder tree's rows and its journal sit on the same shard.
-      - Shard by account, and give each shared folder its own partition.
-      - Hashing by file ID would scatter a listing, so I'd key on the namespace.
-      - A shared folder is stored once and mounted into each member's tree.
-      - Colocate the files and change log per root for single-shard transactions.
-    followUp:
-      - The metadata is too large for one database. How do you divide it?
-      - What is your partition key, and why?
+    text: Sharding by namespace, which is a user's root or a shared folder, keeps each commit and listing on one shard.
     hints:
       - Think about what is read and committed together.
       - A shared folder has more than one user.
@@ -281,23 +190,12 @@ points:
       explanation: Operations within a namespace are local. A move between namespaces needs a protocol that survives a failure halfway through.
 
   - id: content-addressed-blocks
-    formerId: design.1
     stage: design
     weight: must
     term: block-level sync
     text: For block-level sync, split files into blocks that are named by their hash, and transfer only the blocks that are new.
-    examples:
-      - Chunk each file into 4 MB pieces and fingerprint them with SHA-256.
-      - Delta sync uploads only the changed chunks.
-      - The client sends its hashes, and the server replies with the ones it lacks.
-      - Content-addressable storage gives us deduplication for free.
-      - Identical pieces are stored once, whichever file they belong to.
-      - Editing a big file re-sends just the affected part.
     alternatives:
       - Send an rsync-style binary diff against the previous version.
-    followUp:
-      - I change one sentence in a 2 GB file. What goes over the network?
-      - How do you keep syncing large files cheap?
     hints:
       - Most of the file is already on the server.
       - You need a way to tell which parts are the same.
@@ -319,17 +217,7 @@ points:
     weight: should
     level: 4
     term: access control
-    text: Apply the folder's access control before serving or reusing a block, because knowing its hash proves nothing.
-    examples:
-      - Verify the ACL before issuing any download URL.
-      - A hash isn't a capability, so the block must belong to a file that you can read.
-      - Cross-user dedupe leaks whether someone has a file, so scope it per account.
-      - Permissions are enforced on the shared folder for every request.
-      - Require proof of possession before skipping an upload.
-      - Short-lived links, so revoking a share takes effect quickly.
-    followUp:
-      - How do you keep one user's data from another?
-      - What could a malicious client do with your upload and download calls?
+    text: Apply access control before serving or reusing stored content, because knowing its hash proves nothing.
     hints:
       - Clients can lie about what they have.
       - Some stored content belongs to several people.
@@ -351,13 +239,6 @@ points:
     weight: misconception
     term: BLOB column
     text: File contents belong in a BLOB column next to their metadata, since that is the only way to keep the two consistent.
-    examples:
-      - I'll store the file bytes in Postgres as a BLOB.
-      - Put the content in the same row so it's one transaction.
-      - Keep each file as a DynamoDB item.
-      - The database holds both the files and their names.
-      - MongoDB documents can hold the file data directly.
-      - An object store would get out of sync, so everything goes in SQL.
     advice: Put contents in object storage, because a database makes bulk bytes expensive to store, replicate and restore.
     learn: [question payload-or-pointer]
     check:
@@ -377,13 +258,6 @@ points:
     weight: misconception
     term: polling
     text: Every device can simply rely on polling the server every few seconds, because an empty response costs almost nothing.
-    examples:
-      - Clients check for changes every 5 seconds.
-      - Simple short polling is enough at this scale.
-      - Each device lists the folder on a timer and compares.
-      - The desktop app asks the database once a second whether anything is new.
-      - No need for push, since polls are cheap.
-      - A cron in the client hits /changes constantly.
     advice: Multiply the devices by the polling rate, because empty requests can outnumber real changes by thousands to one.
     learn: [question polling-or-push]
     check:
@@ -399,23 +273,12 @@ points:
       explanation: Polling load depends on the number of devices and not on the number of changes, so hold connections open.
 
   - id: conflicted-copy
-    formerId: dive.1
     stage: dive
     weight: must
     term: base version
-    text: Each commit names its base version, and if that is no longer the latest, both versions are kept as a conflict.
-    examples:
-      - Use optimistic concurrency and save the loser as a conflicted copy.
-      - The client sends the parent revision, and the server rejects it if it's stale.
-      - If-Match on the file's version, and on a 409 we keep both.
-      - Version vectors detect concurrent edits, which the user then resolves.
-      - The second writer's file becomes "report (conflict)".
-      - Compare-and-swap on the revision so nothing is silently overwritten.
+    text: Each save names its base version, which reveals a conflict without relying on timestamps.
     alternatives:
       - Version vectors detect concurrent changes, and both siblings are kept.
-    followUp:
-      - Two people edit a file offline and then reconnect. What does the server do?
-      - How do you handle two saves of one file from different devices?
     hints:
       - Each edit started from some version.
       - The server can tell whether that version is still current.
@@ -434,21 +297,10 @@ points:
       explanation: Ana creates version 8, which makes both other bases stale. No edit is lost, but someone has to merge three files.
 
   - id: blocks-before-commit
-    formerId: dive.2
     stage: dive
     weight: must
     term: atomic commit
-    text: Upload all of the blocks first and make an atomic commit of the new version last, so an interruption leaves the old file intact.
-    examples:
-      - The metadata is written only after every chunk is in S3.
-      - A version becomes visible in one atomic switch at the end.
-      - Keep the upload pending until all parts are verified.
-      - If the connection drops, others still see the previous version and we resume the missing pieces.
-      - Data first, pointer second, so a crash leaves only orphans.
-      - Nobody can see a half-uploaded file because finalize is the last step.
-    followUp:
-      - The connection drops 30 GB into a 50 GB upload. What do other devices see?
-      - How do you keep two stores consistent during an upload?
+    text: Upload the contents first and make an atomic commit of the new version last, so an interruption leaves the old file intact.
     hints:
       - Half a file is worse than the old one.
       - The order of the two writes matters.
@@ -467,24 +319,13 @@ points:
       explanation: This order turns a crash into wasted space rather than a broken file, so something must clean up abandoned uploads.
 
   - id: content-defined-chunking
-    formerId: dive.3
     stage: dive
     weight: should
     level: 4
     term: content-defined chunking
     text: With content-defined chunking, an insertion changes only nearby blocks and doesn't shift all of the later ones.
-    examples:
-      - Use a rolling hash to choose the chunk boundaries.
-      - Rabin fingerprints keep the cut points stable after an insert.
-      - Fixed-size blocks all change if you add a byte at the start, so use variable ones.
-      - FastCDC with an average size of a few megabytes.
-      - Let the data decide where to split, not the offset.
-      - Variable-length chunks avoid the boundary shift problem.
     alternatives:
       - An rsync-style rolling checksum finds the old blocks at any offset.
-    followUp:
-      - I insert one byte at the start of a large file. How much is uploaded?
-      - Which kinds of edits does your sync handle poorly?
     hints:
       - Everything after the insertion moves.
       - Boundaries don't have to be at fixed offsets.
@@ -502,24 +343,13 @@ points:
       explanation: Boundaries realign only where the bytes are the same as before. Chunk first, and then encrypt each chunk.
 
   - id: garbage-collection
-    formerId: dive.4
     stage: dive
     weight: should
     term: garbage collection
-    text: Garbage collection removes a block only when no file or retained version refers to it.
-    examples:
-      - Keep a reference count per chunk and delete it at zero.
-      - A background mark-and-sweep finds unreferenced blocks.
-      - Deleting a file only removes its metadata, since others may share the data.
-      - Clean up orphaned chunks after a grace period.
-      - Blocks stay until the last version that uses them expires.
-      - Soft delete now, GC later.
-    followUp:
-      - A user deletes a file. What do you remove, and when?
-      - How do you get storage back?
+    text: Garbage collection removes abandoned data only when no version or pending upload refers to it.
     hints:
-      - Other files may have the same content.
-      - Old versions and uploads in progress count too.
+      - An unfinished upload leaves data behind.
+      - Before you delete it, think about who else may need the same content.
     advice: Delete blocks by reference and after a delay, because shared blocks may still belong to other files.
     check:
       question: A collector scans for blocks that no retained version refers to, and then deletes them. After the scan marks block X, a client is told that X already exists, skips uploading it and commits a file that uses it. The deletion then runs. What is the result?
@@ -538,13 +368,6 @@ points:
     weight: misconception
     term: last writer wins
     text: Conflicts can be resolved safely with last writer wins, by keeping the file with the newest timestamp.
-    examples:
-      - Whichever edit has the later modified time wins.
-      - Just use LWW for conflicts.
-      - The newest save overwrites the older one, which is what users expect.
-      - With NTP, timestamps are good enough to pick the right version.
-      - The last upload to reach the server becomes the file.
-      - Compare mtimes and keep the most recent.
     advice: Detect concurrent edits and keep both, because a timestamp can't tell whether one edit includes the other.
     learn: [question lww-fast-clock, run quorum/last-writer-wins-loss]
     check:
@@ -560,21 +383,10 @@ points:
       explanation: Last writer wins discards one of two concurrent edits even when the clocks are right.
 
   - id: replicated-metadata
-    formerId: failure.1
     stage: failure
     weight: must
     term: metadata replication
-    text: Metadata replication across zones completes before a save is acknowledged, because the blocks are useless without the metadata.
-    examples:
-      - Synchronous replication for the metadata database across three AZs.
-      - We say "synced" only after a quorum has the commit.
-      - Run Aurora or Multi-AZ RDS with automatic failover for the file index.
-      - Each metadata shard has a standby in another zone and point-in-time backups.
-      - Losing the block lists means losing the files, so no async-only replicas.
-      - The journal is the source of truth and is written to multiple data centers.
-    followUp:
-      - A metadata database server is destroyed. What do users still have?
-      - What must be true before you tell a user that a file is saved?
+    text: Metadata replication across zones completes before a save is acknowledged, because the contents are useless without it.
     hints:
       - Blocks have no names and no order of their own.
       - A copy that lags can miss the latest saves.
@@ -593,21 +405,10 @@ points:
       explanation: Synchronous replication gives up availability without a quorum, so the client must keep the edit and retry.
 
   - id: reconnect-storm
-    formerId: failure.2
     stage: failure
     weight: must
     term: backoff and jitter
-    text: After an outage, devices reconnect with backoff and jitter and ask only for what has changed.
-    examples:
-      - Randomize reconnects to avoid a thundering herd.
-      - Clients use exponential backoff with full jitter.
-      - Everyone comes back at once, so stagger them and shed the excess with Retry-After.
-      - Spread the reconnections over several minutes, with no full rescans.
-      - Admission control lets devices back in gradually.
-      - Each client waits a random time before it resumes syncing.
-    followUp:
-      - You were down for ten minutes. What happens when you come back?
-      - How do you get through the first minute after an outage?
+    text: After an outage, devices reconnect with backoff and jitter.
     hints:
       - Every device has been waiting.
       - They don't all need to be first.
@@ -626,21 +427,10 @@ points:
       explanation: Jitter spreads the work without removing it, so the window must be at least 100 million ÷ 200,000, or 500 seconds.
 
   - id: mass-change-recovery
-    formerId: failure.3
     stage: failure
     weight: should
     term: ransomware
-    text: Detect mass changes such as ransomware, and let users restore earlier versions.
-    examples:
-      - Alert when one device rewrites thousands of files in a minute.
-      - Version history lets us rewind the whole folder to before the attack.
-      - Pause sync and ask for confirmation on a bulk delete.
-      - Offer point-in-time restore for an account.
-      - Anomaly detection on the change rate catches malware encrypting everything.
-      - Old revisions are immutable, so we can roll back a bad client.
-    followUp:
-      - Malware encrypts every file on a user's laptop. What happens next?
-      - What if a device syncs a large number of destructive changes?
+    text: Mass changes, whether from a bug or ransomware, can be undone by restoring earlier versions.
     hints:
       - Your service will faithfully spread the damage.
       - No person edits 10,000 files in a minute.
@@ -663,17 +453,7 @@ points:
     weight: should
     level: 5
     term: kill switch
-    text: Release the sync client in stages with a server-side kill switch, because a bug on users' machines can destroy data and is slow to recall.
-    examples:
-      - Roll out new desktop builds to 1% first and watch the delete rate per version.
-      - The server can block commits from a bad client version.
-      - Feature flags let us turn off new sync logic remotely.
-      - Old clients live for years, so version the protocol and gate features on the server.
-      - Dogfood, beta, then waves, with an emergency stop.
-      - Pause block cleanup while we investigate a faulty release.
-    followUp:
-      - How do you safely ship a change to the software on 300 million devices?
-      - What limits the damage from a bug in the sync client?
+    text: Release the sync client in stages with a server-side kill switch, because a bug on users' machines is slow to recall.
     hints:
       - You can't roll back a laptop as you would a server.
       - The server still decides which commits to accept.
@@ -691,21 +471,10 @@ points:
       explanation: Sync spreads a bad client's damage beyond the rollout. A kill switch stops further harm, but repair needs version history.
 
   - id: conflict-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: conflicted copies
-    text: The main trade-off is that users resolve conflicted copies by hand, in return for offline editing that never loses work.
-    examples:
-      - I chose an occasional duplicate file over silently losing an edit.
-      - We favor availability, and the price is manual merging.
-      - Conflict copies are annoying, but locks would break offline work.
-      - I gave up automatic merges because files are opaque.
-      - Users pay with some cleanup so that nothing is ever overwritten.
-      - Offline writes mean divergence, and I push that decision to the person.
-    followUp:
-      - What did you give up in this design?
-      - Which inconvenience did you leave to the user, and why?
+    text: Both edits survive as conflicted copies, which people merge by hand.
     hints:
       - Think about two files with almost the same name.
       - Compare that with the alternatives.
@@ -723,21 +492,10 @@ points:
       explanation: If opaque files can be edited without coordination, some edits will conflict.
 
   - id: metadata-bottleneck
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: metadata and notification path
     text: The bottleneck is the metadata and notification path, especially for large shared folders.
-    examples:
-      - The weakest part is the metadata database, since every change goes through it.
-      - S3 scales by itself, so my worry is the journal shards.
-      - A huge shared folder is a hot partition.
-      - Notification fan-out breaks first as we grow.
-      - The metadata service is the critical dependency for all syncing.
-      - With more time I'd work on folders with thousands of members.
-    followUp:
-      - Which part of this design would break first?
-      - What worries you most as usage grows?
     hints:
       - It isn't the file contents.
       - Think about what takes part in every change.
@@ -761,16 +519,6 @@ points:
     level: 5
     term: storage tier
     text: Storage dominates the cost, so move cold blocks to a cheaper storage tier that can still be read immediately.
-    examples:
-      - Most files are never opened again, so tier them to infrequent access.
-      - Use S3 Intelligent-Tiering for old chunks.
-      - At an exabyte, a cent per GB is ten million dollars a month.
-      - Pack small blocks together before moving them to colder storage.
-      - Long term, I'd evaluate our own erasure-coded storage to cut the bill.
-      - Lifecycle rules send idle data to Glacier Instant Retrieval.
-    followUp:
-      - Where does the money go, and how would you reduce it?
-      - What would you change to make this much cheaper over three years?
     hints:
       - Compare the cost of the bytes with the cost of the servers.
       - Most files haven't been opened for months.
@@ -788,14 +536,109 @@ points:
           why: That is cheaper too, but so is a read every quarter, at $0.014 per month.
       explanation: The tier saves $0.019 per month, and a read costs $0.03. It pays only for blocks that are read less than about once in seven weeks.
 
-twists:
-  - Two people now want to edit the same document at the same time. What changes?
-  - A company wants to hold its own encryption keys, so you can no longer read its blocks. What stops working?
-  - Someone shares a folder with 100,000 people. How does your design cope?
-principles:
-  - name: Earn Trust
-    question: Tell me about a time a customer's work was lost, or nearly lost, because of your system.
-  - name: Invent and Simplify
-    question: Tell me about a time you replaced a lot of code with one simple rule.
-  - name: Ownership
-    question: Tell me about a time you cleaned up a problem that nobody had asked you to fix.
+  - id: file-calls
+    stage: api
+    weight: should
+    term: file API
+    text: The file API has calls to upload, download and find out what has changed.
+    advice: Cover the receiving device as well as the one that saves.
+
+  - id: change-notifications
+    stage: design
+    weight: should
+    term: change notifications
+    text: Online devices get change notifications over a long poll or a WebSocket, instead of polling constantly.
+    advice: Work out what polling would cost, because almost no device has anything new.
+
+  - id: block-list
+    stage: dive
+    weight: should
+    term: list of blocks
+    text: A version is an ordered list of blocks, so other devices rebuild it mostly from data that they already have.
+    alternatives:
+      - Other devices apply the diff to their copy of the previous version.
+    advice: Explain how the receiver puts the file together, as well as what the sender skips.
+
+  - id: atomic-version-check
+    stage: dive
+    weight: should
+    term: compare-and-set
+    text: Checking and advancing the version is one atomic step, such as a compare-and-set, so simultaneous saves can't overwrite each other.
+    advice: Put the version check in the write itself.
+
+  - id: resumable-upload
+    stage: dive
+    weight: should
+    term: resumable upload
+    text: A resumable upload asks which pieces the server has, and sends only the rest.
+    advice: Make progress survive an interruption, or a large upload may never finish.
+
+  - id: deduplication
+    stage: dive
+    weight: should
+    term: deduplication
+    text: Deduplication by a hash of the content keeps one copy, which each user's metadata refers to.
+    hints:
+      - The names differ, but the bytes don't.
+      - Think about what could identify a file by its content alone.
+    advice: Store identical content once, because storage dominates the bill.
+
+  - id: existence-leak
+    stage: dive
+    weight: should
+    level: 4
+    term: side channel
+    text: Letting a stranger skip an upload is a side channel, which reveals that somebody stores that file.
+    advice: Ask what an attacker learns from a shortcut, even if they can download nothing.
+
+  - id: shed-reconnects
+    stage: failure
+    weight: should
+    level: 4
+    term: load shedding
+    text: The servers protect themselves with load shedding or rate limits while devices catch up.
+    advice: Don't depend only on well-behaved clients to recover from an outage.
+
+  - id: sync-lag
+    stage: failure
+    weight: should
+    term: sync lag
+    text: Alarms cover what users experience, such as failed saves and the sync lag between devices.
+    advice: Measure from one device to another, because healthy servers don't prove that files arrive.
+
+agenda:
+  api:
+    points: [file-calls, direct-upload, change-cursor]
+    pushback: A laptop with 5,000 files comes back after three weeks, and one 10 GB video has changed. Which calls does it make, and which servers do the bytes pass through?
+    answer: "`POST /uploads` returns presigned URLs for the contents, and `POST /commit` records a file's name, folder and new version. `GET /changes?cursor=` returns what has happened since the device last asked, with a new cursor. So the laptop learns about the video without comparing 5,000 files. `GET /files/{id}/versions/{n}` then gives it presigned download URLs. The bytes come straight from S3 and never pass through my API servers."
+  design:
+    points: [metadata-and-blocks, change-notifications, shard-by-namespace]
+    pushback: Twenty people share a folder, and one of them saves a file. With 500 TB of metadata, where does that write go, and how do the others hear within ten seconds?
+    answer: Contents go in S3, and metadata goes in PostgreSQL because it needs transactions. I key and shard files, versions and a journal of changes by namespace, which is a user's root or a shared folder. That save is therefore one transaction on the folder's shard, however many members it has. The journal feeds notification servers, where each online device holds a long poll. The devices wake up, read the journal after their cursors and download the change.
+  deepDives:
+    large-files:
+      points: [content-addressed-blocks, block-list, content-defined-chunking]
+      pushback: The edit inserts one byte at the very start of the file. How much gets uploaded, and how much does each of the other devices download?
+      answer: I split files into blocks of up to 4 MB, named by their hashes, and a version is an ordered list of those hashes. The device uploads only the new blocks, and the others download those and reuse the rest. With fixed cuts, that byte would shift every boundary and resend 50 GB. So I cut where a rolling hash of the content matches a pattern. The boundaries move with the bytes, and usually only one or two blocks travel.
+    conflicts:
+      points: [conflicted-copy, conflict-trade-off, atomic-version-check]
+      pushback: Their saves reach two different servers in the same millisecond, and one laptop's clock is a day fast. What ends up in the folder?
+      answer: Clocks play no part. Each save names the version that it started from, and the database moves from version 7 to 8 only if it's still 7, in one statement. One save succeeds, and the other gets a 409. That app keeps its work as a conflicted copy, and both files sync to everyone. A person has to merge them, since we don't understand the bytes, but nobody's work is lost.
+    interrupted-save:
+      points: [blocks-before-commit, resumable-upload, garbage-collection]
+      pushback: It had sent 30 of 50 GB. What happens to those bytes if it comes back in an hour, and if it never does?
+      answer: They see the old version. Blocks are uploaded under new names, so they overwrite nothing, and the commit comes last and switches the whole file at once. If the laptop returns, it asks which blocks are missing and sends the other 20 GB. If it doesn't, a garbage collector removes them after a grace period. It first checks atomically that no retained version or pending upload refers to them, since blocks can be shared.
+    duplicates:
+      points: [deduplication, authorize-blocks, existence-leak]
+      pushback: I've modified my client, and I claim to have a confidential document that I know only by its checksums. What can I get or learn from you?
+      answer: Blocks are named by their hashes, so I store one copy, and each user's file refers to it. But all thousand must upload it, because a device may skip only blocks that its user can already read. Otherwise a hash would work as a password, and even "we already have that" would reveal that someone stores the document. You're simply asked for the bytes, which we verify, so you get and learn nothing.
+  failure:
+    question: A data center fails one second after you've shown a file as synced. Is that file safe, and why?
+    points: [replicated-metadata, reconnect-storm, shed-reconnects]
+    pushback: Suppose that the service is down for an hour, and 100 million devices are waiting with edits. What happens in the first minute after you come back?
+    answer: It's safe. S3 keeps the contents in several zones, and the metadata commit reaches a standby in another zone before I acknowledge it. Both matter, because blocks are meaningless without their list. After an outage, devices reconnect with exponential backoff and jitter, and ask only for changes after their cursors. The API sheds the excess with `Retry-After`. That loses nothing, because the edits are still on the devices.
+  operations:
+    question: How do you know that sync is working for users, and how do you release a new desktop app safely?
+    points: [sync-lag, mass-change-recovery, client-rollout]
+    pushback: A release starts replacing people's files with empty ones, and every request returns 200. How do you stop it, and what about the files?
+    answer: I alarm on commit errors, missing blocks and the time from a commit to its arrival on other devices. Releases go out in stages, and I watch deletions and conflicts for each version. Thousands of rewrites in a minute pause that device's sync. I can't roll back a laptop, so a server-side kill switch stops the whole release from syncing. We keep 30 days of versions, so I then rewind the affected folders.

@@ -1,80 +1,56 @@
 points:
   - id: ask-parties
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: cancellation rules
     text: "Asks who takes part in an order, and about the cancellation rules: who may decline or cancel it."
     facts: [acceptance]
-    followUp:
-      - What would you ask about the people involved in an order?
-      - What has to go right before the customer eats?
     hints:
       - One person cooks, one rides and one is hungry.
       - Each of them may refuse or say nothing.
     advice: Ask who can say no, because every refusal is a path in your order's life cycle.
 
   - id: ask-volume
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: peak traffic
     text: Asks how many orders there are and when the peak traffic comes.
     facts: [traffic, users]
-    followUp:
-      - What would you like to know about the load?
-      - Is there anything about usage that would shape your design?
     hints:
       - People eat at the same time.
       - A daily average would mislead you.
     advice: Ask for the dinner peak, because orders cluster around mealtimes.
 
   - id: ask-tracking
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: live tracking
     text: Asks whether customers need live tracking, and how fresh it must be.
     facts: [tracking, location-updates]
-    followUp:
-      - What would you ask about the time when the customer is waiting?
-      - What does the app have to show after the order is placed?
     hints:
       - '"Where is my food?" is the most common question.'
       - The answer can be more or less recent.
     advice: Ask about tracking, because it produces far more traffic than the orders do.
 
   - id: ask-payment
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: refund policy
     text: Asks when the customer is charged and what the refund policy is.
     facts: [payment]
-    followUp:
-      - What would you ask about the money?
-      - What do you need to know about orders that go wrong?
     hints:
       - The restaurant might never start cooking.
       - The food might never arrive.
     advice: Ask when money moves, because that decides what each failure has to undo.
 
   - id: order-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: orders per second
     text: There are only about 170 orders per second, but each stays open for an hour.
-    examples:
-      - 10,000 a minute is about 167 a second.
-      - Order writes are small, under 200 TPS.
-      - With an hour per order, 600k are active at once.
-      - "Peak: ~170 orders/s, which one database can handle."
-      - The rate is low, but these are long-lived workflows.
-      - Ten thousand over sixty gives roughly 170 QPS.
     estimates:
       - name: peak order rate
         question: How many orders per second arrive at the dinner peak?
@@ -88,28 +64,17 @@ points:
         unit: count
         keywords: [open, active, concurrent, flight, progress]
         calculation: 10,000 per minute × 60 minutes = 600,000 orders.
-    followUp:
-      - How many orders do you handle per second, and how many at once?
-      - How large is the order workload?
     hints:
       - Convert minutes to seconds.
       - Then consider how long each order lives.
     advice: Estimate both the rate and the number of open orders, because each open order needs state and timers.
 
   - id: location-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: location updates
     text: Couriers send 40,000 location updates per second, which is the real load.
-    examples:
-      - 200k drivers every 5 seconds is 40k writes a second.
-      - GPS pings dominate, at about 40,000 QPS.
-      - Location traffic is over 200 times the order traffic.
-      - "Position updates: ~40k/s."
-      - The heavy part is forty thousand courier heartbeats each second.
-      - Tracking writes dwarf everything else.
     estimates:
       - name: location updates per second
         question: How many location updates per second do the couriers send?
@@ -117,9 +82,6 @@ points:
         unit: per second
         keywords: [location, locations, updates, gps, pings, position]
         calculation: 200,000 ÷ 5 s = 40,000 per second.
-    followUp:
-      - What is the most frequent message in your system?
-      - Where does most of the traffic come from?
     hints:
       - It isn't an order.
       - Two hundred thousand couriers are on the move.
@@ -129,19 +91,9 @@ points:
     stage: api
     weight: must
     term: per-role authorization
-    text: Each party has its own actions on an order, such as place, accept, pick up and deliver, and the server enforces per-role authorization.
-    examples:
-      - POST /orders for customers, /accept and /ready for restaurants, /pickup and /deliver for couriers.
-      - Three sets of endpoints, one for each app.
-      - Only the assigned driver can mark an order delivered.
-      - I'd expose commands instead of letting clients set any status.
-      - The restaurant API has accept and reject, and the courier API has respond to offer.
-      - The caller's role comes from the auth token and limits the transitions.
+    text: Each party has its own actions, such as place, accept and deliver, and the server enforces per-role authorization.
     alternatives:
       - One status endpoint that validates each transition against the caller's role.
-    followUp:
-      - Which calls do the three apps make?
-      - What does your API look like for an order?
     hints:
       - Each app has different buttons.
       - Not everyone may press every button.
@@ -162,19 +114,9 @@ points:
     stage: api
     weight: should
     term: WebSocket
-    text: Apps get live updates over a WebSocket or similar channel, and fetch the current state when they reconnect.
-    examples:
-      - The tracking screen subscribes over SSE.
-      - Couriers keep a persistent connection for pings and offers.
-      - After a reconnect, the app calls GET /orders/{id} to catch up.
-      - Stream the driver's position to the customer over a socket.
-      - MQTT to the devices, with a resync when they come back online.
-      - Use long polling as a fallback for the live map.
+    text: Apps get live updates over a WebSocket or a similar channel.
     alternatives:
       - Poll a cheap tracking endpoint every few seconds while the map is open.
-    followUp:
-      - How does the moving dot get to the customer's phone?
-      - How do the apps stay up to date on a bad network?
     hints:
       - The server knows first when something changes.
       - A phone can miss messages while it is offline.
@@ -195,21 +137,10 @@ points:
       explanation: Subscribe first and then fetch, using a version number to discard whichever state is older.
 
   - id: state-machine
-    formerId: design.1
     stage: data
     weight: must
     term: state machine
-    text: An order is a state machine that the three parties advance, and every transition is stored.
-    examples:
-      - Status goes placed, accepted, preparing, ready, picked up, delivered.
-      - Orders table with a status column, plus an order_events history.
-      - Each step of the life cycle is persisted in Postgres.
-      - We define the allowed transitions, including rejected and canceled.
-      - The order service owns the status, and the apps request changes to it.
-      - A durable workflow per order tracks which stage it's in.
-    followUp:
-      - What do you store about an order as it progresses?
-      - Which stages does an order go through?
+    text: An order is a stored state machine, which allows each action only from certain states.
     hints:
       - Start with "placed".
       - Ask whose button leads to the next stage.
@@ -227,24 +158,13 @@ points:
       explanation: A guarded transition on one record gives the race exactly one winner.
 
   - id: location-store
-    formerId: design.2
     stage: data
     weight: must
     learn: [lesson geospatial]
     term: geospatial index
     text: Courier locations live in memory, in a geospatial index that is separate from the orders.
-    examples:
-      - Redis GEOADD for driver positions, and Postgres for orders.
-      - Keep only the latest location per courier, bucketed by geohash.
-      - A separate location service holds an in-memory quadtree.
-      - GPS pings are ephemeral, so they don't go into the main database.
-      - H3 cells in a cache with a TTL let us find nearby couriers.
-      - Positions are overwritten in RAM and rebuilt from new pings after a crash.
     alternatives:
       - A stream processor that keeps the latest positions in local state, partitioned by area.
-    followUp:
-      - Where do you keep who is where, and where do you keep who ordered what?
-      - How do you store the couriers' positions?
     hints:
       - One kind of data is worthless a minute later.
       - The other kind is worth thirty dollars.
@@ -262,23 +182,12 @@ points:
       explanation: The data rebuilds itself within one reporting interval, which is why it needs no durable storage.
 
   - id: events
-    formerId: design.3
     stage: design
     weight: must
     term: order events
     text: Changes are published as order events, so the restaurant, courier and customer hear about them without asking.
-    examples:
-      - The order service emits status changes to Kafka, and dispatch and notifications subscribe.
-      - Push a notification to the customer and driver when the food is ready.
-      - SNS fans out each update to the interested services.
-      - An outbox publishes OrderAccepted, which triggers matching.
-      - "Event-driven: say it once and let consumers react."
-      - New orders are pushed to the restaurant's tablet through pub/sub.
     alternatives:
       - A workflow engine notifies each party as a durable step.
-    followUp:
-      - The restaurant taps "ready". Who has to know, and how do they find out?
-      - How do changes to an order reach the rest of the system?
     hints:
       - Several parties care, and none should have to keep asking.
       - Announce it once.
@@ -299,21 +208,10 @@ points:
       explanation: Deduplication doesn't fix reordering. Comparing versions rejects both repeats and stale events.
 
   - id: cached-menus
-    formerId: design.4
     stage: design
     weight: should
     term: menu caching
     text: Because menus are read a thousand times per change, menu caching pays off, and they may be a few minutes old.
-    examples:
-      - Serve menus and photos from a CDN.
-      - Restaurant pages come out of Redis with a five-minute TTL.
-      - Browsing is read-heavy, so it never hits the order database.
-      - A stale menu is fine, since we recheck price and availability at checkout.
-      - Invalidate the cached menu when the restaurant edits it.
-      - The catalog is eventually consistent and served from the edge.
-    followUp:
-      - Customers browse for ten minutes before they order. What does that cost you?
-      - How do you serve what restaurants offer?
     hints:
       - The soup is the same for everybody.
       - Think about what happens if it has just sold out.
@@ -339,16 +237,6 @@ points:
     level: 4
     term: geographic partitioning
     text: Locations and dispatch use geographic partitioning, because a delivery never leaves its metro area.
-    examples:
-      - Shard by city, since matching is always local.
-      - Each metro has its own dispatcher and geo index.
-      - Use the geohash prefix as the shard key, and split dense areas.
-      - New York gets several shards while small towns share one.
-      - A nearby search touches one partition, plus its neighbors at the edges.
-      - Kafka is keyed by delivery zone.
-    followUp:
-      - How do you spread the couriers over several machines?
-      - How does matching scale as you add markets?
     hints:
       - Think about which data one search needs.
       - A courier in Boston is no use in Denver.
@@ -372,13 +260,6 @@ points:
     weight: misconception
     term: location durability
     text: Location durability matters, so we must store and deliver every update, just like an order.
-    examples:
-      - Each GPS ping is an ACID write to the orders database.
-      - We can't afford to lose a single position, so retry until it's acked.
-      - The app buffers all missed pings and replays them in order before sending new ones.
-      - Locations need exactly-once delivery.
-      - Driver coordinates need strong consistency across replicas.
-      - Process the whole backlog of positions so that the map skips nothing.
     advice: Prefer the newest position and drop old ones, because the next update replaces a lost one in seconds.
     learn:
       - question long-queue-no-goodput
@@ -395,23 +276,12 @@ points:
       explanation: For a live view, freshness matters and completeness doesn't.
 
   - id: timed-offers
-    formerId: dive.1
     stage: dive
     weight: must
     term: dispatch timing
-    text: Dispatch timing ensures that the courier arrives when the food is ready, and each offer expires and moves to the next courier.
-    examples:
-      - Start matching at the ready time minus the travel time.
-      - The driver has 30 seconds to accept, and then we try the next one.
-      - Don't send a courier right away, or they'll wait at the restaurant.
-      - Rank nearby couriers by ETA and ask them in turn with a timeout.
-      - No answer counts as a decline.
-      - Use the prep time estimate to schedule the assignment.
+    text: Dispatch timing works backward from when the food will be ready, so that neither the courier nor the meal waits long.
     alternatives:
       - Run a batch assignment every few seconds that uses ready times, and return unanswered offers to the next batch.
-    followUp:
-      - When do you look for a courier, and what if they don't answer?
-      - Walk me through how an order gets its courier.
     hints:
       - The food takes a while to cook.
       - Silence has to count as an answer.
@@ -429,24 +299,13 @@ points:
       explanation: "Work backward from the ready time: 20 − 5 − 2 = 13 minutes."
 
   - id: single-assignment
-    formerId: dive.2
     stage: dive
     weight: must
     term: conditional write
     text: Accepting a delivery is a conditional write, so an order gets exactly one courier.
-    examples:
-      - UPDATE orders SET courier_id = ? WHERE id = ? AND courier_id IS NULL.
-      - The first accept wins, and the other driver is told that it's taken.
-      - Compare-and-set on the assignment with the offer ID.
-      - Optimistic locking stops two couriers from claiming one order.
-      - Atomically mark both the order and the driver as assigned.
-      - A late accept fails because its offer is no longer the current one.
     alternatives:
       - A single dispatcher per zone makes all the assignments in order.
       - A unique constraint on the active assignment for each order.
-    followUp:
-      - Two couriers tap "accept" for the same order. Who gets it?
-      - How do you prevent double assignment?
     hints:
       - Both of them saw an offer.
       - The order knows whether it already has someone.
@@ -465,21 +324,10 @@ points:
       explanation: The condition gives each order one courier. Giving each courier one order takes a condition on her record in the same transaction.
 
   - id: stale-actions
-    formerId: dive.3
     stage: dive
     weight: should
     term: idempotent actions
     text: Idempotent actions are checked against the current state, so a double tap or a late message from an offline tablet changes nothing.
-    examples:
-      - Pressing accept twice is a no-op.
-      - Reject invalid transitions, like canceled to accepted.
-      - Each command has a request ID, and duplicates are ignored.
-      - The tablet sends the version it saw, and stale updates get a 409.
-      - Replayed actions after a reconnect can't move the order backward.
-      - Consumers dedupe by order ID and sequence number.
-    followUp:
-      - A tablet comes back online and sends "accepted" for an order that was canceled. What happens?
-      - How do you handle repeated or delayed taps?
     hints:
       - Not every state can follow every other.
       - The cook needs to hear the truth right away.
@@ -499,21 +347,10 @@ points:
       explanation: A state check isn't enough when a state can recur. Tie each action to the specific assignment or version that it was meant for.
 
   - id: saga
-    formerId: dive.4
     stage: dive
     weight: should
     term: saga
-    text: Payment, restaurant and courier form a saga in which each step has a compensation.
-    examples:
-      - If the restaurant rejects, void the authorization.
-      - "No courier found: cancel, refund the customer and pay the restaurant."
-      - An orchestrator runs compensating actions when a later step fails.
-      - We can't use one transaction here, so every step has an undo.
-      - Refunds are a retried step in the workflow.
-      - On cancellation, release the driver and reverse the charge.
-    followUp:
-      - The food is ready, and no courier ever comes. What happens to the money?
-      - How do you unwind an order that fails halfway?
+    text: The order and its payment form a saga, in which a cancellation is compensated by a void or a refund.
     hints:
       - Some people have already done their part.
       - Giving money back is a step too.
@@ -538,13 +375,6 @@ points:
     weight: misconception
     term: push notification
     text: A push notification that was sent has reached the restaurant.
-    examples:
-      - We send a push through FCM, so the restaurant definitely gets the order.
-      - APNs guarantees delivery.
-      - Once it's written to the WebSocket, the tablet has it.
-      - A 200 from the push service means that the kitchen saw it.
-      - No acknowledgment is needed, since TCP is reliable.
-      - After notifying the restaurant, we can mark the order as received.
     advice: Require an acknowledgment from the app, because push services deliver on a best-effort basis.
     check:
       question: You send a new order to a restaurant's tablet, and the push service returns success. What do you know?
@@ -563,13 +393,6 @@ points:
     weight: misconception
     term: lock with a TTL
     text: A lock with a TTL is enough to guarantee one courier per order.
-    examples:
-      - Take a Redis lock on the order for 30 seconds, and double assignment is impossible.
-      - Whoever holds the distributed lock can write the courier without any check.
-      - Redlock guarantees that only one dispatcher acts.
-      - The lock expires safely, so we don't need a database condition.
-      - SETNX with an expiry fully solves the race between drivers.
-      - A lease means that two servers can never both assign it.
     advice: Put the condition on the write itself, because a paused process keeps going after its lock expires.
     learn:
       - run lock/lease-expired-in-pause
@@ -587,21 +410,10 @@ points:
       explanation: An expired lock doesn't stop its former holder. A condition or fencing token does.
 
   - id: state-timeouts
-    formerId: failure.1
     stage: failure
     weight: must
     term: state timeouts
     text: State timeouts cover every state and trigger an action when a restaurant or courier goes silent.
-    examples:
-      - If the restaurant doesn't confirm in five minutes, call them and then cancel.
-      - No heartbeat from the driver before pickup, so reassign.
-      - Durable timers escalate orders that sit in one status too long.
-      - Each step has a deadline, and a sweeper acts on overdue ones.
-      - When a courier goes dark with the food, alert support and remake or refund.
-      - A delayed message checks whether the order has moved on.
-    followUp:
-      - A courier's phone dies with the pizza in the bag. What does your system do, and when?
-      - What happens when someone simply never responds?
     hints:
       - Silence has to lead somewhere.
       - Decide how long an order may stay in one state.
@@ -621,21 +433,10 @@ points:
       explanation: A timeout is one more transition that races with the others, so it must be conditional on the state that it timed out.
 
   - id: tracking-isolated
-    formerId: failure.2
     stage: failure
     weight: must
     term: fault isolation
     text: Fault isolation separates tracking from ordering, so deliveries continue when the map fails.
-    examples:
-      - If the location service is down, show the status and last ETA without the map.
-      - Orders don't depend on tracking being up.
-      - Bulkhead the GPS pipeline on its own fleet and store.
-      - Degrade gracefully to text updates.
-      - Dispatch falls back to the last known positions or zone-wide offers.
-      - A flood of pings must not starve order placement.
-    followUp:
-      - The location service goes down at 8 p.m. Do people get their food?
-      - Which parts of your system can fail without stopping deliveries?
     hints:
       - The courier still knows the way.
       - Think about what the customer sees instead.
@@ -655,21 +456,10 @@ points:
       explanation: By Little's law, 150 × 2 calls are waiting. Isolation needs a cap on tracking's concurrency as well as a timeout.
 
   - id: city-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: per-city monitoring
     text: Track delivery times and stalled orders with per-city monitoring.
-    examples:
-      - Alarm on unassigned orders by market.
-      - Track late deliveries and time in each state for every zone.
-      - National averages hide a local outage, so break the metrics down by metro.
-      - "Dashboard: stuck orders, time to assign and acceptance rate per region."
-      - Page when a city's completed deliveries drop below forecast.
-      - Watch the p90 order-to-door time in each area.
-    followUp:
-      - How do you notice that nothing is being delivered in Portland?
-      - What do you monitor?
     hints:
       - The national numbers look fine.
       - Look for things that have stopped changing.
@@ -695,16 +485,6 @@ points:
     level: 4
     term: backoff and jitter
     text: Apps reconnect with backoff and jitter, so losing a gateway doesn't cause a reconnect storm.
-    examples:
-      - Randomize reconnect delays to avoid a thundering herd.
-      - Drain sockets gradually during deployments.
-      - Rate limit handshakes when 50,000 phones come back at once.
-      - Exponential backoff in the courier app after a disconnect.
-      - Keep spare gateway capacity for the connections of a failed node.
-      - Stagger the clients so that they don't all retry in the same second.
-    followUp:
-      - A server that holds 50,000 phone connections dies at dinner. What happens next?
-      - How do you deploy the servers that the apps are connected to?
     hints:
       - All of those phones notice at the same moment.
       - Opening a connection costs much more than keeping one.
@@ -729,17 +509,7 @@ points:
     weight: should
     level: 5
     term: independent cells
-    text: Groups of cities run in independent cells, and changes reach one cell at a time and outside meal hours.
-    examples:
-      - Cell-based architecture by market limits the blast radius.
-      - Roll out dispatch changes to one small city first.
-      - Each group of metros has its own full stack, including the database.
-      - An outage in one market must not affect the others.
-      - No deployments during the dinner rush, and waves by geography.
-      - Keep global services like accounts off the path of active deliveries.
-    followUp:
-      - How do you keep one bad change from ruining dinner nationwide?
-      - What is the largest outage that your design allows?
+    text: Changes reach a few cities at a time, ideally in independent cells, so a bad one can't stop every delivery.
     hints:
       - Cities hardly share anything.
       - Both the infrastructure and the rollout can follow that boundary.
@@ -760,21 +530,10 @@ points:
       explanation: Configuration that changes everywhere at once bypasses the isolation between cells.
 
   - id: weakest-part
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: weakest point
     text: Names the weakest point, such as unreliable tablets or a shortage of couriers at the peak.
-    examples:
-      - The biggest risk is the restaurant not seeing the order.
-      - Matching at dinner time is the bottleneck.
-      - People and their networks are less reliable than our servers.
-      - Bad prep time estimates hurt us the most.
-      - When it rains, we run out of couriers long before we run out of CPU.
-      - The dispatcher is a single point of failure for its city.
-    followUp:
-      - Which part of this design is most likely to hurt you?
-      - What here depends on luck?
     hints:
       - It may not be the computers.
       - Think about the people and their devices.
@@ -793,21 +552,10 @@ points:
       explanation: When demand exceeds physical capacity, only admission control or more supply stops the backlog.
 
   - id: trade-off
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: consistency trade-off
     text: "States the consistency trade-off: orders and money are strongly consistent, while locations and menus are fast and approximate."
-    examples:
-      - Strong consistency for orders, eventual for tracking.
-      - I accept losing a few pings to keep the location path cheap.
-      - CP for assignment and payment, AP for the map.
-      - Stale menus are the price of caching.
-      - Asking one courier at a time is slower but avoids conflicts.
-      - I chose freshness over durability for positions.
-    followUp:
-      - Where did you choose to be exact, and where did you choose to be fast?
-      - What did you give up in this design?
     hints:
       - Compare the money with the dot on the map.
       - Name both sides of the choice.
@@ -831,17 +579,7 @@ points:
     weight: should
     level: 5
     term: switchback experiments
-    text: Dispatch evolves behind a stable interface and is evaluated with simulation and switchback experiments, because orders share couriers.
-    examples:
-      - Test a new matching algorithm by alternating it by city and time window.
-      - A per-order A/B test is biased, since both arms compete for the same drivers.
-      - Replay last Friday's orders in a simulator before launch.
-      - Run the new dispatcher in shadow mode, then randomize by market.
-      - Keep the assignment policy pluggable, and measure cost per delivery and lateness.
-      - Marketplace interference means that we experiment on whole zones.
-    followUp:
-      - How would you find out whether a new matching algorithm is better?
-      - How does dispatch improve over the next few years without risking dinner?
+    text: Dispatch changes are evaluated on whole areas, as in switchback experiments, because orders share couriers.
     hints:
       - Orders in a city aren't independent.
       - A courier who takes one order can't take another.
@@ -857,14 +595,103 @@ points:
         - option: Each period has both algorithms making offers at the same time
           why: Only one runs at a time. It is their effects that overlap.
       explanation: Effects carry over between periods, so make periods much longer than a delivery, or discard the start of each.
-twists:
-  - A courier may now carry three orders on one trip. What changes?
-  - It snows, and half of the couriers stay home. What does your system do?
-  - A restaurant is featured on television and gets a hundred times its usual orders. What happens?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you contacted a customer yourself to understand a problem.
-  - name: Bias for Action
-    question: Tell me about a time something broke during your busiest hours and you had to act quickly.
-  - name: Strive to be Earth’s Best Employer
-    question: Tell me about a time you improved things for the people who did the frontline work.
+
+  - id: idempotent-order
+    stage: api
+    weight: should
+    term: idempotency key
+    text: Placing an order carries an idempotency key, so a retry doesn't create a second one.
+    advice: Give every call that spends money a key that stays the same across retries.
+
+  - id: rank-by-eta
+    stage: dive
+    weight: should
+    term: travel time
+    text: Nearby free couriers are ranked by travel time, not just by distance.
+    advice: Use distance to find candidates, and routes to choose among them.
+
+  - id: offer-expiration
+    stage: dive
+    weight: should
+    term: unanswered offer
+    text: An unanswered offer expires, and the order goes to other couriers.
+    advice: Leave time in the plan for couriers who decline or never answer.
+
+  - id: disposable-positions
+    stage: dive
+    weight: should
+    term: latest position
+    text: "Only the latest position matters, so it needs no durable write: the next reports replace whatever is lost."
+    advice: Ask how long data stays useful before you pay to make it durable.
+
+  - id: courier-guard
+    stage: dive
+    weight: should
+    level: 4
+    term: guard on the courier
+    text: An atomic guard on the courier, such as a unique index or a row in the same transaction, stops one courier from taking two orders.
+    alternatives:
+      - One dispatcher owns each courier and makes their assignments in order.
+    advice: Make competing requests collide on the courier, because two orders are different rows.
+
+  - id: accept-retry
+    stage: dive
+    weight: should
+    level: 4
+    term: retried accept
+    text: A retried accept succeeds if that courier already has the order.
+    advice: Check who won before you tell a courier that an order is taken.
+
+  - id: tablet-ack
+    stage: dive
+    weight: should
+    term: acknowledgment
+    text: Without an acknowledgment from the restaurant in time, the system escalates, such as by phoning and then canceling.
+    hints:
+      - Sending a message doesn't mean that anyone saw it.
+      - Decide how long the customer should wait.
+    advice: Treat an order as unseen until the restaurant says otherwise.
+
+  - id: fetch-on-reconnect
+    stage: dive
+    weight: should
+    term: open orders
+    text: The tablet fetches its open orders when it reconnects, or polls for them, so a missed message loses nothing.
+    advice: Treat a push as a hint, and keep the truth on the server.
+
+agenda:
+  api:
+    points: [role-endpoints, live-channel, idempotent-order]
+    pushback: A customer's order times out, so they tap the button again. Later, a courier who has nothing to do with it tries to mark it delivered. What does each call return?
+    answer: Customers read a menu, call `POST /orders` with their items and can cancel. That call has an idempotency key, so the second tap returns the same order. Restaurants accept, reject, start and mark it ready, and couriers accept an offer, pick up and deliver. Each is a named action for which the server checks the caller, so the unrelated courier gets a 403. A WebSocket carries locations up, and offers, status changes and positions down.
+  design:
+    points: [state-machine, events, saga]
+    pushback: The customer cancels in the same second that the kitchen starts cooking. Who wins, how does everyone find out, and what happens to the money?
+    answer: An order service keeps each order as a state machine in a relational database, keyed by order ID, since 170 orders per second fit on one. Each transition commits with an event, which drives payments, dispatch and the gateways that update the apps. We authorize the card at ordering and capture on acceptance. Canceling and starting to cook both require the order to still be in its earlier state, so the first commit wins. If that's the cancellation, its event tells the kitchen and triggers a refund.
+  deepDives:
+    dispatch:
+      points: [timed-offers, rank-by-eta, offer-expiration]
+      pushback: Cooking takes 20 minutes. The closest courier is across a river, and the next three ignore their phones. Does the food still leave on time?
+      answer: I work backward from the ready time. With 20 minutes of cooking and a six-minute ride, I start at minute 11, which leaves three minutes for offers. I rank nearby free couriers by travel time, so the one across the river drops down the list. Each offer expires after 30 seconds and moves on. Three ignored offers cost 90 seconds, which fits. When couriers are scarce I start earlier, and I broadcast orders that are already late.
+    locations:
+      points: [location-store, partition-by-city, disposable-positions]
+      pushback: The machine that holds Chicago's positions dies during dinner. What have you lost, and who is affected?
+      answer: I keep only each courier's latest position, about 20 MB in all, in a Redis geospatial index, away from the orders. A search for nearby couriers reads a few small ranges and ignores old timestamps. Deliveries never leave a metro area, so I partition by city, and only the cities on that machine notice. I lose nothing of value, because its replacement is full again after five seconds of reports.
+    assignment:
+      points: [single-assignment, courier-guard, accept-retry]
+      pushback: Ana accepts two different orders at the same instant, on two servers. Both replies are lost, so her phone sends both again. What is she told?
+      answer: Accepting is one conditional write, which succeeds only if the order has no courier and the offer is still current. That doesn't stop Ana, because her two orders are different rows. So I add a unique index on the courier of active orders, and her second assignment fails. On a retry, I look at who has the order before refusing. She hears that the first is hers and that she can't have the second.
+    offline-tablet:
+      points: [tablet-ack, fetch-on-reconnect, stale-actions]
+      pushback: A cook taps Accept just as the Wi-Fi drops. The tablet sends it 15 minutes later, after the customer has canceled. What happens?
+      answer: I push the order and require an acknowledgment. The tablet also fetches its open orders whenever it reconnects, and polls slowly as a backstop. After about a minute of silence, we phone the restaurant, and a few minutes later we cancel. The late accept is checked against the order's current state and refused. Nothing has been cooked, because the tablet shows an order as accepted only after the server agrees.
+  failure:
+    question: At 7:30 p.m., live tracking goes down, and 200,000 couriers' apps lose contact with it. What still works, and how do you recover?
+    points: [tracking-isolated, reconnect-storm, state-timeouts]
+    pushback: When it comes back, one courier who was on the way to a pickup never reappears, and nobody reports it. What happens to that order?
+    answer: Deliveries continue, because actions on an order use ordinary HTTPS and a separate database. Customers see the status without a map, and dispatch uses the last known zones. Apps reconnect with backoff and jitter, so they don't overwhelm the gateways. Every order stores a deadline for its next step, and a worker looks for overdue ones. It replaces the missing courier, and if nobody can come, we cancel and refund.
+  operations:
+    question: What do you watch during dinner, and how do you ship changes without putting it at risk?
+    points: [city-metrics, city-cells, dispatch-experiments]
+    pushback: A team tried a new matching algorithm on a random half of Chicago's orders, and those arrived two minutes sooner. Do you roll it out?
+    answer: I watch delivery time, time to assign and the age of orders in each state, per city, since national numbers hide a local outage. Groups of cities run in separate cells, and changes reach one at a time, outside meal hours. I wouldn't trust that test, because both halves share couriers, and the new algorithm may just have taken the best ones. I'd alternate the whole city between the two algorithms and compare those periods.

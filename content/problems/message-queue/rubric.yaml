@@ -9,9 +9,6 @@ points:
       - delivery
       - ordering
       - consistency
-    followUp:
-      - What would you ask about what the queue promises?
-      - Which behavior do applications rely on?
     hints:
       - Messages can be lost or repeated.
       - They can also overtake each other.
@@ -27,9 +24,6 @@ points:
       - consumers
       - processing-time
       - backlog
-    followUp:
-      - What would you ask about the receiving side?
-      - What do you need to know about the workers?
     hints:
       - They don't all run at one speed.
       - They can stop.
@@ -40,16 +34,6 @@ points:
     weight: must
     term: message rate
     text: The average message rate is about 4,600 per second.
-    examples:
-      - 400M a day is 4,600 a second.
-      - Roughly 5k sends per second.
-      - ~4.6k msg/s
-      - Four hundred million over 86,400 is about 4,630.
-      - Producers average under 5,000 messages each second.
-      - That's 280,000 messages a minute.
-    followUp:
-      - How quickly do messages arrive?
-      - What load do producers create?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -74,16 +58,6 @@ points:
     weight: should
     term: ingress bandwidth
     text: The average ingress bandwidth is about 9 MB per second.
-    examples:
-      - 4,600 times 2 KB is 9 MB/s.
-      - Under 10 megabytes a second comes in.
-      - ~9 MB/s ingress
-      - We take in 800 GB a day.
-      - That's about 75 Mbps.
-      - Bytes are no problem at 9 MB per second.
-    followUp:
-      - How many bytes come in?
-      - Is the network a limit?
     hints:
       - Start from the message rate.
       - Multiply by the size.
@@ -105,16 +79,6 @@ points:
     weight: should
     term: worst-case backlog
     text: The worst-case backlog is about 3.2 TB before replication.
-    examples:
-      - 800 GB a day for four days is 3.2 TB.
-      - If nobody consumes, we hold about 3 TB.
-      - ~3.2 TB max backlog
-      - Three copies of full retention take 9.6 TB.
-      - 1.6 billion messages need 3.2 terabytes.
-      - Plan disks for 3,200 GB of unread data.
-    followUp:
-      - How much might you have to store?
-      - What if every consumer stops?
     hints:
       - Messages expire eventually.
       - Work out one day first.
@@ -136,16 +100,6 @@ points:
     weight: must
     term: explicit acknowledgment
     text: The API has send, receive and an explicit acknowledgment that deletes a processed message.
-    examples:
-      - SendMessage, ReceiveMessage, DeleteMessage.
-      - Consumers ack when they are done.
-      - send / receive / ack
-      - Receiving doesn't remove the message.
-      - Delete takes a receipt handle.
-      - It's not a pop, since the worker confirms later.
-    followUp:
-      - What does the API look like?
-      - How does a message leave the queue?
     hints:
       - A consumer can crash.
       - Getting a message is not finishing it.
@@ -171,18 +125,8 @@ points:
     level: 4
     term: long polling
     text: Consumers use long polling, so idle queues are cheap and delivery is prompt.
-    examples:
-      - Hold the receive open for 20 seconds.
-      - Return as soon as a message arrives.
-      - WaitTimeSeconds=20
-      - Pull with a wait instead of spinning.
-      - Park the request until there is work.
-      - That avoids a flood of empty receives.
     alternatives:
       - Push over a stream, with credits that the consumer grants.
-    followUp:
-      - How does a consumer learn of new work?
-      - What do idle consumers cost you?
     hints:
       - Most queues are empty.
       - A response need not be immediate.
@@ -203,17 +147,7 @@ points:
     stage: data
     weight: must
     term: per-message state
-    text: Bodies go in an append-only log, with per-message state for visibility and deletion.
-    examples:
-      - Append to segments and index what is in flight.
-      - Track visible-at and a receive count.
-      - log + ack state per message
-      - Acks can come in any order.
-      - A single offset isn't enough.
-      - Each message is ready, in flight or deleted.
-    followUp:
-      - What does a storage node keep?
-      - How do you know which messages are done?
+    text: Per-message state records what is ready, in flight or deleted, because consumers finish in any order.
     hints:
       - Consumers finish at different times.
       - Bodies never change.
@@ -235,17 +169,7 @@ points:
     weight: should
     level: 4
     term: segment compaction
-    text: Disk space is reclaimed by dropping finished segments and by segment compaction.
-    examples:
-      - Delete a file once all of it is acked.
-      - Copy the stragglers forward.
-      - tombstones + GC of segments
-      - Deletes are markers, not in-place edits.
-      - Drop old segments at the retention limit.
-      - Compact files that are mostly dead.
-    followUp:
-      - How do you get disk space back?
-      - What does a delete do on disk?
+    text: Segment compaction, or a similar cleanup, moves the few live messages so that they don't keep large files on disk.
     hints:
       - A log is not edited in place.
       - A few messages linger.
@@ -267,16 +191,6 @@ points:
     weight: must
     term: queue partitions
     text: Stateless front ends spread a busy queue over several queue partitions.
-    examples:
-      - Shard each queue across storage nodes.
-      - Send to any partition.
-      - front end -> partition by hash or random
-      - Add partitions as a queue gets hot.
-      - Receives sample the shards.
-      - One queue isn't limited to one server.
-    followUp:
-      - How does one queue outgrow a server?
-      - Where does a message go?
     hints:
       - Queues differ greatly in load.
       - Most need no ordering.
@@ -298,16 +212,6 @@ points:
     weight: must
     term: synchronous replication
     text: A send is acknowledged after synchronous replication to a majority of zones.
-    examples:
-      - Write to two of three AZs before the 200.
-      - Each partition is a Raft group.
-      - quorum ack, RF=3
-      - The leader waits for a follower's fsync.
-      - Never confirm from one disk.
-      - Store copies in several zones first.
-    followUp:
-      - When do you tell a producer that you have its message?
-      - What makes a message safe?
     hints:
       - The producer will forget it.
       - A zone can fail.
@@ -331,17 +235,7 @@ points:
     weight: should
     level: 4
     term: control plane
-    text: A separate control plane owns queue settings and placement, which front ends cache.
-    examples:
-      - A metadata service maps queues to nodes.
-      - Keep etcd off the data path.
-      - cached routing table
-      - CreateQueue is separate from send and receive.
-      - A placement manager assigns partitions.
-      - Existing queues work if metadata is down.
-    followUp:
-      - How does a request find the right server?
-      - Where do queue settings live?
+    text: A separate control plane, or metadata store, records each queue's settings and where it lives.
     hints:
       - They change rarely.
       - Every call needs them.
@@ -365,13 +259,6 @@ points:
     weight: misconception
     term: global message order
     text: A partitioned queue still preserves the global message order.
-    examples:
-      - It's a queue, so it's FIFO.
-      - Timestamps keep the partitions in order.
-      - more shards, same ordering
-      - First in, first out across the cluster.
-      - Consumers always see the send order.
-      - Ordering comes for free.
     advice: Promise order only within a group, because partitions advance independently.
     check:
       question: A producer sends "create," waits for the acknowledgment and sends "cancel." They land on different partitions. One consumer polls the partitions at random. What must it be ready for?
@@ -390,16 +277,6 @@ points:
     weight: must
     term: visibility timeout
     text: A visibility timeout hides a received message and redelivers it unless it is deleted.
-    examples:
-      - Lease the message for 30 seconds.
-      - If there is no ack, it reappears.
-      - in flight until deadline
-      - Workers heartbeat to extend the lease.
-      - A crashed consumer's work goes to another.
-      - Mark it invisible on receive.
-    followUp:
-      - What if a consumer dies while it holds a message?
-      - How do you keep two workers off the same job?
     hints:
       - You can't tell slow from dead.
       - A claim can expire.
@@ -424,16 +301,6 @@ points:
     weight: must
     term: at-least-once delivery
     text: The queue offers at-least-once delivery, so consumers must be idempotent.
-    examples:
-      - Duplicates can happen, so dedupe downstream.
-      - A lost ack means redelivery.
-      - at least once + idempotent handler
-      - Store processed IDs with the result.
-      - I prefer repeats to losses.
-      - Handlers must be safe to run twice.
-    followUp:
-      - What do you guarantee to consumers?
-      - What if a delete never arrives?
     hints:
       - The work may already be done.
       - The queue can't see that.
@@ -458,16 +325,6 @@ points:
     level: 4
     term: message groups
     text: Ordered queues use message groups, each on one partition with one delivery in flight.
-    examples:
-      - Hash the group ID to a partition.
-      - Order per key, parallel across keys.
-      - FIFO per MessageGroupId
-      - Lock the group until the ack.
-      - One account's messages go out one at a time.
-      - A stuck message blocks only its group.
-    followUp:
-      - How would you offer ordering?
-      - What does ordering cost?
     hints:
       - Not all messages are related.
       - Two workers can finish in either order.
@@ -491,16 +348,6 @@ points:
     weight: must
     term: dead-letter queue
     text: A message moves to a dead-letter queue after too many receives.
-    examples:
-      - After five attempts, send it to the DLQ.
-      - Count receives to catch poison messages.
-      - maxReceiveCount + redrive
-      - Park failures for inspection.
-      - Don't retry a bad message forever.
-      - Owners replay them after a fix.
-    followUp:
-      - What if a message fails every time?
-      - When do retries stop?
     hints:
       - It wastes a worker on each attempt.
       - Its owner still wants it.
@@ -524,13 +371,6 @@ points:
     weight: misconception
     term: exactly-once processing
     text: Deduplication in the broker guarantees exactly-once processing.
-    examples:
-      - FIFO queues give exactly-once processing.
-      - Dedup IDs mean no idempotent consumers.
-      - broker dedupes, so no repeats
-      - The lock guarantees a single run.
-      - We'll just turn on exactly once.
-      - A message can't be handled twice.
     advice: Make the effect idempotent, because the broker cannot see what a consumer did.
     learn:
       - question exactly-once-claim
@@ -550,17 +390,9 @@ points:
     stage: failure
     weight: must
     term: leader failover
-    text: A leader failover promotes an up-to-date replica and fences the old leader.
-    examples:
-      - Elect a new leader with a higher epoch.
-      - The follower with the full log takes over.
-      - Raft election, fencing token
-      - A stale leader can't reach a quorum.
-      - Sends go to other partitions meanwhile.
-      - Re-replicate after losing a node.
-    followUp:
-      - What happens when a storage node dies?
-      - How does a partition recover?
+    text: A leader failover promotes a replica that has every acknowledged message.
+    alternatives:
+      - With no leader, any surviving copy can deliver the message.
     hints:
       - Replicas may not be equal.
       - The old leader may return.
@@ -584,16 +416,6 @@ points:
     weight: must
     term: age of the oldest message
     text: Alarms on the age of the oldest message show when consumers fall behind.
-    examples:
-      - Watch ApproximateAgeOfOldestMessage.
-      - Depth alone is misleading.
-      - alarm on queue age, scale workers
-      - Measure how long messages wait.
-      - Warn before retention deletes anything.
-      - Expose lag for each queue.
-    followUp:
-      - How does an owner know that something is wrong?
-      - What would you monitor?
     hints:
       - A deep queue can be healthy.
       - Users feel waiting time.
@@ -615,17 +437,7 @@ points:
     weight: should
     level: 5
     term: shuffle sharding
-    text: Quotas and shuffle sharding keep one tenant from harming the others.
-    examples:
-      - Rate limit each account.
-      - Give each queue a random subset of nodes.
-      - cells + per-tenant throttles
-      - Noisy neighbors get 429s.
-      - Few customers share all of their servers.
-      - Limit the blast radius of a hot queue.
-    followUp:
-      - What if one customer floods the service?
-      - How do you protect tenants from each other?
+    text: Quotas and limited placement, such as shuffle sharding, keep one tenant from harming the others.
     hints:
       - Spreading everyone everywhere shares every problem.
       - Overlap can be partial.
@@ -651,13 +463,6 @@ points:
     weight: misconception
     term: backlog recovery
     text: Backlog recovery is quick as long as consumers can match the average rate.
-    examples:
-      - The queue will soak it up.
-      - We'll catch up eventually.
-      - size workers for the mean
-      - Backlogs clear by themselves.
-      - With a queue we need no backpressure.
-      - Outages are free since messages wait.
     advice: Keep spare consumer capacity, because only the surplus drains a backlog.
     learn:
       - question backlog-after-outage
@@ -677,20 +482,10 @@ points:
     stage: wrap
     weight: must
     term: ordering trade-off
-    text: The ordering trade-off gives up strict order and uniqueness for availability and scale.
-    examples:
-      - I chose at-least-once and best-effort order.
-      - Unordered sends can go to any healthy node.
-      - durability > availability > order
-      - FIFO is opt-in because it costs throughput.
-      - Duplicates are the price of never losing data.
-      - Weaker guarantees let us scale out.
-    followUp:
-      - What is your main trade-off?
-      - Which guarantee did you give up, and for what?
+    text: The ordering trade-off is that strict order across a whole queue costs throughput and availability, so it isn't the default.
     hints:
-      - Think about a partition that is down.
-      - Some messages have only one place to go.
+      - Two consumers can finish in either order.
+      - Think about what strict order requires when a server is busy or down.
     advice: Say what weaker guarantees buy, because that justifies the burden on consumers.
     check:
       question: One of four partitions is unreachable for a minute. An unordered queue and a queue with strictly ordered groups both use all four. Which sends can safely be accepted?
@@ -710,16 +505,6 @@ points:
     level: 5
     term: request batching
     text: The cost follows calls more than bytes, so request batching is the main saving.
-    examples:
-      - Send ten messages per call.
-      - Group commit amortizes the fsync.
-      - batch send/receive/delete
-      - Per-request overhead dominates small messages.
-      - Price by request to encourage batches.
-      - Trade a few milliseconds for fewer calls.
-    followUp:
-      - Where does the money go?
-      - How would you serve ten times the traffic cheaply?
     hints:
       - Messages are small.
       - Each takes three calls.
@@ -736,14 +521,116 @@ points:
           why: All three kinds of calls are still needed.
       explanation: The cost per message falls from 110 µs to 20 µs for each kind of call.
 
-twists:
-  - Customers want to delay a message by up to a week. What changes?
-  - A queue must survive the loss of the Region. What can you promise?
-  - Someone needs to send 1 GB messages. What do you offer?
+  - id: find-messages
+    stage: design
+    weight: should
+    term: every partition
+    text: Receives cover every partition of a queue, by sampling or assignment, so no message is overlooked.
+    advice: Explain how consumers find messages once you have spread them out.
 
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you refused to accept a small risk of losing data.
-  - name: Think Big
-    question: Tell me about a time you turned one team's solution into a platform for many.
+  - id: extend-visibility
+    stage: dive
+    weight: should
+    term: extends its time
+    text: A consumer extends its time with heartbeats while it works, so long jobs aren't repeated and crashes are still noticed quickly.
+    advice: Don't make one fixed timeout cover both the fastest and the slowest job.
 
+  - id: fence-old-leader
+    stage: dive
+    weight: should
+    level: 4
+    term: epoch
+    text: A replaced server can't acknowledge sends on its own, because the other replicas reject its old epoch.
+    alternatives:
+      - With no leader, every send still needs a copy in another zone.
+    advice: Assume that a server that you declared dead will come back.
+
+  - id: message-log
+    stage: dive
+    weight: should
+    term: append-only log
+    text: Bodies are written once to an append-only log, which keeps disk writes sequential.
+    alternatives:
+      - Keep rows in an embedded database, indexed by when they become visible.
+    advice: Choose storage for data that is written once and soon deleted.
+
+  - id: state-recovery
+    stage: dive
+    weight: should
+    level: 4
+    term: delivery state
+    text: Deletes are durable too, so a restart recovers the delivery state, such as from a checkpoint and the log.
+    advice: Say how everything that you keep in memory comes back.
+
+  - id: drop-segments
+    stage: dive
+    weight: should
+    term: in bulk
+    text: Space is freed in bulk, such as by dropping a whole file once all of its messages are finished.
+    advice: Separate marking a message as deleted from freeing its bytes.
+
+  - id: reroute-sends
+    stage: failure
+    weight: should
+    term: surviving zones
+    text: Calls are retried against the surviving zones, which have every accepted message, so clients see only a short delay or a duplicate.
+    hints:
+      - Think about where the other copies are.
+      - Most messages don't need any particular server.
+    advice: Describe an outage from the caller's side, including what they have to retry.
+
+  - id: static-stability
+    stage: failure
+    weight: should
+    level: 4
+    term: cached settings
+    text: Existing queues keep working from cached settings while the store that holds them is down.
+    advice: Keep whatever creates and places queues off the path of a message.
+
+  - id: service-health
+    stage: failure
+    weight: should
+    term: service health
+    text: The operator watches service health apart from customers' backlogs, such as with canaries, replication status and disk space.
+    advice: Separate the alarms that you can act on from those that only a customer can.
+
+agenda:
+  api:
+    points: [receive-delete, long-polling]
+    pushback: Most of your 100,000 queues are empty, but their consumers want a message as soon as it arrives. How many calls per second do they make while nothing is happening?
+    answer: "`CreateQueue` takes a name and settings, and `Send` takes message bodies and returns their IDs. `Receive` returns up to ten messages, each with a receipt. The consumer passes that to `Delete` after the work is done, which is the acknowledgment. A receive is a long poll, which stays open for up to 20 seconds and returns as soon as a message arrives. With one consumer per queue, that's 5,000 empty calls per second, instead of a million from polling every 100 ms."
+  design:
+    points: [partitions, control-plane, find-messages]
+    pushback: One queue takes 15,000 calls per second by day, three times what a server can handle. At night, it holds a single message. Where does that queue live, and how does a consumer find the message?
+    answer: Stateless front ends route calls to storage servers, which keep messages by partition and message ID. A control plane stores each queue's settings and the locations of its partitions. Most queues need no order, so a send goes to any healthy partition, and the busy queue gets partitions on many servers. A receive samples a few. If they're empty, the front end asks every partition of that queue to notify it, so the single message is found.
+  deepDives:
+    redelivery:
+      points: [visibility-timeout, extend-visibility, dead-letters]
+      pushback: In one queue, most messages take a second, one takes an hour, and one crashes every consumer that touches it. What happens to those last two?
+      answer: A receive only hides the message for a 30-second visibility timeout. Unless it's deleted, it reappears for another consumer, so I never need to know who is alive. During the hour-long job, the SDK extends the timeout every ten seconds, so the message stays hidden and a crash is still repaired quickly. The queue also counts receives. After the limit, the bad message moves to a dead-letter queue, where its owner can inspect it and send it back.
+    durability:
+      points: [replication, failover, fence-old-leader]
+      pushback: The server that acknowledged a send freezes before every copy is written. A minute later, it wakes up and carries on accepting sends. Can any message be lost?
+      answer: I acknowledge once two of three zones have the message on disk, using Raft. One copy could be lost, and waiting for three would let any failure block sends. When the leader freezes, at least one survivor has every acknowledged message, and the election picks the more up-to-date log. It also raises the epoch, so followers refuse the old leader's writes. That server can't get a second copy, so it acknowledges nothing, and its producers retry.
+    guarantees:
+      points: [order-tradeoff, message-groups, at-least-once]
+      pushback: A bank sends 5,000 transfers per second and needs each account's applied in order, once. A consumer applies one and crashes before telling you. What happens to that account, and to the others?
+      answer: Ordering a whole queue allows one message in flight, which is ten per second at 100 ms each. So I offer order within a message group, such as an account, which has one partition and one delivery in flight. That account waits for the redelivery while the others continue. I can deduplicate sends, but I can't tell whether a crashed consumer did its work. Delivery is at least once, so the bank records the transfer's ID in the same transaction as the balance.
+    storage:
+      points: [message-log, message-state, state-recovery]
+      pushback: Message 2 is an hour into its work, and the million after it are finished. Then the server restarts. Which messages are delivered again?
+      answer: I append bodies to a log, so writes are sequential, and receives and deletes are tiny records in the same log. A single offset couldn't say that only message 2 is unfinished, so each message has its own state. Memory holds a list of ready messages and a heap of hidden ones. A restart loads a checkpoint and replays the log after it. The million stay deleted, and message 2 reappears only if its timeout runs out.
+    disk-space:
+      points: [drop-segments, reclaim-space]
+      pushback: One message in every ten thousand stays unprocessed for the full four days. How much disk do those end up holding?
+      answer: A delete only appends a small record. The log is divided into segment files, and I drop a whole file once its messages are finished and a checkpoint covers it. Those stragglers could keep nearly every segment alive, which is 3.2 TB before replication. So compaction copies the few live messages from a mostly finished segment to the end of the log and drops the file. They then hold little more than their own size.
+  failure:
+    question: You lose one of your three zones at the peak. What do producers and consumers notice?
+    points: [reroute-sends, static-stability]
+    pushback: Then whatever stores your queues' settings and locations becomes unreachable for an hour. What stops working?
+    answer: Every accepted message has a copy in a surviving zone, and about a third of the replica groups elect a new leader. Meanwhile, unordered sends are retried on other partitions, ordered ones wait briefly, and consumers may see duplicates. Without the control plane, nobody can create or resize a queue, but existing queues keep working from the front ends' cached settings. A stale map is safe, because a server that isn't the leader redirects the call.
+  operations:
+    question: Five thousand teams share this service. What should they alarm on, and what do you alarm on?
+    points: [backlog-age, service-health, tenant-isolation, batching-cost]
+    pushback: One team starts sending ten times its usual traffic, all of it tiny messages, and says that it's here to stay. What does that do to its neighbors and to your costs?
+    answer: Owners alarm on the age of their oldest message, since a deep queue can be healthy. I run canaries through every replica group, and alarm on under-replicated partitions and disk space. That team is throttled at its quota, and shuffle sharding means that few neighbors share all of its servers. My cost follows calls more than bytes, so before raising the quota, I'd have them use batches of ten, which turn three calls per message into 0.3.

@@ -1,65 +1,45 @@
 points:
   - id: ask-traffic
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: read-to-write ratio
     text: Asks how often people read and post, which gives the read-to-write ratio.
     facts: [traffic, read-write-ratio, users]
-    followUp:
-      - What would you like to know about how people use it?
-      - Which numbers do you need before you design anything?
     hints:
       - People do two things here.
       - They do one far more often than the other.
     advice: Ask how often people read and post, because the ratio decides when you should build the feed.
 
   - id: ask-followers
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: follower counts
     text: Asks how many accounts people follow and about the follower counts of the largest accounts.
     facts: [followers]
-    followUp:
-      - Are all the accounts on this network alike?
-      - What would you ask about the relationships between users?
     hints:
       - The average and the maximum are different questions.
       - Think of a famous singer.
     advice: Ask for the maximum follower count as well as the average, because the largest accounts break the simple design.
 
   - id: ask-freshness
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: feed freshness
     text: Asks about feed freshness and ordering.
     facts: [freshness, feed-order, consistency]
-    followUp:
-      - What would you ask about what appears in the feed, and when?
-      - What do users expect after someone posts?
     hints:
       - Followers don't know exactly when you posted.
       - Work that may be late can be done in the background.
     advice: Ask how stale the feed may be, because a few seconds of slack lets you build it asynchronously.
 
   - id: request-rates
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: request rate
     text: A billion feed loads a day are a request rate of about 12,000 per second, and 20 million posts are about 230 per second.
-    examples:
-      - 100M users times 10 is a billion reads a day, roughly 12K QPS.
-      - Writes are only about 230 posts a second.
-      - Reads 11.6k/s, writes 230/s, so 50 to 1.
-      - Twenty million uploads daily is a couple of hundred each second.
-      - Feed requests average ten thousand or so a second, and triple that at peak.
-      - 1B / 86,400 ≈ 12,000 timeline fetches per second.
     estimates:
       - name: average feed load rate
         question: How many feed loads are there per second on average?
@@ -73,28 +53,17 @@ points:
         unit: per second
         keywords: [posts, post, uploads, writes]
         calculation: 100 million users ÷ 5 days ÷ 86,400 seconds ≈ 230 per second.
-    followUp:
-      - How many requests of each kind do you get?
-      - What are the read and write rates?
     hints:
       - Multiply the users by what each does in a day.
       - A day has 86,400 seconds.
     advice: Estimate reads and writes separately, because they differ by a factor of 50.
 
   - id: fan-out-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: fan-out writes
     text: Delivering each post to 200 followers adds up to about 46,000 small fan-out writes per second.
-    examples:
-      - 230 posts a second times 200 followers is 46K timeline inserts a second.
-      - Write amplification is 200x, so about 4 billion feed entries a day.
-      - Copying to every follower costs around 50,000 writes per second.
-      - "Fan-out: 46k/s on average and 140k/s at peak."
-      - Each post turns into two hundred cache updates, tens of thousands a second overall.
-      - 20M posts × 200 = 4B deliveries daily.
     estimates:
       - name: average fan-out rate
         question: If every post is added to every follower's feed, how many inserts is that per second on average?
@@ -102,27 +71,16 @@ points:
         unit: per second
         keywords: [fan-out, fanout, inserts, followers, timeline, copies]
         calculation: 230 posts per second × 200 followers ≈ 46,000 inserts per second.
-    followUp:
-      - How much work does posting cause in total?
-      - What does it cost to get each post to everyone who should see it?
     hints:
       - One post concerns many people.
       - Multiply the post rate by the average audience.
     advice: Multiply posts by followers, because that is the real write load.
 
   - id: photo-storage
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: storage
     text: Photos dominate storage, at about 10 TB per day.
-    examples:
-      - 20 million photos at 500 KB is 10 TB a day.
-      - Media grows by about 3.6 petabytes a year.
-      - Metadata is tiny next to the images, which add ten terabytes daily.
-      - At 1 MB a picture we'd store 20 TB/day.
-      - "Blob storage: 20M × 0.5 MB = 10 TB per day."
-      - The bytes are in the pictures, terabytes every day, and not in the feeds.
     estimates:
       - name: photo storage per day
         question: How much storage do new photos take per day, before replication and resizing?
@@ -130,32 +88,18 @@ points:
         unit: bytes
         keywords: [storage, photos, images, media, pictures]
         calculation: 20 million photos × 500 KB = 10 TB per day.
-    followUp:
-      - What fills your disks, and how fast?
-      - How much data do you add each day?
     hints:
       - It isn't the lists of posts.
       - Multiply the daily posts by the size of what they contain.
     advice: Estimate media separately from metadata, because they need different stores.
 
   - id: cursor-pagination
-    formerId: dive.1
     stage: api
     weight: must
     term: cursor pagination
     text: The feed uses cursor pagination, which names the last post seen, because new posts would shift an offset.
-    examples:
-      - GET /feed?cursor=…&limit=20 returns posts and a next cursor.
-      - The client passes max_id, and we return older posts.
-      - Keyset pagination instead of page numbers.
-      - Offsets give duplicates when new items arrive, so I page from the last post ID.
-      - The response has an opaque nextToken that encodes the timestamp and ID.
-      - For infinite scroll, ask for the twenty before the oldest one on the screen.
     alternatives:
       - The server keeps a snapshot of the feed for each scrolling session and pages through that.
-    followUp:
-      - How does the client get the next page?
-      - What are the parameters of your feed endpoint?
     hints:
       - The list grows at the top while someone scrolls.
       - Say where you were rather than how many you saw.
@@ -178,18 +122,8 @@ points:
     weight: should
     term: presigned URL
     text: The client uploads the photo to object storage with a presigned URL and then creates the post.
-    examples:
-      - POST /uploads returns a signed S3 URL, and the app PUTs the image there.
-      - Photo bytes bypass our API servers.
-      - "Two steps: upload the media directly to the bucket, then create the post with its media ID."
-      - We hand out short-lived upload credentials for one object key.
-      - Direct-to-blob upload, and the post goes live once the file exists.
-      - createPost takes a reference to an already uploaded file rather than the bytes.
     alternatives:
       - A separate upload service streams the photo to storage and returns a media ID.
-    followUp:
-      - Which calls does the app make to publish a photo?
-      - What does your API for creating a post look like?
     hints:
       - A photo is 500 times larger than the rest of the post.
       - Your API servers don't have to touch it.
@@ -212,18 +146,9 @@ points:
     weight: must
     term: follow graph
     text: The follow graph is indexed in both directions, so that listing followers and listing followed accounts are both single queries.
-    examples:
-      - Follows table keyed by follower, with a GSI on the followee.
-      - I store each edge twice, once in followers and once in following.
-      - follows(follower_id, followee_id) with an index each way.
-      - Adjacency lists for who I follow and who follows me.
-      - Fan-out needs the reverse lookup, so there's a second table partitioned by the followed user.
-      - One row per relationship, queryable from either end.
     alternatives:
       - A graph service that serves both edge lists from a cache.
-    followUp:
-      - How do you store who follows whom?
-      - Which queries do you run on the relationships between users?
+      - Index follows by reader only, in a design that never lists followers.
     hints:
       - Posting and reading ask opposite questions.
       - One partition key answers only one of them.
@@ -242,21 +167,10 @@ points:
       explanation: The two directions can disagree, so derive one from the other or write both in a transaction.
 
   - id: bounded-timelines
-    formerId: dive.4
     stage: data
     weight: should
     term: inactive users
-    text: Timelines keep only the latest few hundred entries, and none are maintained for inactive users.
-    examples:
-      - Cap each feed at 500 post IDs and trim the rest.
-      - Skip fan-out for people who haven't logged in for a month.
-      - Feed keys have a TTL, and we regenerate when a dormant user returns.
-      - LTRIM to the newest 800, and go to the database for anything older.
-      - Only active users get a cached timeline.
-      - Nobody scrolls that far, so I keep just the recent window in memory.
-    followUp:
-      - How do you keep the feed data from growing without limit?
-      - What do you store for someone who hasn't visited in a year?
+    text: Memory holds only what is likely to be read, such as the latest few hundred entries, and nothing for inactive users.
     hints:
       - You may be writing lists that nobody reads.
       - A feed can be built when someone comes back.
@@ -274,23 +188,12 @@ points:
       explanation: Skipping inactive users moves the work to their first load, which must pull recent posts from their follows.
 
   - id: fan-out-on-write
-    formerId: design.1
     stage: design
     weight: must
     term: fan-out on write
     text: With fan-out on write, each new post's ID is added to a precomputed timeline for every follower.
-    examples:
-      - When someone posts, we push the post ID into each follower's Redis list.
-      - Precompute the feeds so that a read is one lookup.
-      - "Push model: every user has an inbox of post references."
-      - A sorted set per user, filled at publish time.
-      - I materialize the home timeline on write because reads dominate.
-      - The feed is built ahead of time, as posts come in, rather than on request.
     alternatives:
       - Fan-out on read from an in-memory index of each author's recent posts, sized for the lookups that it takes.
-    followUp:
-      - When is my feed put together?
-      - What work happens when I open the app, and what was done earlier?
     hints:
       - One of the two events is 50 times as frequent.
       - A list that is ready takes one read.
@@ -309,21 +212,12 @@ points:
       explanation: Pushing costs 230 × 200 inserts, and pulling costs 12,000 × 200 lookups.
 
   - id: celebrity-hybrid
-    formerId: design.2
     stage: design
     weight: must
     term: hybrid fan-out
     text: A hybrid fan-out skips celebrities and merges their posts into the feed at read time.
-    examples:
-      - Push for normal users and pull for celebrities.
-      - Above 100K followers we don't fan out; readers fetch those posts and merge them.
-      - Big accounts use fan-out on read.
-      - The feed service combines my precomputed list with recent posts from the stars I follow.
-      - 50 million writes per post is too many, so those authors are queried on demand.
-      - Flag high-follower accounts and mix their cached posts in when the timeline loads.
-    followUp:
-      - An account with 50 million followers posts. What does your design do?
-      - Does your design treat every author the same way?
+    alternatives:
+      - Pull every author's posts from memory, so that a celebrity's post is one write like any other.
     hints:
       - Count the writes for that one post.
       - Each reader follows only a few such accounts.
@@ -342,22 +236,11 @@ points:
       explanation: Each load makes six reads, so the hybrid trades bursts of writes for steady extra reads on a few hot keys.
 
   - id: media-cdn
-    formerId: design.3
     stage: design
     weight: must
     learn: [lesson cdn]
     term: CDN
     text: Photos live in object storage behind a CDN, and posts hold only their URLs.
-    examples:
-      - Images go in S3 and are served through CloudFront.
-      - The database has just the media key, and the blob store has the bytes.
-      - The feed response contains links, and the app loads pictures from the edge.
-      - Static media on a CDN, with several sizes generated at upload.
-      - Photos never pass through the feed service.
-      - Object store for files, cached close to users.
-    followUp:
-      - Where are the photos themselves, and how do they reach a phone?
-      - What serves most of the bytes in this system?
     hints:
       - They are too large for the database.
       - They never change, and many people view the same ones.
@@ -375,23 +258,14 @@ points:
       explanation: A CDN helps only when viewers share a cache key, so keep per-viewer values out of it.
 
   - id: async-fan-out
-    formerId: design.4
     stage: design
     weight: should
     term: fan-out queue
-    text: Delivery runs in the background through a fan-out queue, so the author doesn't wait for it.
-    examples:
-      - The post service saves the post, publishes an event to Kafka and returns.
-      - Fan-out workers consume from SQS.
-      - Distribution to followers is asynchronous.
-      - We respond 201 right after the write, and a background job updates the timelines.
-      - A change stream on the posts table triggers the feed updaters.
-      - A message broker decouples publishing from delivery and absorbs bursts.
-    followUp:
-      - I tap Share. What do I wait for?
-      - What has happened by the time the author gets a response?
+    text: Delivery runs in the background through a durable fan-out queue, so another worker can finish an interrupted job.
+    alternatives:
+      - Build feeds from the saved posts at read time, so that there is no delivery to interrupt.
     hints:
-      - It shouldn't depend on the number of followers.
+      - The work has to outlive the server that started it.
       - Once the post is safe, the rest can follow.
     advice: Return once the post is stored and its event is recorded, because fan-out time varies with the audience.
     learn: [lesson sqs, question outbox-dual-write]
@@ -408,18 +282,10 @@ points:
       explanation: A change stream or a transactional outbox makes the event part of the commit.
 
   - id: join-on-read
-    formerId: design.5
     stage: design
     weight: misconception
     term: read-time join
     text: A read-time join of posts and follows on every feed load is fast enough at this scale.
-    examples:
-      - SELECT from posts JOIN follows ORDER BY time LIMIT 20 on each request.
-      - With the right indexes, the database can build the feed on the fly.
-      - Each time the user opens the app, we query the posts table for everyone they follow.
-      - A SQL join is fine, and we'll shard if it gets slow.
-      - No precomputation, just WHERE author IN (followees).
-      - Adding shards scales the feed query linearly.
     advice: Avoid a database join for each load, because it touches every shard and repeats work for feeds that haven't changed.
     check:
       question: Posts are sharded by author over 8 databases. A user follows 200 accounts, and each feed load sends one query to every shard that holds any of them. You double to 16 shards. What happens to the number of queries that each shard receives?
@@ -434,21 +300,10 @@ points:
       explanation: A scatter-gather query reaches nearly every shard. Each query gets smaller, but no shard sees fewer of them.
 
   - id: read-your-writes
-    formerId: dive.2
     stage: dive
     weight: must
     term: read-your-writes consistency
-    text: Authors get read-your-writes consistency, so they see their own post at once even when the fan-out lags.
-    examples:
-      - Insert the post into the author's own timeline synchronously.
-      - The app optimistically shows my new photo at the top.
-      - At read time, merge in the user's own recent posts.
-      - Followers can lag, but the poster must see it immediately.
-      - Read-after-write for the author, eventual consistency for everyone else.
-      - Serve my latest posts from the primary so I don't think the upload failed.
-    followUp:
-      - I post and refresh right away. What do I see?
-      - Is a delay equally acceptable for everyone who might see a post?
+    text: The server gives authors read-your-writes consistency, such as by merging in their own recent posts, so it works on every device.
     hints:
       - One person knows exactly when the post was made.
       - That person's posts can take a shortcut.
@@ -467,23 +322,13 @@ points:
       explanation: The author's post has to bypass the queue, through a merge on read or a direct insert.
 
   - id: idempotent-fan-out
-    formerId: dive.3
     stage: dive
     weight: should
     term: idempotent inserts
     text: Timelines use idempotent inserts, so a fan-out job that runs twice adds no duplicates.
-    examples:
-      - ZADD with the post ID as the member, so a replay is a no-op.
-      - The queue is at least once, and the feed is a set.
-      - If a worker crashes halfway it simply starts over, since re-adding changes nothing.
-      - The key (userId, postId) makes duplicate deliveries harmless.
-      - Upsert the entry rather than append it.
-      - Dedupe by post ID when a fan-out message is redelivered.
     alternatives:
       - Duplicates are allowed in the stored list and removed when the feed is read.
-    followUp:
-      - A background worker dies halfway through a post's followers. What do they see?
-      - What happens when the same job runs twice?
+      - Feeds are pulled from one list per author, which holds each post ID once.
     hints:
       - Some followers already have the post.
       - Consider what adding the same ID again does.
@@ -507,16 +352,6 @@ points:
     level: 4
     term: hot key
     text: A viral post is a hot key, so it is cached on each feed server or replicated across cache nodes.
-    examples:
-      - Everyone reads the same celebrity post, so keep it in local memory for a second or two.
-      - Replicate hot entries over several cache nodes.
-      - Pulling moves the celebrity problem to one Redis shard, so I add an in-process cache.
-      - Coalesce concurrent requests for a trending post.
-      - Use a redundant post cache where any node can serve any popular item.
-      - Suffix the key for viral content to spread reads.
-    followUp:
-      - Millions of people load the same post within a minute. Which machine suffers?
-      - How evenly is your read load spread?
     hints:
       - Sharding spreads keys, not requests.
       - The feed servers have memory too.
@@ -539,13 +374,6 @@ points:
     weight: misconception
     term: celebrity fan-out
     text: A queue and more workers make celebrity fan-out on write work too.
-    examples:
-      - The fan-out is async, so follower count doesn't matter.
-      - Kafka can absorb a celebrity's 50 million writes with no delay.
-      - We push to all followers for everyone and just autoscale the workers.
-      - A queue solves the celebrity problem.
-      - Big accounts need no special handling because Redis is fast.
-      - Since the author doesn't wait, a huge fan-out hurts nobody.
     advice: Calculate how long the largest fan-out takes, because a queue postpones work without reducing it.
     learn: [question what-a-queue-buys]
     check:
@@ -565,13 +393,6 @@ points:
     weight: misconception
     term: full post copies
     text: Each follower's timeline should hold full post copies.
-    examples:
-      - We copy the full post, caption and all, into every follower's feed.
-      - Denormalize everything into the timeline, since there's no downside.
-      - Each feed entry has the text, author name and like count.
-      - Storing only IDs is too slow, so I store complete post objects per user.
-      - Cache the rendered JSON in all the followers' lists.
-      - Duplicating post bodies costs about the same as storing references.
     advice: Store IDs and hydrate them from a shared cache, because copies multiply memory and make every edit a fan-out.
     check:
       question: You keep 500 entries in memory for each of 100 million users. A post is 1 KB without its photo, and an ID is 8 bytes. What changes if timelines hold whole posts instead of IDs?
@@ -586,21 +407,10 @@ points:
       explanation: Fifty billion entries take 400 GB as IDs and 50 TB as posts, and every copy can go stale.
 
   - id: rebuild-timelines
-    formerId: failure.1
     stage: failure
     weight: must
     term: timeline rebuild
-    text: A timeline rebuild restores a lost or lagging timeline from posts and follows, and users get a slower or staler feed in the meantime.
-    examples:
-      - If the feed cache dies, fall back to pulling from the posts table.
-      - Timelines are derived data, so we regenerate them on demand.
-      - Serve a stale feed rather than an error.
-      - On a miss, recompute the list from the people I follow, with a rate limit to protect the database.
-      - Degrade gracefully to the last page that the app has cached.
-      - Losing Redis loses nothing permanent, because we can reconstruct every feed.
-    followUp:
-      - The machine that holds my feed is gone. What do I see?
-      - How do you recover from losing part of your feed storage?
+    text: A timeline rebuild restores the lost feed data from posts and follows, which are the source of truth.
     hints:
       - The posts themselves are somewhere else.
       - Slow or stale is better than empty.
@@ -619,23 +429,12 @@ points:
       explanation: A partial timeline looks like a complete one, so mark rebuilt timelines or insert only into existing ones.
 
   - id: fan-out-lag
-    formerId: failure.2
     stage: failure
     weight: must
     term: fan-out backlog
-    text: An alarm watches the age of the fan-out backlog, and active users are served first when it grows.
-    examples:
-      - Alarm on Kafka consumer lag for the fan-out workers.
-      - I track the time from post to appearing in feeds.
-      - During a spike, deliver to online followers first.
-      - Watch the oldest message's age and scale workers on it.
-      - When the queue falls behind, prioritize recently active people and defer the rest.
-      - Feed freshness is the SLI that pages us on New Year's Eve.
-    followUp:
-      - It is New Year's Eve, and everyone posts at once. What happens, and how do you know?
-      - What falls behind during a burst of posts, and who should be protected?
+    text: An alarm watches freshness, such as the age of the fan-out backlog or the time from post to feed.
     hints:
-      - Multiply the posts by the followers.
+      - A stale feed loads as quickly as a fresh one.
       - Some people are looking right now, and most aren't.
     advice: Alarm on the age of the oldest job, because feeds can be minutes stale while every request succeeds.
     learn: [run kinesis/iterator-age]
@@ -652,23 +451,12 @@ points:
       explanation: Workers have finished the first 40 seconds of arrivals. The age trails the wait that a new post faces.
 
   - id: filter-on-read
-    formerId: failure.3
     stage: failure
     weight: should
     term: read-time filtering
-    text: Read-time filtering removes deleted or blocked posts, so the timelines need no cleanup.
-    examples:
-      - Mark the post deleted and drop it during hydration.
-      - Feeds hold only IDs, so a removed post just fails to resolve.
-      - Check visibility and blocks when serving the page.
-      - Tombstone it instead of touching ten thousand lists.
-      - "Lazy deletion: stale references are skipped and age out."
-      - After an unfollow, I filter that author's entries as the feed loads.
-    followUp:
-      - Someone deletes a photo that is in ten thousand feeds. What do you do?
-      - How does a takedown reach everyone?
+    text: Read-time filtering hides a deleted post, so nothing has to be changed for each follower.
     hints:
-      - Look at what the lists actually contain.
+      - Think about how many copies of a post need to exist.
       - Every post is looked up before it is shown.
     advice: Enforce deletions when the feed is read, because a cleanup job is slow and can miss copies.
     check:
@@ -689,16 +477,8 @@ points:
     level: 5
     term: per-Region fan-out
     text: To go global, replicate posts and follows, and run a separate per-Region fan-out.
-    examples:
-      - Ship the post across regions once and fan out locally.
-      - Timelines are regional and never replicated.
-      - Each region consumes the global post stream and builds feeds for its own users.
-      - Replicate the source data rather than 200 derived writes.
-      - After a regional failover, feeds are cold, so I plan rebuild capacity there.
-      - Only posts and the graph cross the ocean, and feed caches stay local.
-    followUp:
-      - You expand to three Regions. Which data crosses between them?
-      - How would this design work on several continents?
+    alternatives:
+      - Replicate posts and follows, and let each Region fill its own caches from them.
     hints:
       - Some of your data can be derived from the rest.
       - Compare the post rate with the insert rate.
@@ -716,21 +496,10 @@ points:
       explanation: Each post crosses twice, however many followers it has.
 
   - id: core-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: write amplification
-    text: The main trade-off is write amplification and extra memory in exchange for one fast read.
-    examples:
-      - I'm paying with write amplification to get cheap reads.
-      - We spend storage and background work for low feed latency.
-      - Precomputing wastes effort on feeds nobody opens, but reads are O(1).
-      - The cost of fast timelines is 200 writes per post and a few seconds of lag.
-      - Push versus pull is write cost versus read cost, and I favored reads.
-      - I gave up some freshness and RAM so the page opens quickly.
-    followUp:
-      - What did you pay for a fast feed?
-      - What is the biggest compromise in your design?
+    text: Weighs the write amplification of pushing each post against the many lookups of pulling on every feed load.
     hints:
       - Some work is done for nobody.
       - Name what you gained as well as what you spent.
@@ -748,22 +517,13 @@ points:
       explanation: Precomputing pays off when each write is read many times. If that ratio flips, most of the work is wasted.
 
   - id: celebrity-threshold
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: push-pull threshold
     text: The weak point is the push-pull threshold, where midsize accounts are costly either way and can switch sides.
-    examples:
-      - The celebrity cutoff is a tuning knob that I'd set from data.
-      - Accounts with around 100K followers are the awkward middle.
-      - When someone crosses the limit, we must not lose or duplicate their posts.
-      - Add hysteresis so authors don't flap between modes.
-      - Lowering the cutoff makes reads merge more lists, and raising it makes fan-outs bigger.
-      - My weakest spot is deciding who counts as a star.
-    followUp:
-      - Where is your design weakest?
-      - Which accounts does your design handle least well?
+    alternatives:
+      - Pull for every account, and explain that there is then no threshold to cross.
     hints:
       - Somewhere you drew a line.
       - Think about an account that crosses it.
@@ -786,16 +546,6 @@ points:
     level: 5
     term: feed ranking
     text: Feed ranking can be added as a read-time stage that treats the timeline as a candidate set and falls back to time order.
-    examples:
-      - Later, the precomputed list becomes candidate generation for an ML ranker.
-      - Score the top 500 at request time, with a timeout that falls back to chronological.
-      - Keep retrieval separate from ranking so models can ship independently.
-      - I'd A/B test a relevance service behind the same API.
-      - With a ranked feed, the cursor points into a per-session snapshot.
-      - Don't bake scores into the fan-out, because engagement changes after posting.
-    followUp:
-      - How would this design evolve over the next two years?
-      - What would you keep if the feed were no longer in time order?
     hints:
       - A post's appeal changes after it is published.
       - The list that you have could be an input to something else.
@@ -812,16 +562,91 @@ points:
           why: The request uses the new score.
       explanation: Scores move between requests, so page through a saved ranking or exclude the posts already shown.
 
-twists:
-  - The feed is now ranked by what each person is likely to enjoy. What changes?
-  - People can share a post with only some of their followers. How do you enforce that?
-  - Every tenth item must be an ad. Where do you insert it?
+  - id: feed-calls
+    stage: api
+    weight: must
+    term: core endpoints
+    text: The core endpoints create a post, follow or unfollow an account, and return a page of the feed.
+    advice: Give each functional requirement a call before you refine any of them.
 
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time you took on extra work or cost to make something faster for customers.
-  - name: Are Right, A Lot
-    question: Tell me about a time an average misled you. How did you find out?
-  - name: Hire and Develop the Best
-    question: Tell me about a time you helped someone improve their design without taking it over.
+  - id: one-node
+    stage: dive
+    weight: should
+    term: single shard
+    text: Reads of one post land on a single shard, so adding shards doesn't spread them.
+    advice: Work out the rate on the busiest key, and not just the average per node.
 
+  - id: short-lived-copies
+    stage: dive
+    weight: should
+    term: short TTL
+    text: Cached copies have a short TTL or are invalidated, so an edit shows within seconds.
+    advice: Whenever you add a copy, say how stale it can get.
+
+  - id: commit-to-event
+    stage: dive
+    weight: should
+    level: 4
+    term: change data capture
+    text: The event comes from the commit itself, through change data capture or an outbox, so a saved post is never left undelivered.
+    alternatives:
+      - Make a single durable write, from which feeds are read or derived.
+    advice: Look for a crash between saving something and announcing it.
+
+  - id: async-gap
+    stage: dive
+    weight: should
+    term: lagging copy
+    text: The feed is read from a lagging copy, such as a timeline, a cache or a replica, that the post hasn't reached yet.
+    advice: Name the step that is still unfinished when you respond.
+
+  - id: cap-rebuilds
+    stage: failure
+    weight: should
+    term: rebuild rate
+    text: The rebuild rate is limited to protect the database, and users get a slower or staler feed in the meantime.
+    advice: Check that recovering a cache can't overload the store behind it.
+
+  - id: feed-alarms
+    stage: failure
+    weight: should
+    term: feed alarms
+    text: Feed alarms cover what readers experience, such as the error rate and p99 latency.
+    advice: Page on symptoms that users see, and keep the other metrics for diagnosis.
+
+agenda:
+  api:
+    points: [feed-calls, cursor-pagination, direct-upload]
+    pushback: Three new posts arrive while I'm reading the first page. What exactly does my app send to get the second, and what does it get?
+    answer: "`POST /uploads` returns a presigned URL, so the photo goes straight to object storage. Then `POST /posts` takes the media ID and a caption. `PUT` and `DELETE` on `/following/{userId}` follow and unfollow. `GET /feed` returns 20 posts and a cursor that holds the last post's ID. The app sends that back and gets the next older posts, whatever has arrived since. With an offset, you would see three posts twice."
+  design:
+    points: [follow-graph, media-cdn, filter-on-read]
+    pushback: An author deletes a post that 200 followers could already see, and it must be gone within seconds. How many places do you have to change?
+    answer: Photos add 10 TB per day, so they live in S3 behind a CDN. Posts are in sharded PostgreSQL, under IDs that sort by time. I store each follow twice, by reader and by author, so either list is one query. The feed service gathers a reader's newest post IDs and fetches those posts from a shared cache, dropping deleted ones. A delete therefore flags one row, evicts one cache entry and removes the photo, however many followers there are.
+  deepDives:
+    fan-out:
+      points: [fan-out-on-write, celebrity-hybrid, core-trade-off, celebrity-threshold]
+      pushback: An account grows from 200 followers to millions, and later loses most of them. What does a post cost you along the way, and could a follower ever miss one?
+      answer: Reads outnumber posts 50 to one, so background workers push each post's ID into followers' timelines. I pay 200 inserts and some memory to make each load cheap. For 50 million followers, that would take minutes, so above roughly 100,000, readers pull the author's recent posts and merge them in. Accounts near that threshold are costly either way, so I tune it from measurements. When one drops below it, readers keep pulling for a while, because its recent posts were never pushed.
+    hot-post:
+      points: [one-node, hot-post, short-lived-copies]
+      pushback: Traffic to that post grows tenfold with no warning, and then its author edits the caption. How soon does everyone see the edit?
+      answer: That post gets 18,000 reads per second, and they all land on one cache node, however many shards I have. Ten times that would overload it. So each feed server caches what it reads for one second. With 100 servers, Redis sees about 100 reads per second for that key, and I don't have to predict which posts get hot. An edit evicts the shared entry, and the local copies expire a second later.
+    publish-crash:
+      points: [async-fan-out, commit-to-event, idempotent-fan-out]
+      pushback: "Try two moments: right after the post is saved, and when only some of the work that follows is done. The app never retries. Does anyone miss the post or see it twice?"
+      answer: Neither happens. Saving the post and then sending a message would leave a gap, so I derive the event from the commit, with change data capture or an outbox. It goes on a durable queue, and a worker saves its position only when it has finished. If it dies after 120 of 200 followers, another repeats the job. Timelines are sorted sets, scored by the post's creation time, so inserting the same ID again changes nothing.
+    own-post:
+      points: [async-gap, read-your-writes]
+      pushback: They post from their phone and refresh on their laptop, while all of your background work is a minute behind. Is the post there?
+      answer: We respond before the fan-out runs, so the post is saved but hasn't reached any timeline. The author needs read-your-writes consistency. Inserting the post in the app would fix only one device. Instead, I add it to the author's list of recent posts before responding, and every feed load merges in the reader's own list, bypassing any local cache. That costs one small read, and it works on the laptop however far behind the queue is.
+  failure:
+    question: At the peak, you lose all of the cached or precomputed feed data for a tenth of your users. What do they see, and how do you recover?
+    points: [rebuild-timelines, cap-rebuilds, multi-region]
+    pushback: Now you're asked to survive the loss of the whole Region. Which data do you copy to a second one, and which don't you?
+    answer: Nothing permanent is lost, because timelines are derived from posts and follows. I rebuild each one when its user shows up. That is an expensive read, so I cap the rate to protect the database, and users over the cap see their last cached page. For a second Region, I replicate posts, photos and follows, but not timelines, since each Region runs its own fan-out. A failover then means a mass rebuild, so I test that capacity.
+  operations:
+    question: You're on call for the feed. What pages you, and how would you know if new posts were showing up ten minutes late?
+    points: [feed-alarms, fan-out-lag, bounded-timelines]
+    pushback: Finance says that the memory behind the feeds costs too much, and the user base is about to double. What can you stop keeping?
+    answer: I page on the feed's error rate and p99 latency. A stale feed still loads quickly, so I also alarm on the age of the fan-out backlog and track the time from post to feed against our five seconds. To save memory, timelines hold only a few hundred IDs, since hardly anyone scrolls further. Half of all accounts haven't logged in for months, so their timelines expire, and I rebuild one if its owner returns.

@@ -1,80 +1,56 @@
 points:
   - id: ask-urgency
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: notification priority
     text: "Asks about notification priority: whether some notifications are urgent while others can wait."
     facts: [urgency, latency]
-    followUp:
-      - What would you like to know about the messages themselves?
-      - Would you treat everything that the teams send alike?
     hints:
       - Compare a login code with a newsletter.
       - One of them is worthless after five minutes.
     advice: Ask which messages are urgent, because that decides what must be isolated from what.
 
   - id: ask-channels
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: delivery channels
     text: Asks which delivery channels are needed and how many notifications they carry.
     facts: [channels, traffic, campaigns]
-    followUp:
-      - What would you ask about how much we send, and how?
-      - What do you need to know to size this?
     hints:
       - There are several ways to reach a customer.
       - A campaign looks very different from a normal day.
     advice: Ask for the channels and the volume, because each channel has its own provider, speed and price.
 
   - id: ask-duplicates
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: duplicate notifications
     text: Asks whether duplicate notifications are worse than lost ones.
     facts: [duplicates, durability]
-    followUp:
-      - What would you ask about the guarantees that we give?
-      - Which mistakes can this service afford?
     hints:
       - After a timeout, you either send again or you don't.
       - One risks too many messages, and the other too few.
     advice: Ask whether loss or duplication is worse, because a timeout forces you to risk one of them.
 
   - id: ask-preferences
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: opt-outs
     text: Asks whether customers can set opt-outs and quiet hours.
     facts: [preferences]
-    followUp:
-      - What would you ask from the recipient's point of view?
-      - Does the customer have any say in this?
     hints:
       - Some messages are unwanted, and others are unwanted right now.
       - It may be 3 a.m. where they live.
     advice: Ask about opt-outs and quiet hours, because they are legal and product requirements on every send.
 
   - id: average-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: average send rate
     text: Three hundred million notifications a day give an average send rate of about 3,500 per second.
-    examples:
-      - 300M over 86,400 is about 3,500 a second.
-      - Baseline is roughly 3.5K TPS.
-      - On a normal day we send three to four thousand each second.
-      - 300 million / 100k seconds ≈ 3k QPS on average.
-      - "Steady state: 3,472 notifications/s."
-      - That's about 12.5 million an hour, or 3,500 per second.
     estimates:
       - name: average rate
         question: How many notifications are sent per second on average on a day without a campaign?
@@ -82,28 +58,17 @@ points:
         unit: per second
         keywords: [average, normal, baseline, steady, day]
         calculation: 300 million ÷ 86,400 seconds ≈ 3,500 per second.
-    followUp:
-      - What is the load on a normal day?
-      - What rate does the service handle most of the time?
     hints:
       - Start from the daily total.
       - A day has 86,400 seconds.
     advice: Convert the daily volume to a rate, because provider limits are stated per second.
 
   - id: campaign-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: peak send rate
     text: A campaign sets the peak send rate, because 50 million in an hour adds about 14,000 per second.
-    examples:
-      - 50M in an hour is about 14K a second on top of the baseline.
-      - The marketing blast is four times the normal load.
-      - Peak = 3,500 + 14,000 = 17,500/s.
-      - 50,000,000 / 3,600 ≈ 13,900 per second during a bulk send.
-      - Campaigns dominate, so I size for roughly 18 thousand a second.
-      - The burst from a promotion adds around 14k TPS.
     estimates:
       - name: campaign rate
         question: How many notifications per second does a campaign add by itself?
@@ -111,27 +76,16 @@ points:
         unit: per second
         keywords: [campaign, marketing, bulk, blast, burst]
         calculation: 50 million ÷ 3,600 seconds ≈ 14,000 per second.
-    followUp:
-      - When is the load highest, and how high is it?
-      - What do you size the system for?
     hints:
       - The daily average hides one event.
       - An hour has 3,600 seconds.
     advice: Calculate the campaign's rate separately, because it is four times the normal load.
 
   - id: sms-cost
-    formerId: estimate.3
     stage: estimate
     weight: should
     term: SMS cost
     text: At a cent each, the SMS cost is about $30,000 per day, so choosing the channel is a cost decision.
-    examples:
-      - 3 million texts at a cent each is $30K a day.
-      - SMS is 1% of the volume and most of the bill.
-      - Texting runs about 11 million dollars a year, so prefer push.
-      - Push is nearly free while text messages are expensive.
-      - The carrier fees dwarf our server costs.
-      - 300M × 1% × $0.01 = $30,000 daily.
     estimates:
       - name: SMS cost per day
         question: How many dollars do text messages cost on a normal day?
@@ -139,30 +93,16 @@ points:
         unit: dollars
         keywords: [sms, text, texts, cost, bill]
         calculation: 300 million × 1% × $0.01 = $30,000 per day.
-    followUp:
-      - What does a day of this cost?
-      - Where does the money go in this system?
     hints:
       - Two of the channels are cheap.
       - Multiply the third one's volume by its price.
     advice: Estimate provider fees, because they can be far larger than the cost of your servers.
 
   - id: idempotency-key
-    formerId: dive.1
     stage: api
     weight: must
     term: idempotency key
-    text: Each notification has an idempotency key that is recorded with a conditional write, so retries and redeliveries rarely send it twice.
-    examples:
-      - The caller passes an event ID, and we put it only if it doesn't exist.
-      - Dedupe on notification ID with SETNX before sending.
-      - The worker checks whether this ID is already marked sent and skips it.
-      - A unique constraint on the request key makes retries safe.
-      - At-least-once queue plus an idempotent consumer, and we pass the same key to the provider.
-      - If the order service retries, it gets back the original notification rather than a second one.
-    followUp:
-      - The same notification reaches you twice. What does the customer get?
-      - What happens when a caller or a worker retries?
+    text: Each request has an idempotency key, so a caller's retry gets the same notification instead of creating a second one.
     hints:
       - Callers time out, and queues redeliver.
       - You need to recognize it, even when two copies arrive at once.
@@ -185,16 +125,6 @@ points:
     weight: should
     term: 202 Accepted
     text: The API returns 202 Accepted with a notification ID, and callers learn the outcome from a status endpoint or an event.
-    examples:
-      - POST /notifications responds 202 and an ID.
-      - GET /notifications/{id} shows queued, sent, delivered or failed.
-      - Callers subscribe to status events for the final result.
-      - Provider webhooks update the delivery state, which teams can query.
-      - The response means accepted rather than delivered.
-      - We return a tracking handle and call back on a bounce.
-    followUp:
-      - What does a calling team get back, and what does it mean?
-      - How does a team find out what became of its message?
     hints:
       - The outcome isn't known when you respond.
       - Give them something to ask about later.
@@ -212,23 +142,12 @@ points:
       explanation: Providers deliver asynchronously and report deliveries and bounces later, through callbacks.
 
   - id: preferences
-    formerId: design.3
     stage: data
     weight: must
     term: customer preferences
-    text: Addresses and customer preferences are kept in one place and checked before every send.
-    examples:
-      - A user preferences table has opt-outs per category and channel.
-      - Workers look up device tokens and consent right before sending.
-      - Teams pass a user ID, and we resolve the email address and phone number.
-      - Check the unsubscribe list centrally so no team can skip it.
-      - Contact info and settings live in one store with a short-lived cache.
-      - If the customer has opted out, we suppress the message.
-    followUp:
-      - Who knows that this customer wants no email?
-      - What do you store about each customer, and when do you read it?
+    text: Customer preferences are checked just before every send, and not only when the message is submitted.
     hints:
-      - It shouldn't be the twenty teams.
+      - A lot can change while a message waits.
       - It can change while a message is waiting.
     advice: Check preferences centrally and just before sending, because they can change while a message waits.
     check:
@@ -248,19 +167,9 @@ points:
     weight: should
     level: 4
     term: partition key
-    text: Delivery records use the notification ID as their partition key and expire, so a campaign doesn't create a hot partition.
-    examples:
-      - Status table keyed by notification_id with a 30-day TTL.
-      - Don't partition by campaign, or all the writes hit one shard.
-      - One row per message in DynamoDB with its state and attempts.
-      - The delivery log is sharded by a hash of the message ID.
-      - Campaign totals come from a stream rather than one counter row.
-      - notifications(id, user, channel, status), spread evenly by ID.
+    text: Delivery records use the notification ID as their partition key, so a campaign doesn't create a hot partition.
     alternatives:
       - Partition the records by customer ID, which spreads a campaign just as well.
-    followUp:
-      - How do you store what happened to each message?
-      - What is the key of your busiest table?
     hints:
       - A campaign writes 14,000 records per second.
       - All of them have some attributes in common.
@@ -279,23 +188,12 @@ points:
       explanation: An index can bring back the hot partition that the table avoids, so its key needs sharding too.
 
   - id: priority-isolation
-    formerId: design.1
     stage: design
     weight: must
     term: priority queues
     text: Urgent and bulk notifications have separate priority queues and workers, so a login code never waits behind a campaign.
-    examples:
-      - OTPs get their own high-priority queue and worker pool.
-      - Transactional and marketing traffic use different Kafka topics.
-      - A bulkhead between campaigns and security alerts.
-      - Reserve capacity for urgent messages so a blast can't starve them.
-      - "Priority lanes: critical, normal and bulk."
-      - Password resets skip the promotional backlog entirely.
     alternatives:
       - A scheduler that always takes urgent work first and reserves provider capacity for it.
-    followUp:
-      - A campaign of 50 million is under way, and someone asks for a login code. When does it arrive?
-      - How do different kinds of messages affect each other?
     hints:
       - A queue serves the oldest messages first.
       - The code must not stand behind the ads.
@@ -314,23 +212,12 @@ points:
       explanation: Urgent messages need their own share of every contended resource, including the provider's quota.
 
   - id: queue-per-channel
-    formerId: design.2
     stage: design
     weight: must
     term: asynchronous delivery
     text: With asynchronous delivery, callers hand over a notification and return, while a queue and workers for each channel do the sending.
-    examples:
-      - The API validates, enqueues to SQS and returns.
-      - One queue per channel, with push, email and SMS workers behind them.
-      - Services publish an event to Kafka, and senders consume it asynchronously.
-      - SNS fans out to per-channel queues.
-      - Decouple producers from providers with a message broker.
-      - Each channel has its own consumer fleet, so a slow vendor only backs up its own lane.
     alternatives:
       - A durable table of pending notifications that workers for each channel poll.
-    followUp:
-      - What happens between a team's call and the customer's phone?
-      - What does a calling team wait for?
     hints:
       - Nobody should wait for a mail server.
       - The providers fail independently of each other.
@@ -349,21 +236,10 @@ points:
       explanation: The texts would need 175 × 30 = 5,250 threads. Separate pools confine the damage to one channel.
 
   - id: paced-campaigns
-    formerId: design.4
     stage: design
     weight: should
     term: checkpointed batches
-    text: A campaign is expanded in checkpointed batches, at a pace that the providers can take.
-    examples:
-      - A campaign job pages through the audience a thousand users at a time.
-      - Chunk the recipient list and save progress after each chunk.
-      - Throttle the bulk fan-out to the provider's rate.
-      - Drip the 50 million into the queue over the hour.
-      - Split the segment into shards that workers expand and can resume.
-      - Marketing submits one request, and we unfold it gradually.
-    followUp:
-      - How does one campaign become 50 million messages?
-      - What produces a campaign's messages, and how fast?
+    text: A campaign is expanded in checkpointed batches, so it resumes where it stopped after a crash.
     hints:
       - It can't be one loop in one machine's memory.
       - Think about a restart halfway through.
@@ -382,18 +258,10 @@ points:
       explanation: Checkpointing afterward repeats at most one page, and deterministic keys make the repeat harmless.
 
   - id: synchronous-send
-    formerId: design.5
     stage: design
     weight: misconception
     term: synchronous provider calls
     text: The service can make synchronous provider calls while the calling team's request waits.
-    examples:
-      - The API calls Twilio directly and returns the result.
-      - Checkout makes a REST call, and we send the email inline.
-      - Providers are fast, so no queue is needed.
-      - We just loop over the users and call SES for each in the request.
-      - Sending synchronously is more reliable because the caller knows it went out.
-      - If the vendor is slow, we add more threads to the API.
     advice: Enqueue and return, because otherwise every caller inherits the provider's latency and outages.
     learn: [question slow-partner-threads]
     check:
@@ -409,21 +277,10 @@ points:
       explanation: A thousand threads at 5 seconds each complete 200 calls per second, so the provider's problem becomes checkout's.
 
   - id: provider-limits
-    formerId: dive.2
     stage: dive
     weight: must
     term: exponential backoff
     text: Senders stay within each provider's rate limit and retry with exponential backoff and jitter.
-    examples:
-      - A token bucket per provider, shared by the workers.
-      - On a 429 we back off exponentially with some randomness.
-      - Retry transient errors after 1, 2 and 4 seconds, plus jitter.
-      - Cap the concurrency toward each vendor so we never exceed the quota.
-      - Honor Retry-After and requeue with a growing delay.
-      - Drain the queue only as fast as SES allows.
-    followUp:
-      - The email provider answers "too many requests." What does a sender do?
-      - How do you treat a provider that can't keep up?
     hints:
       - Trying again at once makes it worse.
       - So does every worker trying again at the same moment.
@@ -442,21 +299,10 @@ points:
       explanation: The limit applies to the whole account, so it must hold however many workers there are.
 
   - id: quiet-hours
-    formerId: dive.3
     stage: dive
     weight: should
     term: quiet hours
     text: A message that falls in quiet hours is scheduled for later in the customer's time zone rather than dropped.
-    examples:
-      - Store it with a not-before time and release it in the morning.
-      - Defer non-urgent sends until 8 a.m. local time.
-      - A scheduler table indexed by due time holds the night's messages.
-      - Do-not-disturb delays the notification, except for OTPs.
-      - Use the user's time zone to compute the next allowed window.
-      - Park it until they wake up, and spread out the release.
-    followUp:
-      - It is 3 a.m. where the customer lives. What becomes of the message?
-      - How do you handle a message that shouldn't go out yet?
     hints:
       - Later is different from never.
       - It needs somewhere durable to wait.
@@ -479,13 +325,6 @@ points:
     weight: misconception
     term: exactly-once delivery
     text: A FIFO queue or a deduplication table guarantees exactly-once delivery of each notification to the customer.
-    examples:
-      - SQS FIFO gives us exactly-once delivery to the user.
-      - Kafka transactions mean an SMS can never be sent twice.
-      - With a dedupe table, duplicates are impossible.
-      - We mark it sent in the same transaction as the Twilio call.
-      - I guarantee exactly-once end to end.
-      - A distributed lock around the send rules out both loss and duplicates.
     advice: Promise at-least-once delivery with rare duplicates, because you can't commit a provider's send and your record together.
     learn: [question exactly-once-claim]
     check:
@@ -505,13 +344,6 @@ points:
     weight: misconception
     term: unlimited retries
     text: Every failed send should get unlimited retries until it succeeds.
-    examples:
-      - We keep retrying until the provider accepts it.
-      - Any error goes back on the queue, so nothing is ever lost.
-      - Unlimited retries guarantee delivery.
-      - Treat 4xx and 5xx the same and try again.
-      - A hard bounce just gets retried with backoff.
-      - With exponential backoff it's safe to retry forever.
     advice: Retry only transient errors, because permanent ones waste quota and can damage your reputation as a sender.
     learn: [question which-errors-to-retry]
     check:
@@ -532,16 +364,6 @@ points:
     level: 4
     term: per-team quotas
     text: Callers have per-team quotas, so one team's bug can't use up the capacity or the SMS budget of the others.
-    examples:
-      - Rate limit per producer so a noisy neighbor can't flood us.
-      - Every tenant gets its own token bucket and spending cap.
-      - Fair queuing across the twenty teams.
-      - A retry loop in one service should only throttle that service.
-      - Only approved templates may use the urgent lane, with per-client limits.
-      - Charge SMS back to each team and cut it off at its budget.
-    followUp:
-      - One team ships a bug that calls you in a loop. Who is affected?
-      - How do twenty teams share this service safely?
     hints:
       - The loop may create a new key each time.
       - Count by who is calling.
@@ -560,21 +382,10 @@ points:
       explanation: A quota admits the burst plus the refill, so both numbers bound the damage.
 
   - id: provider-failover
-    formerId: failure.1
     stage: failure
     weight: must
     term: circuit breaker
     text: When a provider is down, a circuit breaker sends urgent messages through another provider or channel while the rest wait.
-    examples:
-      - Fail over to a secondary SMS vendor.
-      - Trip the breaker and route OTPs by email or push instead.
-      - Keep two providers per channel and shift traffic on errors.
-      - If Twilio is down, codes go through the backup and marketing stays queued.
-      - Stop calling the failing vendor, probe it, and use a fallback meanwhile.
-      - Multi-vendor routing based on health.
-    followUp:
-      - The SMS provider is down, and people want to log in. What do you do?
-      - How does an outage at a provider affect customers?
     hints:
       - There is more than one way to reach a customer.
       - Not everything needs to take that way.
@@ -593,21 +404,10 @@ points:
       explanation: A hung call counts only when it times out, so urgent messages need a short timeout to fail over quickly.
 
   - id: expire-and-dead-letter
-    formerId: failure.2
     stage: failure
     weight: must
     term: dead-letter queue
     text: Expired messages are dropped, and those that keep failing go to a dead-letter queue.
-    examples:
-      - Each notification has a TTL, and stale OTPs are discarded.
-      - After five attempts it moves to the DLQ.
-      - Don't send a twenty-minute-old code when the provider recovers.
-      - Poison messages get parked for inspection instead of retried forever.
-      - Check expiresAt before sending.
-      - Permanent failures such as invalid tokens are set aside and the token is removed.
-    followUp:
-      - The provider comes back after twenty minutes. What do you send?
-      - Does every accepted message eventually go out?
     hints:
       - Some messages are worthless by now.
       - Others will never succeed.
@@ -626,23 +426,12 @@ points:
       explanation: Put an absolute expiration time in the payload so that it survives retries and replays.
 
   - id: monitor-and-stop
-    formerId: failure.3
     stage: failure
     weight: should
     term: kill switch
-    text: Delivery time is monitored for each type of message, and a kill switch can stop a campaign that is under way.
-    examples:
-      - Alarm on event-to-delivery latency per priority and channel.
-      - Operators can pause a campaign with a flag that workers check.
-      - Watch queue age, bounce rate and provider errors.
-      - We need a big red button for a bad template.
-      - Dashboards per category, so slow OTPs aren't hidden by bulk traffic.
-      - Cancel by campaign ID, and the queued messages are dropped at send time.
-    followUp:
-      - The wrong text has gone to a million people, and it is still going out. What do you wish you had built?
-      - What does the on-call engineer need to see and control?
+    text: A kill switch stops a campaign that is under way, including the messages that are already waiting.
     hints:
-      - You want to know before customers tell you.
+      - Most of a bad campaign hasn't been sent yet.
       - Many messages are already in the queues.
     advice: Build a stop control that workers check, because a sent notification can't be recalled.
     check:
@@ -663,16 +452,6 @@ points:
     level: 5
     term: backup provider
     text: The backup provider carries some real traffic all the time, so that failover is proven before it is needed.
-    examples:
-      - Run both vendors active-active at 90/10.
-      - Keep the secondary's IPs warm with a steady share of mail.
-      - An untested fallback won't work, so we exercise it continuously.
-      - Contract enough quota at the second vendor and run game days.
-      - Always send a slice through the standby and compare delivery rates.
-      - Failover should just change weights on paths that are already live.
-    followUp:
-      - How do you know that your contingency plans will work on the day?
-      - What could go wrong the first time you switch vendors in an emergency?
     hints:
       - Credentials, quotas and reputation all decay when they are unused.
       - A path that runs every day is a tested path.
@@ -691,21 +470,10 @@ points:
       explanation: A trickle proves the integration but not the capacity, so test the backup at volume too.
 
   - id: core-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: traffic isolation
     text: The core of the design is traffic isolation between urgent and bulk messages, at the price of more queues and idle capacity.
-    examples:
-      - The key idea is that marketing can never delay a login code.
-      - I traded utilization for keeping critical traffic apart.
-      - "In one sentence: separate lanes, with reserved capacity that mostly sits idle."
-      - The cost of the bulkheads is more things to operate.
-      - The weak point is whatever urgent and bulk still share, like the provider account.
-      - To sum up, we let campaigns be late so that transactional messages never are.
-    followUp:
-      - How would you summarize this design in one sentence?
-      - What matters most in your design, and what does it cost?
     hints:
       - Think about what must never wait behind what.
       - Also say what the two still share.
@@ -723,21 +491,10 @@ points:
       explanation: Isolation is only as good as the last shared resource.
 
   - id: frequency-caps
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: frequency caps
     text: The next step is fewer and better messages, through frequency caps and digests for each customer.
-    examples:
-      - Limit each user to a few promotions a day across all teams.
-      - Combine several updates into one digest.
-      - Per-recipient rate limiting to avoid notification fatigue.
-      - Collapse similar alerts into a single summary.
-      - A counter per customer stops us from spamming them.
-      - Next I'd batch low-priority items into a daily email.
-    followUp:
-      - Customers say that they get too many messages. What would you add?
-      - What would you build next for the people who receive all this?
     hints:
       - Twenty teams write to the same person.
       - Count by recipient, and combine what you can.
@@ -759,17 +516,7 @@ points:
     weight: should
     level: 5
     term: incremental migration
-    text: In an incremental migration, teams move one message type at a time, with opt-outs imported first and a shadow run before the cutover.
-    examples:
-      - Import every team's unsubscribe list before sending anything.
-      - Run in shadow mode, rendering but not delivering, and compare.
-      - Move one low-risk template at a time behind a flag.
-      - Ramp by customer percentage so exactly one system sends each message.
-      - Login codes move last, with the old path kept for rollback.
-      - Strangler pattern for the twenty legacy senders.
-    followUp:
-      - How do you get twenty teams off their own senders?
-      - What is your rollout plan?
+    text: In an incremental migration, teams move one message type at a time, after their existing opt-outs are imported.
     hints:
       - The old systems know things that yours doesn't.
       - Running both in full has a visible side effect.
@@ -786,16 +533,108 @@ points:
           why: The recipients would have differed.
       explanation: A shadow run tests decisions but not delivery, so the cutover should still start with a small share.
 
-twists:
-  - A bank wants proof that each message was delivered. What can you offer?
-  - A customer gets a new phone, and the old push token stops working. How do you find out?
-  - One customer has forty devices. What changes?
+  - id: send-call
+    stage: api
+    weight: should
+    term: send call
+    text: The send call names a customer and the content, such as a template with variables, and the service finds the address.
+    advice: Take a customer ID instead of an address, so that callers can't bypass preferences.
 
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time the business wanted something that customers didn't. What did you do?
-  - name: Earn Trust
-    question: Tell me about a time a wrong message went out to customers. What did you do next?
-  - name: Frugality
-    question: Tell me about a time you significantly reduced a bill.
+  - id: reserved-rate
+    stage: dive
+    weight: should
+    level: 4
+    term: reserved share
+    text: Urgent messages have a reserved share of the provider's rate limit, which other traffic can't use up.
+    advice: Carry isolation through to the last shared bottleneck.
 
+  - id: send-then-record
+    stage: dive
+    weight: must
+    term: at-least-once delivery
+    text: Chooses at-least-once delivery, in which a message is marked as done only after the provider accepts it.
+    hints:
+      - Sending and recording are two steps.
+      - Try a crash between them, in each order.
+    advice: Decide whether a loss or a duplicate is worse, and order the steps to match.
+
+  - id: suppress-repeats
+    stage: dive
+    weight: should
+    term: deduplication
+    text: Deduplication by notification ID, in the sender, the provider or the app, keeps repeats rare.
+    advice: Give each message one ID that every hop can recognize.
+
+  - id: crash-gap
+    stage: dive
+    weight: should
+    level: 4
+    term: crash after sending
+    text: A crash after sending, before the send is recorded, still causes a duplicate unless the receiver recognizes it.
+    advice: Point to the gap that remains instead of promising exactly-once delivery.
+
+  - id: fail-closed
+    stage: dive
+    weight: should
+    term: fails closed
+    text: "Marketing fails closed: when opt-outs can't be read, it waits rather than going out unchecked."
+    advice: Decide in advance which messages may go out when a check is unavailable.
+
+  - id: due-time-store
+    stage: dive
+    weight: should
+    term: due time
+    text: Postponed messages are stored durably with their due time, so a restart loses none.
+    advice: Keep long timers in storage, and catch up on those that are overdue.
+
+  - id: spread-release
+    stage: dive
+    weight: should
+    level: 4
+    term: morning release
+    text: The morning release is spread out or paced, so that postponed messages don't all go at once.
+    advice: Add jitter to any time that millions of customers share.
+
+  - id: delivery-alarm
+    stage: failure
+    weight: should
+    term: delivery time
+    text: Delivery time or queue age is monitored separately for each priority or type of message.
+    advice: Measure urgent messages separately, because bulk traffic hides them in any total.
+
+agenda:
+  api:
+    points: [send-call, accepted-status, idempotency-key]
+    pushback: The orders team's call times out, so they send "your order has shipped" again. What do they get back, and how do they learn whether the customer received it?
+    answer: "`POST /notifications` takes a customer ID, a template ID, its variables and an optional send time. Callers never pass an address. It returns 202 with a notification ID, which means stored rather than delivered, and `GET /notifications/{id}` gives the outcome later. Each request has an idempotency key that names the event, such as `order-123-shipped`, so a retry gets the same notification. There are also calls to start or cancel a campaign and to set preferences."
+  design:
+    points: [queue-per-channel, paced-campaigns, status-keys]
+    pushback: A campaign to 50 million customers creates 14,000 notifications per second. How do those writes spread over your storage, and what happens if the machine that reads the list dies halfway?
+    answer: The API records a notification, queues it and replies. Each channel has its own queues and senders, which look up the customer, render the template and call the provider, so slow email can't hold up push. Records are in DynamoDB, keyed by a hashed notification ID, which spreads a campaign over all partitions. A job reads the list in batches of 1,000 and saves a checkpoint after each. IDs come from the campaign and the customer, so repeating a batch creates nothing new.
+  deepDives:
+    urgent:
+      points: [priority-isolation, reserved-rate, team-quotas]
+      pushback: The push provider takes 20,000 calls per second in all. The campaign could use every one, and now another team's bug floods you with order updates too. Does the code still get through?
+      answer: "In a shared queue, a code behind 20 million messages waits 17 minutes. So urgent, normal and bulk traffic get separate queues and senders, at the price of some idle capacity. They still share the provider, so I divide its limit with token buckets: 1,000 calls per second for urgent, 3,000 for normal and 16,000 for bulk. The campaign still finishes within its hour. Each team also has a quota, so a runaway loop throttles only that team."
+    duplicates:
+      points: [send-then-record, suppress-repeats, crash-gap]
+      pushback: The SMS provider accepts a login code, and your server dies a millisecond later. This provider doesn't detect repeats. What does the customer get?
+      answer: They get the code twice. Calling the provider and recording the call can't be atomic, so I have to risk either a loss or a duplicate. A lost code is worse, so I send first and record afterward, which is at-least-once delivery. To keep duplicates rare, a sender skips anything already sent and claims the rest with a short lease. I also pass the notification ID to providers that deduplicate, and our app ignores IDs that it has shown.
+    opt-out:
+      points: [preferences, fail-closed]
+      pushback: Halfway through a campaign, you can't read anyone's opt-outs for ten minutes. What do you send in the meantime?
+      answer: A message can wait for hours, so checking at submission isn't enough, and I can't search a queue by customer. The sender checks preferences just before every attempt and records the message as suppressed. It may cache them for 30 seconds, which fits within the minute. If they can't be read, marketing waits, because honoring opt-outs is a legal duty and a promotion can go out tomorrow. Login codes and security alerts are exempt from that check.
+    quiet-hours:
+      points: [quiet-hours, due-time-store, spread-release]
+      pushback: Ten million customers' quiet hours end at exactly 8 a.m. Eastern, and your servers happen to be restarting then. What do the next few minutes look like?
+      answer: I postpone it until morning in the customer's time zone. SQS can delay a message by only 15 minutes, so I store it in a table, keyed by its due minute and a shard. A scheduler queues each minute's rows and saves its position, so it catches up after a restart. I also spread the due times over about half an hour. Otherwise, 8 a.m. would be a spike of our own making.
+  failure:
+    question: Your SMS provider fails every call for 30 minutes. What happens to the messages, and how do you know that your plan will work when you need it?
+    points: [provider-failover, provider-limits, expire-and-dead-letter, warm-backup]
+    pushback: The provider comes back. Your backlog includes 20-minute-old login codes and some messages that fail on every attempt. What do you send, and how fast?
+    answer: A circuit breaker opens, and urgent messages go to a backup provider or another channel while the rest wait. The backup always carries about 10% of real traffic, so I know that it works. Senders retry with exponential backoff and jitter, and drain the backlog within the limit of 2,000 texts per second. A code is useless after five minutes, so I record it as expired. A message that still fails five times goes to a dead-letter queue.
+  operations:
+    question: Twenty teams have to move from their own senders to your service. How do you roll that out, and what do you monitor?
+    points: [delivery-alarm, monitor-and-stop, migrate-teams]
+    pushback: A week in, a campaign with the wrong price has reached 2 million of its 50 million customers. What can you do in the next minute?
+    answer: I import every existing opt-out, run in shadow mode without sending, and then move one message type at a time, with login codes last. I alarm on the time from acceptance to delivery for each priority and channel, since an overall figure would hide late codes. For the bad campaign, I use its kill switch. Senders check that before every send, so even queued messages stop. Starting each campaign with a small sample catches such mistakes earlier.

@@ -1,14 +1,10 @@
 points:
   - id: ask-guarantees
-    formerId: clarify.1
     stage: clarify
     weight: must
     term: durability
     text: Asks about durability and about what readers see after a write.
     facts: [durability, consistency]
-    followUp:
-      - What would you ask about the promises that the service makes?
-      - Which guarantees would a customer want in writing?
     hints:
       - One promise is about years, and another is about milliseconds.
       - Is the object still there, and is it the newest one?
@@ -17,49 +13,33 @@ points:
       - lesson s3
 
   - id: ask-size
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: object count and size
     text: Asks about the object count and size.
     facts: [data-size, object-sizes]
-    followUp:
-      - What would you ask about the objects themselves?
-      - Which numbers do you need before you choose a layout?
     hints:
       - A short note and a movie are both objects.
       - You need a count, an average and a maximum.
     advice: Ask for both count and size, because the count drives the index and the size drives the disks.
 
   - id: ask-mutability
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: immutability
     text: Asks about immutability, or whether objects can be changed in place.
     facts: [mutability, versioning]
-    followUp:
-      - What would you ask about the life of an object after it is uploaded?
-      - Which operations would you like to rule out?
     hints:
       - Data that never changes is easy to copy.
       - Think of someone changing ten bytes in a terabyte.
     advice: Confirm that objects are immutable, because that removes most of the coordination from the data path.
 
   - id: total-storage
-    formerId: estimate.1
     stage: estimate
     weight: must
     term: raw storage
     text: The objects take 100 PB of raw storage before any redundancy.
-    examples:
-      - 100 billion times 1 MB is 100 petabytes.
-      - That's 10^17 bytes of customer data.
-      - We store about 100,000 TB before replication.
-      - 1e11 x 1MB = 100PB logical
-      - A tenth of an exabyte, and copies come on top.
-      - The raw data alone would fill 5,000 20 TB drives.
     estimates:
       - name: total object data
         question: How much object data is there, before any redundancy?
@@ -67,9 +47,6 @@ points:
         unit: bytes
         keywords: [storage, total, data, logical]
         calculation: 100 billion × 1 MB = 100 PB.
-    followUp:
-      - How much data is there in all?
-      - What scale of storage are you designing for?
     hints:
       - Multiply the count by the average size.
       - That is 10¹¹ times 10⁶ bytes.
@@ -79,18 +56,10 @@ points:
       - question photo-storage-year
 
   - id: redundancy-cost
-    formerId: estimate.2
     stage: estimate
     weight: must
     term: storage overhead
     text: Three full copies add a storage overhead of 200%, while erasure coding can survive a zone loss for about 50%.
-    examples:
-      - Triple replication would be 300 PB, which is too expensive.
-      - Reed-Solomon 10+5 needs only 1.5x.
-      - With parity shards we store 150 petabytes instead of 300.
-      - EC 8+4 = 50% overhead vs 200%
-      - Splitting objects into data and parity fragments halves the disk bill.
-      - I'd erasure code it, for about the same protection at far less space.
     estimates:
       - name: storage with erasure coding
         question: If each object is stored as 10 data fragments and 5 parity fragments of the same size, how much disk space do all the objects take?
@@ -98,9 +67,6 @@ points:
         unit: bytes
         keywords: [erasure, parity, coding, solomon, fragments]
         calculation: 100 PB × 15 ÷ 10 = 150 PB with erasure coding, compared with 300 PB for three copies.
-    followUp:
-      - What does it cost to never lose anything?
-      - How much disk do you need once the data is protected?
     hints:
       - Three copies are the simple way.
       - Imagine 15 pieces, any 10 of which are enough.
@@ -114,13 +80,6 @@ points:
     weight: should
     term: metadata size
     text: The metadata size is about 50 TB, which is too much for one database server.
-    examples:
-      - 500 bytes for each of 100 billion keys is 50 TB.
-      - The index alone is tens of terabytes, so it has to be sharded.
-      - Object records come to about fifty terabytes on SSD.
-      - "meta: 1e11 x 500B = 50TB"
-      - The names won't fit on a single machine.
-      - At 1 TB per partition the catalog needs around 50 of them.
     estimates:
       - name: metadata size
         question: How much metadata is there, before replication?
@@ -128,9 +87,6 @@ points:
         unit: bytes
         keywords: [metadata, index, names, catalog]
         calculation: 100 billion × 500 bytes = 50 TB.
-    followUp:
-      - Besides the objects' contents, what do you have to store?
-      - How much does it take to keep track of all the objects?
     hints:
       - Each object has a name and a location.
       - Multiply 500 bytes by the number of objects.
@@ -141,13 +97,6 @@ points:
     weight: should
     term: bandwidth
     text: Reads need about 50 GB per second of bandwidth at the peak.
-    examples:
-      - 50,000 GETs a second at 1 MB each is 50 GB/s.
-      - Egress peaks at around 400 Gbps.
-      - We serve fifty gigabytes every second.
-      - 50k x 1MB = 50GB/s out
-      - Download throughput needs dozens of front-end NICs.
-      - The network has to carry 400 gigabits a second of reads.
     estimates:
       - name: peak read bandwidth
         question: If reads are of average-sized objects, how many bytes per second do customers download at the peak?
@@ -155,9 +104,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, egress, throughput, network, download]
         calculation: 50,000 per second × 1 MB = 50 GB per second.
-    followUp:
-      - How much data moves through the system?
-      - What does the request rate mean for the network?
     hints:
       - Requests here aren't small.
       - Multiply the read rate by the average size.
@@ -168,16 +114,6 @@ points:
     weight: must
     term: object API
     text: The object API offers PUT, GET and DELETE on a bucket and key, plus a paginated listing by prefix.
-    examples:
-      - PUT /bucket/key uploads, and GET /bucket/key downloads.
-      - PutObject, GetObject, DeleteObject and ListObjects.
-      - Listing takes a prefix and a continuation token.
-      - "REST: put/get/head/delete + list(prefix, cursor)"
-      - Downloads accept a Range header and return an ETag.
-      - Clients address an object by its bucket and name over HTTP.
-    followUp:
-      - What does the API look like?
-      - Which calls does a customer use to work with objects?
     hints:
       - An object has a two-part address.
       - One of the calls can have billions of results.
@@ -197,23 +133,12 @@ points:
       explanation: Continuing after a key is one index seek, needs no server state and is unaffected by changes before it.
 
   - id: multipart
-    formerId: dive.2
     stage: api
     weight: must
     term: multipart upload
     text: Large objects use multipart upload, in which parts are sent independently and the object appears only on completion.
-    examples:
-      - Split the file into numbered parts and upload them in parallel.
-      - If the connection drops, only the failed chunk is retried.
-      - Initiate, upload parts, then complete to make it visible.
-      - uploadId + partNumber, commit manifest at end
-      - Uploads are resumable, so nobody restarts a terabyte from zero.
-      - The pieces can arrive in any order, and a final call stitches them together.
     alternatives:
       - Use a resumable upload session that continues from the last acknowledged offset.
-    followUp:
-      - A 2 TB upload over a bad connection breaks at 90%. What happens next?
-      - How do customers upload very large objects?
     hints:
       - Nobody wants to start over.
       - Number the pieces.
@@ -234,21 +159,10 @@ points:
       explanation: Parts are invisible until completion switches the key to the new object in one step.
 
   - id: separate-metadata
-    formerId: design.1
     stage: data
     weight: must
     term: metadata index
     text: A metadata index maps each key to the location of its bytes, which are stored in a separate system.
-    examples:
-      - Separate the metadata service from the data nodes.
-      - A table maps bucket and key to a list of chunk locations.
-      - A GET first looks up where the object is, then reads from those disks.
-      - names in KV store on SSD, blobs on HDD fleet
-      - The object record has the size, checksum, version and pointers to the fragments.
-      - Keeping names apart from contents lets each scale independently.
-    followUp:
-      - I ask for photos/beach.jpg. How do you find it?
-      - What do you store about an object, and where?
     hints:
       - First you have to find out where it is.
       - One kind of data is small and busy, and the other is large and mostly idle.
@@ -266,24 +180,13 @@ points:
       explanation: The index scales with the object count and storage scales with bytes, so they are sized separately.
 
   - id: range-partitioning
-    formerId: design.4
     stage: data
     weight: should
     level: 4
     term: range partitioning
     text: The index uses range partitioning by key, and a range splits when it grows large or hot.
-    examples:
-      - Range-shard the metadata on bucket and key so that listing is a scan.
-      - Split a partition automatically when a prefix gets busy.
-      - Hashing would scatter a prefix over every shard.
-      - ordered tablets, split on size/heat
-      - One huge bucket spans many partitions, each a contiguous slice of names.
-      - Like Bigtable, keep keys sorted and divide them at boundaries that can move.
     alternatives:
-      - Hash-partition the object records, and keep a separate sorted index for listing.
-    followUp:
-      - How do you spread 100 billion names over many machines?
-      - How does your metadata scale when one bucket is enormous?
+      - Hash-partition the object records, and keep a separate sorted index for listing, updated before the write is acknowledged.
     hints:
       - Customers list names that start alike.
       - Use pieces that can be divided again.
@@ -308,19 +211,9 @@ points:
     weight: should
     level: 5
     term: small objects
-    text: Small objects are packed into large append-only extents, because disk seeks and per-file overhead would otherwise dominate.
-    examples:
-      - Batch tiny files into big segments and record the offset and length.
-      - Like Haystack, append many blobs to one volume file.
-      - Erasure coding a 1 KB object alone wastes IOPS.
-      - replicate first, seal extent, then EC
-      - Very small values could be inlined in the index.
-      - One file per object would run out of inodes and seeks long before space.
+    text: Small objects are packed into large append-only files, or extents, rather than stored one per file.
     alternatives:
       - Store very small objects inline in the index.
-    followUp:
-      - How does your design handle billions of tiny objects?
-      - What limits a hard disk besides its capacity?
     hints:
       - A hard disk makes only about 100 seeks per second.
       - Many objects can share one large file.
@@ -340,23 +233,12 @@ points:
       explanation: Compaction copies whatever is still live, so it pays to wait until an extent is mostly garbage.
 
   - id: zone-placement
-    formerId: design.2
     stage: design
     weight: must
     term: fragment placement
     text: Fragment placement spreads each object across zones and machines, so losing a whole zone loses no data.
-    examples:
-      - Put a third of the shards in each AZ.
-      - No two fragments share a disk or a rack.
-      - Replicate every chunk to three data centers.
-      - "placement by failure domain: disk < rack < zone"
-      - Any two zones hold enough pieces to rebuild the object.
-      - The placement service picks nodes in different buildings for the copies.
     alternatives:
       - Keep a full replica in each of three zones.
-    followUp:
-      - A whole building burns down. What is lost?
-      - How do you choose where an object's bytes go?
     hints:
       - Count the pieces that are in one building.
       - It must be no more than you can afford to lose.
@@ -376,21 +258,10 @@ points:
       explanation: Fourteen fragments split 5, 5 and 4, and the code tolerates only four losses.
 
   - id: commit-order
-    formerId: design.3
     stage: design
     weight: must
     term: write acknowledgment
-    text: A write acknowledgment comes only after enough fragments are on disk and the index entry has then been committed atomically.
-    examples:
-      - Write the data first and the metadata last, then return 200.
-      - We don't ack until the shards are fsynced in all zones.
-      - The index update is the commit point.
-      - blobs durable -> flip pointer -> ack
-      - A crash in the middle leaves orphan chunks but never a dangling name.
-      - The object becomes visible only once its bytes are safely stored.
-    followUp:
-      - At what moment do you tell the customer that an object is saved?
-      - What are the steps of an upload, in order?
+    text: A write acknowledgment comes only after the bytes are durable and the index entry has then been committed.
     hints:
       - The power may fail right after any step.
       - A name must never point to bytes that aren't there.
@@ -415,16 +286,6 @@ points:
     level: 4
     term: read-after-write consistency
     text: Each index partition is synchronously replicated and strongly consistent, which gives read-after-write consistency.
-    examples:
-      - Run Raft or Paxos for each metadata shard.
-      - Reads go to the partition's leader, so they see the latest version.
-      - Only the key-to-version lookup needs consistency, since the blobs never change.
-      - linearizable metadata => read-after-write
-      - Any metadata cache has to be validated before it's used.
-      - An async replica of the index could return the old object, so I won't read from one.
-    followUp:
-      - How does every reader see an overwrite as soon as it is acknowledged?
-      - Which part of the system provides your consistency guarantee?
     hints:
       - The stored bytes never change.
       - Only one small lookup has to be current.
@@ -448,13 +309,6 @@ points:
     weight: misconception
     term: asynchronous replication
     text: It is safe to acknowledge an upload after one copy and rely on asynchronous replication for the others.
-    examples:
-      - Write to one node, return success, and replicate asynchronously.
-      - The other zones will catch up eventually, so nothing is lost.
-      - Once it's fsynced on the primary it's durable.
-      - ack on 1st copy, async fan-out, still 11 nines
-      - A queue copies the object to the replicas later, which is just as safe.
-      - The replication window is so short that we can ignore it.
     advice: Acknowledge only after the data can survive a zone loss, because at this scale something always fails inside the window.
     learn:
       - question async-replication-loss
@@ -471,21 +325,10 @@ points:
       explanation: The zone took 1,000 uploads per second, and two seconds' worth had no other copy.
 
   - id: concurrent-writes
-    formerId: dive.1
     stage: dive
     weight: must
     term: concurrent writes
-    text: In concurrent writes to one key, each upload stores its own fragments, and the index decides which one wins.
-    examples:
-      - Each PUT gets a unique version ID, and the last metadata commit wins.
-      - Writers never overwrite each other's chunks, so you can't get a mix.
-      - Use If-Match for a conditional put when they care.
-      - new blob per upload, atomic pointer swap
-      - There's no lock; the index serializes the two updates.
-      - Readers see one complete object or the other.
-    followUp:
-      - Two clients upload to the same key at the same time. What does a reader get?
-      - How do you handle overlapping overwrites?
+    text: In concurrent writes to one key, each upload stores its bytes separately, and the index decides which one wins.
     hints:
       - It must not be half of each.
       - There is one place where the name changes.
@@ -506,21 +349,10 @@ points:
       explanation: Commit order decides, so a slow upload can replace a newer one unless it uses a conditional write.
 
   - id: checksums
-    formerId: dive.3
     stage: dive
     weight: should
     term: checksums
-    text: End-to-end checksums are verified on upload and on every read, because hardware corrupts data silently.
-    examples:
-      - The client sends a CRC, and we verify it before acknowledging.
-      - Store a hash with each chunk and check it when reading.
-      - On a mismatch, rebuild from the other fragments.
-      - "e2e checksum: client -> disk -> client"
-      - Bit rot gives no error, so we need our own integrity check.
-      - Content-MD5 catches corruption on the way in.
-    followUp:
-      - One bit flips somewhere between the customer and the disk. Who notices?
-      - How do you know that the bytes you return are the bytes you were given?
+    text: Stored checksums are verified whenever data is read, because hardware corrupts data silently.
     hints:
       - The disk will report that all is well.
       - Record something about the data at the very start.
@@ -538,21 +370,10 @@ points:
       explanation: Only a checksum from before the corruption can reveal it, which is why it must be end to end.
 
   - id: garbage-collection
-    formerId: dive.4
     stage: dive
     weight: should
     term: garbage collection
-    text: A delete removes the index entry, and garbage collection reclaims the fragments later, when no reader can need them.
-    examples:
-      - Write a delete marker and reclaim the space in the background.
-      - A sweeper removes chunks that no metadata refers to.
-      - Wait out a grace period so in-flight downloads finish.
-      - tombstone now, GC + compaction later
-      - Abandoned uploads and overwritten versions get cleaned up asynchronously.
-      - The name disappears at once, but the bytes are freed lazily.
-    followUp:
-      - An object is deleted while someone is downloading it. What happens?
-      - How and when do you get disk space back?
+    text: A delete removes the index entry, and garbage collection reclaims the bytes later, in the background.
     hints:
       - The name goes first.
       - The bytes can wait until nobody can reach them.
@@ -576,13 +397,6 @@ points:
     weight: misconception
     term: erasure coding
     text: Compared with replication, erasure coding saves space and has no downside.
-    examples:
-      - Erasure coding is strictly better than replication.
-      - It's cheaper and just as fast, so use it for everything.
-      - Rebuilding a fragment costs the same as copying a replica.
-      - EC = free savings
-      - Parity shards have no effect on latency or repair traffic.
-      - There's no reason to ever keep full copies.
     advice: Name the costs of erasure coding, because it saves space by spending I/O, network and CPU on reads and repairs.
     check:
       question: A 20 TB disk fails. Its fragments use a Reed-Solomon code with 10 data and 5 parity fragments. About how much must be read from other disks to rebuild it?
@@ -601,13 +415,6 @@ points:
     weight: misconception
     term: renaming a folder
     text: In an object store, renaming a folder is one cheap, atomic operation.
-    examples:
-      - To move a directory we just update the parent's name.
-      - Folders are real entries, like in a file system.
-      - Renaming a prefix is O(1).
-      - mv dir = single metadata write
-      - Jobs can publish results atomically by renaming the temp folder.
-      - The slash in a key creates a directory that we can move.
     advice: Treat folders as key prefixes, because a flat index has no directory entry to rename.
     learn:
       - question s3-publish-many-files
@@ -624,21 +431,10 @@ points:
       explanation: Each key is independent, so a rename is one write and one delete per object, and readers see it partly done.
 
   - id: repair
-    formerId: failure.1
     stage: failure
     weight: must
     term: parallel repair
     text: When a disk fails, a parallel repair automatically rebuilds its fragments from many other disks.
-    examples:
-      - A repair service reconstructs the missing shards onto healthy drives.
-      - Every node rebuilds a little, so recovery takes hours and not days.
-      - Fix the objects with the fewest surviving pieces first.
-      - missed heartbeat -> re-replicate, declustered
-      - Durability depends on repairing faster than disks fail.
-      - We regenerate lost chunks from parity without waiting for a replacement drive.
-    followUp:
-      - Disks fail all the time in a fleet this size. What does the system do about it?
-      - What happens after a storage server dies?
     hints:
       - You are racing the next failure.
       - A thousand disks that each do a little are faster than one.
@@ -656,21 +452,10 @@ points:
       explanation: Together, the disks write 20 GB per second, so even a throttled parallel repair takes just 1,000 seconds.
 
   - id: scrubbing
-    formerId: failure.2
     stage: failure
     weight: must
     term: scrubbing
-    text: Background scrubbing finds damaged fragments, and alarms track how many objects lack full redundancy and for how long.
-    examples:
-      - Continuously reread all data and verify it.
-      - Alarm on the count and age of under-replicated objects.
-      - An auditor checks that every index entry has its fragments.
-      - scrubber + repair backlog metric
-      - Cold data can rot unnoticed, so we scan each disk every few weeks.
-      - I'd put a durability dashboard up that shows stripes by missing pieces.
-    followUp:
-      - How do you know today that you aren't losing data?
-      - What would you monitor to protect durability?
+    text: Background scrubbing regularly rereads all stored data, and finds damage while it can still be repaired.
     hints:
       - Loss is silent, and most objects are rarely read.
       - Read everything again, all the time.
@@ -688,22 +473,11 @@ points:
       explanation: 20 TB over 1.2 million seconds is about 17 MB per second. Finding damage sooner costs proportionally more.
 
   - id: correlated-failures
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: zonal deployments
     text: Zonal deployments update one zone at a time, because a bug is a correlated failure that redundancy doesn't cover.
-    examples:
-      - Canary the storage node release and bake it in one AZ first.
-      - The biggest durability risk is our own code hitting all copies.
-      - Never roll out to more fragments than we can afford to lose.
-      - staged deploys, zonal waves, auto rollback
-      - The eleven nines math assumes independent failures, and a bad push isn't one.
-      - New firmware goes to a small slice of drives before the rest.
-    followUp:
-      - Your data is in three zones. What could still destroy it?
-      - How do you change the software on the storage fleet safely?
     hints:
       - All the copies have one thing in common.
       - They run the same program.
@@ -727,17 +501,7 @@ points:
     weight: should
     level: 5
     term: repair traffic
-    text: During a zone outage, reads reconstruct from the surviving zones, and repair traffic is prioritized and throttled so that it doesn't overload them.
-    examples:
-      - Don't rebuild a third of the fleet for a temporary outage.
-      - Serve degraded reads from parity, and keep spare capacity for it.
-      - Rate limit recovery so a repair storm doesn't starve customers.
-      - "AZ down: wait, fix only at-risk stripes"
-      - New writes use a wider code across the two remaining zones.
-      - Distinguish unreachable from destroyed before moving petabytes.
-    followUp:
-      - A zone loses power for a few hours. What does your system do?
-      - How does automatic recovery behave when a third of the fleet disappears?
+    text: During a zone outage, repair traffic is throttled and limited to the data most at risk, so that it doesn't overload the other zones.
     hints:
       - The data in that zone is probably intact.
       - Recovery competes with customers for the same disks.
@@ -761,13 +525,6 @@ points:
     weight: misconception
     term: accidental deletes
     text: With eleven nines of durability, customers are also safe from accidental deletes and overwrites.
-    examples:
-      - At eleven nines nobody needs versioning or backups.
-      - If someone deletes a file by mistake, we recover it from another zone.
-      - Redundancy protects against every kind of data loss.
-      - 3 AZs = safe from fat fingers
-      - The parity lets us restore an overwritten object.
-      - Replicas double as the customer's backup.
     advice: Offer versioning and retention locks, because the store carries out a mistaken delete as reliably as any other request.
     learn:
       - question s3-eleven-nines-cover
@@ -784,21 +541,10 @@ points:
       explanation: Durability covers hardware failure. Valid but mistaken requests need versioning or a separate backup.
 
   - id: not-a-file-system
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: in-place updates
     text: The design gives up in-place updates, atomic renames and transactions across keys in exchange for scale and durability.
-    examples:
-      - It's not a file system, so there are no appends or partial writes.
-      - We don't support transactions over several objects.
-      - Immutability is the trade-off that keeps everything simple.
-      - no rename, no locks, whole-object only
-      - Changing one byte means uploading the object again.
-      - I gave up POSIX semantics and low latency for cheap, durable storage.
-    followUp:
-      - What will customers ask for that your design can't do?
-      - What did you give up to reach this scale?
     hints:
       - They know these features from their own disks.
       - Think about changing a few bytes, or two objects together.
@@ -818,22 +564,11 @@ points:
       explanation: One manifest reduces the switch to the single-key write that the store makes atomic.
 
   - id: index-is-critical
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: critical dependency
     text: The index is the most critical dependency, because every request needs it and the bytes are useless without it.
-    examples:
-      - The metadata layer is my weakest point.
-      - If we lose the index, we have 100 PB of anonymous chunks.
-      - The bottleneck will be the key lookup tier and not the disks.
-      - biggest risk = metadata; back it up + keep a change log
-      - I'd store the key with each fragment so the catalog can be rebuilt.
-      - Next I'd harden the namespace service, since everything goes through it.
-    followUp:
-      - Which part of your design worries you most?
-      - Which component could you least afford to lose?
     hints:
       - Imagine bytes without names.
       - It needs its own replicas and its own history.
@@ -852,16 +587,112 @@ points:
           why: Parity covers the objects' bytes and not the index.
       explanation: The fragments now look unreferenced, so the collector would make the loss permanent before you restore the index.
 
-twists:
-  - A customer must prove that a file hasn't changed for seven years, and that not even they could have changed it. How do you support that?
-  - Half of all objects turn out to be smaller than a kilobyte. What changes?
-  - A second Region must have every object within 15 minutes. How do you build and monitor that?
+  - id: range-reads
+    stage: api
+    weight: should
+    term: range reads
+    text: Range reads fetch part of an object, so an interrupted download can resume.
+    advice: Make large transfers resumable in both directions.
 
-principles:
-  - name: Insist on the Highest Standards
-    question: Tell me about a time you were responsible for a promise that couldn't be broken even once.
-  - name: Think Big
-    question: Tell me about a time you made a decision for the benefit of people who would come years later.
-  - name: Ownership
-    question: Tell me about a time you were responsible for important data and found that it was at risk.
+  - id: parity
+    stage: dive
+    weight: must
+    term: parity fragments
+    text: Erasure coding with parity fragments survives several losses in much less space than three full copies.
+    advice: Compare redundancy schemes by their space, because it decides the cost.
 
+  - id: code-margin
+    stage: dive
+    weight: should
+    level: 4
+    term: safety margin
+    text: Counts the fragments or copies that remain without one zone, and leaves a safety margin for a further failure.
+    advice: Check a scheme against a lost zone plus a bad disk.
+
+  - id: index-shards
+    stage: dive
+    weight: must
+    term: partitioned index
+    text: A partitioned index spreads the names over many servers, even those of a single large bucket.
+    advice: Size the metadata too, and check your partition key against the largest customer.
+
+  - id: open-uploads
+    stage: dive
+    weight: should
+    level: 4
+    term: unfinished uploads
+    text: Cleanup leaves unfinished uploads alone, although no object refers to their bytes yet.
+    advice: Tell data that is no longer referenced from data that is not yet referenced.
+
+  - id: grace-period
+    stage: dive
+    weight: should
+    term: grace period
+    text: A grace period before erasing lets readers finish and leaves time to catch a mistake.
+    advice: Put a delay in front of anything irreversible.
+
+  - id: seek-cost
+    stage: dive
+    weight: should
+    term: disk seeks
+    text: For tiny objects, the limit is disk seeks and per-file overhead rather than capacity.
+    advice: Budget a disk's operations as well as its bytes.
+
+  - id: durable-while-open
+    stage: dive
+    weight: should
+    term: several zones
+    text: Even a tiny upload is on disk in several zones before it is acknowledged, without waiting for a batch to fill.
+    advice: Don't let batching open a window in which acknowledged data can be lost.
+
+  - id: degraded-reads
+    stage: failure
+    weight: must
+    term: surviving zones
+    text: Downloads continue from the copies or fragments in the surviving zones.
+    advice: Follow one read through the outage, including its index lookup.
+
+  - id: degraded-writes
+    stage: failure
+    weight: should
+    level: 4
+    term: full redundancy
+    text: Uploads continue in the two healthy zones, and regain full redundancy afterward.
+    advice: Say what a write waits for when a zone is missing, and what risk that leaves.
+
+agenda:
+  api:
+    points: [object-api, multipart, range-reads]
+    pushback: A customer's connection drops ten hours into uploading a 5 TB object, and again later while downloading it. Which calls do they make to resume?
+    answer: "I offer `PUT`, `GET` and `DELETE` on a bucket and key, and a listing by prefix that returns up to 1,000 keys and continues after the last one. Large objects use a multipart upload: the customer gets an upload ID, sends numbered parts and then completes it. After a disconnect, they resend only the missing parts, and nobody sees the object until completion. A download resumes with a `Range` header that asks for the remaining bytes."
+  design:
+    points: [separate-metadata, commit-order, concurrent-writes]
+    pushback: Three clients overwrite the same key at once, and the server that handles one of them crashes halfway through. What can a reader get, during and after?
+    answer: Names are small and need atomic updates, while bytes are huge and only need keeping. So an index on SSDs maps each bucket and key to locations on storage nodes with hard disks. A stateless front end writes every upload durably to a fresh location, commits the index entry atomically, and only then acknowledges it. Readers get the old object until a commit, and the last commit wins whole. The crashed upload never reaches the index, so nobody sees it.
+  deepDives:
+    durability:
+      points: [zone-placement, parity, code-margin, repair]
+      pushback: "A zone is destroyed, and then one more disk dies. Do the arithmetic: is anything lost? And on an ordinary day, how long does a dead 20 TB disk leave you exposed?"
+      answer: Three copies would take 300 PB. I use erasure coding, with 10 data and 8 parity fragments, which takes 180 PB. Each zone holds six, on different racks, and any ten rebuild the data. Losing a zone leaves twelve, so I can lose two more, whereas 10 + 5 would have no margin. Repair has to outrun failures. Refilling one disk takes 28 hours, so a thousand disks each rebuild a piece, in about 20 minutes if the network allows.
+    index:
+      points: [index-shards, range-partitioning, consistent-index]
+      pushback: One bucket grows to 10 billion keys. Its owner uploads an object and lists that prefix a millisecond later. Which servers answer, and is the object there?
+      answer: The index is about 50 TB, so I partition it. Hashing by bucket would put that customer on one server, and hashing by key would send every listing to all partitions. I use ranges of bucket and key, which split when they get large or busy, so a page usually comes from one partition. Each partition is replicated by consensus and read through a leader that verifies that it still leads. Listings read the same entries that uploads commit, so the object is there.
+    deletion:
+      points: [garbage-collection, open-uploads, grace-period]
+      pushback: A slow download is still reading that object, and an 11-hour upload is half finished on the same disks. What keeps you from erasing bytes that someone needs, even if your code has a bug?
+      answer: A delete changes only the index. Later, a garbage collector finds bytes that no entry refers to. It skips open uploads, which look just like garbage until they commit. It also waits several days before reclaiming anything, which lets downloads finish and gives us time to catch a bug and pause it. I pay for a few days of dead data. I treat reference counts only as hints, since one repeated decrement would destroy a live object.
+    small-objects:
+      points: [seek-cost, durable-while-open, small-objects]
+      pushback: A single 10 KB upload arrives at a quiet moment. You must acknowledge it within 200 ms, and a zone burns down right afterward. Where are its bytes?
+      answer: A hard disk makes about 100 seeks per second, so small objects cost seeks and files rather than space. Erasure coding each one would make 18 tiny files and take ten seeks per read. I append them to a 1 GB extent, and the index records the offset. An open extent has a copy in each zone, so that upload is safe before I acknowledge it. Once full, the extent is encoded as a whole, and a read normally takes one seek.
+  failure:
+    question: One of your three zones loses power, and nobody knows for how long. What happens to downloads and uploads?
+    points: [degraded-reads, degraded-writes, zone-outage]
+    pushback: About 4,000 disks now look dead at once, and customers are still sending peak traffic. What should your automation do about those disks?
+    answer: The index still has a majority, and downloads reconstruct from the twelve fragments that remain. Uploads place all of their fragments in the two healthy zones and are spread out later. Until then, they wouldn't survive losing another zone. I don't rebuild 4,000 disks, because their data is probably intact and the traffic would overwhelm the survivors. Repair is throttled and limited to the objects at risk, starting with those that have the fewest fragments left.
+  operations:
+    question: Most objects go unread for years. How do you know, today, that they are all still intact?
+    points: [checksums, scrubbing, correlated-failures]
+    pushback: Tomorrow's release of the storage software has a bug that silently damages data on every server that runs it. What keeps that from costing a customer an object?
+    answer: Disks corrupt data silently, so I verify a checksum on upload, store it and check it on every read. A scrubber rereads every fragment every few weeks, and I alarm on how many objects lack full redundancy and for how long. Redundancy assumes independent failures, while a bug can hit every fragment at once. So I deploy to one zone at a time and audit its data before continuing. The other two zones can rebuild whatever it damages.

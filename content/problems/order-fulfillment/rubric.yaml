@@ -9,9 +9,6 @@ points:
       - split-shipments
       - cancellation
       - exceptions
-    followUp:
-      - What would you ask about an order's life?
-      - Which cases go beyond the simple path?
     hints:
       - An order has several items.
       - Customers change their minds.
@@ -26,9 +23,6 @@ points:
     facts:
       - carrier-feeds
       - consistency
-    followUp:
-      - What would you ask about outside parties?
-      - Where does tracking data come from?
     hints:
       - You don't control the sender.
       - Scanners are often offline.
@@ -39,16 +33,6 @@ points:
     weight: should
     term: order rate
     text: The average order rate is about 116 per second.
-    examples:
-      - 10M a day is 116 orders a second.
-      - Roughly 120 orders per second.
-      - ~115 orders/s
-      - We start about a hundred workflows each second.
-      - Ten million over 86,400 is 116.
-      - That's 7,000 orders a minute.
-    followUp:
-      - How quickly does new work arrive?
-      - What load does checkout give you?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -68,16 +52,6 @@ points:
     weight: must
     term: scan rate
     text: The average scan rate is about 1,700 per second.
-    examples:
-      - 150M scans a day is 1,700 a second.
-      - Tracking events are 15 times the orders.
-      - ~1.7k events/s
-      - Carriers send almost 2,000 updates per second.
-      - 15M packages with ten scans each is 1,736 per second.
-      - About 100,000 scans a minute.
-    followUp:
-      - What is your largest write load?
-      - How much do carriers send you?
     hints:
       - Count the packages first.
       - Each is scanned many times.
@@ -102,16 +76,6 @@ points:
     weight: should
     term: tracking storage
     text: The online tracking storage is about 6.8 TB.
-    examples:
-      - 75 GB a day for 90 days is 6.75 TB.
-      - About 7 TB of hot history.
-      - ~6.8 TB online
-      - 13.5 billion scans take under 7 terabytes.
-      - Three months of events is roughly 7 TB.
-      - We keep close to 7,000 GB before archiving.
-    followUp:
-      - How much history is online?
-      - How large does the event table get?
     hints:
       - Work out one day first.
       - Multiply by the retention period.
@@ -132,17 +96,7 @@ points:
     stage: api
     weight: must
     term: carrier webhook
-    text: The carrier webhook authenticates a scan and acknowledges it once it is durably stored.
-    examples:
-      - Carriers POST events, and we return 202.
-      - Verify the signature, enqueue and ack.
-      - webhook -> SQS -> 200
-      - Persist first and process later.
-      - One endpoint takes scans, and another serves tracking.
-      - Respond only after the event is safe.
-    followUp:
-      - How do updates enter your system?
-      - What does the API look like for partners?
+    text: The carrier webhook acknowledges a scan only once it is durably stored.
     hints:
       - Senders retry until they see success.
       - Success is a promise.
@@ -165,16 +119,6 @@ points:
     level: 4
     term: cancellation request
     text: A cancellation request stays pending until the warehouse confirms that it has stopped the shipment.
-    examples:
-      - Cancel returns 202, not a final answer.
-      - The warehouse decides who won the race.
-      - CANCEL_REQUESTED -> CANCELED or too late
-      - Refund only after the pick is stopped.
-      - Once it's packed, it becomes a return.
-      - Cancel is a conditional transition at the site.
-    followUp:
-      - What happens when a customer cancels?
-      - What can the cancel call promise?
     hints:
       - Your status may be behind.
       - Someone may be taping the box.
@@ -196,16 +140,6 @@ points:
     weight: must
     term: shipment records
     text: Orders have separate shipment records, each with its own items and state machine.
-    examples:
-      - One order has many shipments.
-      - Status lives on the package.
-      - order -> lines -> shipments
-      - The order's status is derived from its parts.
-      - Each box has its own tracking number and state.
-      - Created, picked, packed, shipped, delivered per shipment.
-    followUp:
-      - What are your main entities?
-      - Where does the status live?
     hints:
       - Items may travel separately.
       - One can arrive before another is packed.
@@ -228,16 +162,6 @@ points:
     level: 4
     term: append-only scan history
     text: Scans form an append-only scan history that is partitioned by shipment.
-    examples:
-      - Partition key shipment ID, sort key event time.
-      - Keep every scan and derive the status.
-      - immutable tracking events
-      - The timeline is one range query.
-      - Store the raw events so that we can replay them.
-      - Never overwrite a scan.
-    followUp:
-      - How do you store tracking data?
-      - What are the keys for the timeline?
     hints:
       - Start from the page's query.
       - You may need to reinterpret old data.
@@ -259,18 +183,9 @@ points:
     weight: must
     term: durable workflow
     text: A durable workflow drives each order through its steps and survives restarts.
-    examples:
-      - Step Functions orchestrates each order.
-      - Persist the state after every step.
-      - saga orchestrator, Temporal
-      - A state machine waits for warehouse events.
-      - No thread waits for days.
-      - Any worker can resume an order.
     alternatives:
       - Services react to each other's events, and a monitor tracks each order's progress.
-    followUp:
-      - What moves an order forward?
-      - Who knows what should happen next?
+      - Keep each shipment's state in a table, from which workers resume it.
     hints:
       - The process takes days.
       - Servers restart more often than that.
@@ -294,16 +209,6 @@ points:
     weight: must
     term: ingestion queue
     text: An ingestion queue separates accepting scans from updating shipments and notifying customers.
-    examples:
-      - Put scans on Kafka and process them asynchronously.
-      - A queue absorbs carrier bursts.
-      - intake -> SQS -> workers
-      - Notifications consume from their own queue.
-      - Slow email never blocks tracking.
-      - Buffer the events and drain at our pace.
-    followUp:
-      - What happens when a carrier sends a burst?
-      - How does a scan reach the customer?
     hints:
       - The steps run at different speeds.
       - The sender needs only a receipt.
@@ -327,19 +232,9 @@ points:
     weight: should
     level: 4
     term: carrier adapters
-    text: Isolated carrier adapters translate each partner's feed into one event format.
-    examples:
-      - One adapter per carrier normalizes statuses.
-      - Map UPS and USPS codes to our own.
-      - anti-corruption layer
-      - Pollers and webhooks emit the same event.
-      - Each partner has its own queue and limits.
-      - The core never sees carrier formats.
-    followUp:
-      - How do you support 30 carriers?
-      - What does it take to add a partner?
+    text: Isolated carrier adapters, with their own queues, workers or rate limits, keep one partner's trouble from delaying the others.
     hints:
-      - No two use the same codes.
+      - Think about what the 30 carriers share.
       - One may be slow or noisy.
     advice: Isolate each carrier, because their formats and failures differ.
     learn:
@@ -361,13 +256,6 @@ points:
     weight: misconception
     term: distributed transaction
     text: A distributed transaction can make payment, picking and shipping all or nothing.
-    examples:
-      - Use 2PC across the services.
-      - If shipping fails, everything rolls back.
-      - XA over warehouse and carrier
-      - Wrap the whole order in a transaction.
-      - ACID across all steps keeps it simple.
-      - Commit when the package is delivered.
     advice: Use compensating actions, because physical steps and outside companies cannot roll back.
     learn:
       - lesson saga
@@ -387,17 +275,7 @@ points:
     stage: dive
     weight: must
     term: event-time ordering
-    text: Status follows event-time ordering and legal transitions, so a late scan cannot move it backward.
-    examples:
-      - Sort by when the scan happened.
-      - Ignore older events when setting the status.
-      - "out-of-order: compare timestamps"
-      - Delivered doesn't go back to in transit.
-      - Update only if the scan is newer.
-      - Late events fill in the timeline.
-    followUp:
-      - What if updates arrive in the wrong order?
-      - How do you decide the current status?
+    text: Status follows event-time ordering rather than the order of arrival, so a late scan cannot move it backward.
     hints:
       - Scanners upload late.
       - Each scan has two times.
@@ -420,17 +298,7 @@ points:
     stage: dive
     weight: must
     term: idempotent commands
-    text: Warehouses and carriers get idempotent commands, so a retry cannot ship twice.
-    examples:
-      - Use the shipment ID as the idempotency key.
-      - The warehouse dedupes pick requests.
-      - same key on every retry
-      - A duplicate order event starts no second workflow.
-      - Buying a label twice returns the same one.
-      - At-least-once delivery with dedupe.
-    followUp:
-      - What if a request to the warehouse times out?
-      - How do you avoid sending two boxes?
+    text: Warehouses get idempotent commands, retried under the same ID until they are acknowledged, so a retry cannot ship twice.
     hints:
       - The first attempt may have worked.
       - The receiver must recognize a repeat.
@@ -454,19 +322,10 @@ points:
     weight: should
     level: 4
     term: transactional outbox
-    text: A transactional outbox publishes an event for every committed state change.
-    examples:
-      - Write the event in the same transaction.
-      - CDC publishes status changes.
-      - outbox + relay, no dual write
-      - DynamoDB Streams triggers the next step.
-      - A crash can't separate the update from its message.
-      - A poller sends unsent rows.
+    text: A transactional outbox saves each command with the state change that calls for it, so a crash can't lose the command.
     alternatives:
       - Publish from the database's change stream.
-    followUp:
-      - How do other services hear about a change?
-      - What if you crash right after a write?
+      - A durable workflow retries the step until its result is recorded.
     hints:
       - There are two systems to update.
       - Only one write can be atomic.
@@ -490,16 +349,6 @@ points:
     weight: must
     term: milestone notifications
     text: Customers get milestone notifications once per status change, not once per scan.
-    examples:
-      - Notify only when the status changes.
-      - Dedupe on shipment and milestone.
-      - no email for every hub scan
-      - Don't send stale alerts after delivery.
-      - Record which notices have gone out.
-      - Shipped, out for delivery and delivered trigger a push.
-    followUp:
-      - When do you contact the customer?
-      - How do you avoid annoying messages?
     hints:
       - Most scans are not news.
       - A backlog makes old news.
@@ -521,13 +370,6 @@ points:
     weight: misconception
     term: FIFO queue ordering
     text: FIFO queue ordering guarantees that scans are processed in the order in which they happened.
-    examples:
-      - SQS FIFO solves out-of-order events.
-      - Kafka keeps them in order, so take the last.
-      - partition by package = correct order
-      - No timestamps are needed with FIFO.
-      - The newest message is the newest status.
-      - Ordering is the broker's job.
     advice: Handle disorder in the consumer, because a queue preserves only arrival order.
     check:
       question: A depot scans a package at 9:00 but uploads at 15:00. The driver uploads a delivered scan at 14:00. Both enter one FIFO group, and the consumer saves each status that it gets. What shows at 16:00?
@@ -546,16 +388,8 @@ points:
     weight: must
     term: step deadline
     text: Every step deadline has a timer, so that stuck orders are found before customers complain.
-    examples:
-      - Alarm if it isn't packed in time.
-      - A sweeper looks for stalled shipments.
-      - timeout per state -> escalate
-      - No scan for 48 hours opens a case.
-      - Track orders at risk of missing the promise.
-      - Poll the carrier when it goes quiet.
-    followUp:
-      - How do you notice an order that has stopped?
-      - What if an expected event never comes?
+    alternatives:
+      - A periodic job finds shipments that have been in one state for too long.
     hints:
       - Nothing throws an error.
       - You know when it should have happened.
@@ -576,20 +410,10 @@ points:
     stage: failure
     weight: must
     term: compensating actions
-    text: A failed step leads to rerouting or to compensating actions, such as releasing stock and refunding.
-    examples:
-      - If the item is missing, try another warehouse.
-      - Void the label and refund.
-      - saga compensation
-      - A lost package triggers a replacement.
-      - Undo the earlier steps in reverse.
-      - Cancel only the affected line.
-    followUp:
-      - What if a warehouse can't fill an order?
-      - How do you recover halfway through?
+    text: A stopped or failed shipment leads to compensating actions, such as releasing the stock and refunding.
     hints:
       - Some steps have already happened.
-      - The customer still wants the item.
+      - The customer has paid, and stock is still reserved.
     advice: Define a recovery for each step, because physical failures are routine.
     learn:
       - run saga/orchestrated-compensate
@@ -611,16 +435,6 @@ points:
     level: 4
     term: dead-letter queue
     text: Scans that keep failing go to a dead-letter queue for repair and replay.
-    examples:
-      - Park bad events in a DLQ.
-      - One malformed scan mustn't block the partition.
-      - retry 5x, DLQ, alarm, redrive
-      - Quarantine unknown status codes.
-      - Replay them after the fix.
-      - Set poison messages aside.
-    followUp:
-      - What if one update can't be processed?
-      - What happens when a carrier changes its format?
     hints:
       - Retrying will not help.
       - Others are waiting behind it.
@@ -645,16 +459,6 @@ points:
     level: 5
     term: workflow versioning
     text: With workflow versioning, orders in progress finish under the rules that they started with.
-    examples:
-      - Pin each order to a definition version.
-      - Millions of orders are in flight during a deploy.
-      - new flow for new orders only
-      - Keep old handlers until they drain.
-      - State changes must be backward compatible.
-      - Canary the new process in one warehouse.
-    followUp:
-      - How do you change the process safely?
-      - What does a deployment do to open orders?
     hints:
       - There is never a quiet moment.
       - Old states remain in the database.
@@ -678,13 +482,6 @@ points:
     weight: misconception
     term: missing scans
     text: Missing scans mean that a package is lost and should be reshipped.
-    examples:
-      - No update in a day means lost.
-      - Automatically reship when tracking stops.
-      - silence = lost parcel
-      - The feed always reflects reality.
-      - If it had moved, we would know.
-      - Replace anything that misses a scan.
     advice: Check the feed before acting on silence, because missing data is not a missing package.
     check:
       question: A rule reships any package with no scan for 24 hours, usually 300 a day. One carrier stops calling your webhook for two days while its 400,000 packages keep moving. Which safeguard limits the loss?
@@ -702,17 +499,7 @@ points:
     stage: wrap
     weight: must
     term: eventual consistency
-    text: Tracking accepts eventual consistency, while decisions about goods and money use the source of truth.
-    examples:
-      - The page can lag, but shipping can't be wrong.
-      - I traded freshness for resilience.
-      - async everywhere except cancel/refund
-      - Tracking is a read model.
-      - Queues mean a short delay in status.
-      - Strong consistency only for state transitions.
-    followUp:
-      - What is your main trade-off?
-      - Where is stale data acceptable?
+    text: "Tracking accepts eventual consistency: it shows the last known status and catches up later, while orders keep shipping."
     hints:
       - Some reads only inform.
       - Others trigger something irreversible.
@@ -737,16 +524,6 @@ points:
     level: 5
     term: on-time delivery rate
     text: The on-time delivery rate against the original promise measures the whole system.
-    examples:
-      - Track the share delivered by the promised date.
-      - Uptime isn't what customers feel.
-      - "north star: promise kept"
-      - Break misses down by site and carrier.
-      - Weigh upgrade costs against late orders.
-      - Measure from click to door.
-    followUp:
-      - How do you know that the system is doing its job?
-      - Which number would you show leadership?
     hints:
       - Every service can be up while orders are late.
       - Customers remember one date.
@@ -763,14 +540,96 @@ points:
           why: That counts revised dates and omits the lost orders.
       explanation: Use the original date, and keep undelivered orders in the denominator.
 
-twists:
-  - Customers want a live map for the last ten stops. What changes?
-  - A storm closes a warehouse with 200,000 open orders. What happens?
-  - We add two-hour delivery. Which parts no longer work?
+  - id: customer-calls
+    stage: api
+    weight: must
+    term: customer API
+    text: The customer API returns an order's tracking timeline and accepts a cancellation.
+    advice: List the callers first, because customers and partners need different calls.
 
-principles:
-  - name: Ownership
-    question: Tell me about a time you fixed a problem that fell between two teams.
-  - name: Earn Trust
-    question: Tell me about a time you had to tell a customer that you would miss a commitment.
+  - id: carrier-auth
+    stage: api
+    weight: should
+    term: carrier authentication
+    text: Carrier authentication, such as a signature on each request, keeps anyone else from reporting on a package.
+    advice: Treat a webhook as a public endpoint that anyone can call.
 
+  - id: no-blind-reroute
+    stage: dive
+    weight: should
+    term: confirmed stop
+    text: Rerouting without a confirmed stop risks a duplicate, because the silent warehouse may already be shipping the order.
+    advice: Treat a timeout as unknown, and remember that a key protects you at only one receiver.
+
+  - id: duplicate-scans
+    stage: dive
+    weight: should
+    term: duplicate scans
+    text: Duplicate scans are recognized by a stable key, such as the event ID, and change nothing.
+    advice: Key each event so that storing it twice is harmless.
+
+  - id: durable-cancel
+    stage: dive
+    weight: should
+    term: saved cancellation
+    text: A saved cancellation is resumed after a crash, with steps that are safe to repeat, so the refund happens once.
+    advice: Record that you owe something before you start the steps that deliver it.
+
+  - id: investigate-first
+    stage: dive
+    weight: should
+    term: checks with the carrier
+    text: The system checks with the carrier, or checks the health of its feed, before it treats a package as lost.
+    advice: Tell missing data from missing goods before you spend money.
+
+  - id: replacement-limit
+    stage: dive
+    weight: should
+    level: 5
+    term: automatic replacements
+    text: Automatic replacements are capped or paused when they spike, so a data outage can't become a large bill.
+    advice: Put a limit on any automation that spends money.
+
+  - id: progress-alarms
+    stage: failure
+    weight: should
+    term: progress alarms
+    text: Progress alarms watch for work that isn't moving, such as overdue shipments or the age of unprocessed scans.
+    advice: Measure how long work has waited, because a stuck order causes no error.
+
+agenda:
+  api:
+    points: [customer-calls, webhook, carrier-auth]
+    pushback: A carrier reports "delivered" and never resends once you answer with success. When exactly do you answer, and how do you know that it was really the carrier?
+    answer: Orders arrive as events from checkout. Customers call `GET /orders/{id}/tracking`, which returns each package's status, estimated arrival and timeline, and `POST /orders/{id}/cancellations` with the items to cancel. Carriers post to a webhook with an event ID, a tracking number, a code, a time and a place. I verify the signature, so nobody else can declare a package delivered. I return 202 only once the scan is durably stored, and otherwise 503, so that the carrier retries.
+  design:
+    points: [shipment-model, workflow, buffered-scans, event-history]
+    pushback: An order has a book that arrives tomorrow and a lamp that ships from another state in three weeks. What is its status in between, and what remembers the lamp while your servers come and go?
+    answer: I split an order into shipments, each with its own items and state machine, and derive the order's status from them, so this one is partly delivered. A durable workflow drives each order from a relational database, where the lamp is a row with a timer that survives restarts. Scans are a separate workload, at up to 6,000 per second. Intake queues them, and workers append them to a tracking store that is partitioned by shipment, so a timeline is one read.
+  deepDives:
+    ship-once:
+      points: [ship-once, outbox, no-blind-reroute]
+      pushback: A warehouse hasn't answered your request for an hour. The order is due tomorrow, and a second warehouse has the item. What do you do?
+      answer: I save the shipment and its pick command in one transaction, through an outbox, so a crash can't lose the command. I send it until it is acknowledged, always with the shipment ID as its idempotency key, and the warehouse recognizes repeats. That key means nothing to a second warehouse, and the first may already be packing. So I reroute only after a confirmed stop. If the site stays unreachable, the business must choose between a late order and a possible duplicate.
+    late-scan:
+      points: [out-of-order, duplicate-scans, notify-transitions]
+      pushback: That evening, the driver misses the delivery, and the package really does go back to the depot. Then the carrier resends the whole day's scans. What does the page show, and which messages go out?
+      answer: I order scans by when they happened. The morning scan fills in the timeline, but a conditional update changes the status only for a newer scan and a legal transition. The return to the depot is newer, so the page correctly goes back to "in transit," which simply ranking the statuses would prevent. Resent scans have the same keys and are ignored. Notifications follow changes of status, and I record each one, so the resend triggers none.
+    cancellation:
+      points: [cancel-api, compensation, durable-cancel]
+      pushback: Suppose that the item is stopped in time, and your server crashes a moment later. The customer has closed the app. How do they get their money back, exactly once?
+      answer: Our status is a delayed copy, so only the warehouse can decide. I save "cancellation requested," reply, and let the workflow send a stop until the warehouse answers. If the item is already packed, we say so and offer a return. If it stopped, we release the stock and refund the customer. The request was saved first, so the workflow resumes after the crash, and each of those steps has its own idempotency key, so repeating it can't refund twice.
+    silent-package:
+      points: [stuck-orders, investigate-first, replacement-limit]
+      pushback: This morning, the same thing is true of 1.5 million packages. What does your system do before anyone gets to work?
+      answer: Every state has a deadline with a timer, which turns silence into an event. A missing scan isn't a missing package, so I first query the carrier and check whether its other packages are being scanned. If only this one is silent, I tell the customer that it's delayed, and replace it after a second deadline. With 1.5 million, a feed is probably broken, so I page someone. Automatic replacements are capped per carrier, which bounds the bill if I'm wrong.
+  failure:
+    question: Your largest carrier's feed is down for six hours, and then sends its whole backlog at once. What do its customers see, and what does everyone else see?
+    points: [eventual-tracking, carrier-adapters, poison-events]
+    pushback: One in a hundred of those scans has a new status code that makes your code throw an error every time. What happens to them, and to the scans behind them?
+    answer: That carrier's customers see the last known status, which catches up as workers drain the queue. Tracking may lag, and orders keep shipping from their own database. Each carrier has its own adapter, worker pool and rate limit, so the other 29 don't wait behind the backlog. A scan that keeps failing moves to a dead-letter queue, which has an alarm, and the rest continue. Once I fix the translation, I replay those scans, so none is lost.
+  operations:
+    question: Every service reports healthy. What do you measure to know that fulfillment is really working?
+    points: [progress-alarms, promise-metric, workflow-versions]
+    pushback: To improve those numbers, you add a step between picking and packing. How do you deploy it with millions of orders in progress, some for weeks?
+    answer: "I alarm on progress: how many shipments are past their deadline at each warehouse and carrier, and whether scans become visible within a minute. My top metric is the on-time delivery rate against the original promise, because a revised estimate would hide lateness. There is never a quiet moment to deploy, so each order is pinned to a workflow version. New orders get the new step, and the old handlers stay until their last order finishes."

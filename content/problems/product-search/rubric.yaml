@@ -9,9 +9,6 @@ points:
       - facets
       - ranking
       - typos
-    followUp:
-      - What would you ask about the results page?
-      - What does a shopper expect beyond matching words?
     hints:
       - A query can match 100,000 products.
       - Think about order and narrowing down.
@@ -26,9 +23,6 @@ points:
     facts:
       - freshness
       - consistency
-    followUp:
-      - What would you ask about changes to products?
-      - Which timing requirements matter besides latency?
     hints:
       - Sellers edit listings all day.
       - Search works on a copy.
@@ -39,16 +33,6 @@ points:
     weight: must
     term: query rate
     text: The average query rate is about 2,900 per second.
-    examples:
-      - 250M searches a day is 2,900 a second.
-      - Roughly 3k QPS on average.
-      - ~2.9k qps
-      - Fifty million times five over 86,400 is about 2,900.
-      - We run around three thousand queries each second.
-      - That's 170,000 searches a minute.
-    followUp:
-      - How many searches do you serve?
-      - What is the read load?
     hints:
       - Find the daily total.
       - A day has 86,400 seconds.
@@ -75,16 +59,6 @@ points:
     learn: [lesson estimation]
     term: index size
     text: The index size is about 400 GB per copy.
-    examples:
-      - 200M products at 2 KB is 400 GB.
-      - The index is 0.4 TB.
-      - ~400 GB before replicas
-      - Ten shards of 40 GB hold it.
-      - Three copies come to 1.2 TB.
-      - One copy takes about 400 gigs.
-    followUp:
-      - How much data do you search?
-      - Does it fit on one node?
     hints:
       - There is one document per product.
       - Leave out the replicas at first.
@@ -105,16 +79,6 @@ points:
     weight: should
     term: update rate
     text: The average update rate is about 580 per second.
-    examples:
-      - 50M updates a day is 580 a second.
-      - About 600 writes per second.
-      - ~580 docs/s indexed
-      - Indexing is a fifth of the query rate.
-      - Fifty million over 86,400 is near 600.
-      - We reindex 35,000 products a minute.
-    followUp:
-      - How often does the data change?
-      - What load does indexing add?
     hints:
       - Start with the daily total.
       - A day has 86,400 seconds.
@@ -136,16 +100,6 @@ points:
     weight: must
     term: search endpoint
     text: The search endpoint takes a query, filters and a sort order, and returns one page with facet counts.
-    examples:
-      - GET /search?q=shoes&brand=nike&sort=price.
-      - Filters are query parameters.
-      - search(q, filters, sort, page)
-      - The response has hits and facets.
-      - Return 24 summaries and a total.
-      - The server applies the filters and sorting.
-    followUp:
-      - What does the API look like?
-      - What goes in a request and its response?
     hints:
       - Look at a results page.
       - The client sees only a few of the matches.
@@ -168,16 +122,6 @@ points:
     level: 4
     term: cursor pagination
     text: The API uses cursor pagination or caps the depth, because deep offsets are expensive.
-    examples:
-      - Use search_after instead of from.
-      - Return a next-page token.
-      - cursor = last score + id
-      - Stop at 1,000 results.
-      - Large offsets make every shard sort too much.
-      - Continue from the last sort value.
-    followUp:
-      - How does a client get more results?
-      - What does page 400 cost?
     hints:
       - No shard knows the global order.
       - Skipped results still have to be found.
@@ -201,17 +145,7 @@ points:
     stage: data
     weight: must
     term: denormalized document
-    text: Each product is one denormalized document with analyzed text and exact-value fields.
-    examples:
-      - Flatten the product into one JSON doc.
-      - Title is text, and brand is a keyword.
-      - no joins at query time
-      - Copy price and rating into the index.
-      - Numeric fields support range filters.
-      - The mapping separates searchable from filterable fields.
-    followUp:
-      - What do you store for each product?
-      - How do the fields differ?
+    text: Each product is one denormalized document with the fields to match and filter on, so a search needs no joins.
     hints:
       - Some are matched, and others are filtered.
       - Joins are slow here.
@@ -234,16 +168,6 @@ points:
     level: 4
     term: document sharding
     text: The index uses document sharding by product ID, with replicas for query throughput.
-    examples:
-      - Hash products over ten shards.
-      - Scatter to all shards and gather the top hits.
-      - shards for size, replicas for QPS
-      - Each shard indexes its own products.
-      - Keep shards around 40 GB.
-      - Add copies to serve more searches.
-    followUp:
-      - How do you spread the index over machines?
-      - What do you add when traffic grows?
     hints:
       - A query can match any product.
       - Size and traffic are different problems.
@@ -268,16 +192,6 @@ points:
     weight: must
     term: inverted index
     text: An inverted index maps each term to the products that contain it.
-    examples:
-      - Use Elasticsearch for full-text search.
-      - Intersect the posting lists.
-      - term -> product ids
-      - OpenSearch serves the queries.
-      - Tokenize titles and look up each word.
-      - Lucene finds matches without scanning.
-    followUp:
-      - How do you find the matching products?
-      - What structure answers a query?
     hints:
       - You can't read 200 million titles.
       - Think of the back of a book.
@@ -301,16 +215,6 @@ points:
     weight: must
     term: change stream
     text: A change stream from the catalog updates the index asynchronously.
-    examples:
-      - CDC to Kafka to an indexer.
-      - The database is the truth and search is derived.
-      - catalog -> stream -> bulk index
-      - No dual writes from the seller API.
-      - Workers consume product events.
-      - An outbox feeds Elasticsearch.
-    followUp:
-      - How does an edit reach search?
-      - What keeps the index current?
     hints:
       - Two writes can't be atomic.
       - The catalog already records its changes.
@@ -334,17 +238,7 @@ points:
     weight: should
     level: 4
     term: result cache
-    text: A result cache with a short TTL absorbs popular queries.
-    examples:
-      - Cache the top queries for 30 seconds.
-      - Key on the normalized query and filters.
-      - Redis in front of ES
-      - Head queries rarely reach the cluster.
-      - Store the IDs of the first page.
-      - Repeated searches come from memory.
-    followUp:
-      - How do you reduce the load on the index?
-      - What do you do about repeated searches?
+    text: The result cache relies on a short TTL, because it can't tell which searches a product's change affects.
     hints:
       - Many people type the same thing.
       - Results may be a little old.
@@ -368,13 +262,6 @@ points:
     weight: misconception
     term: SQL LIKE query
     text: A SQL LIKE query on an indexed column is enough for product search.
-    examples:
-      - Just use WHERE title LIKE '%term%'.
-      - A B-tree on title makes it fast.
-      - SQL wildcard search is fine
-      - Add read replicas and use ILIKE.
-      - We don't need a search engine.
-      - The column is indexed, so substring search is cheap.
     advice: Use a text index, because a B-tree cannot seek to a word in the middle of a title.
     check:
       question: A table of 200 million products has a B-tree on the title. A query counts the titles that match LIKE '%charger%'. Roughly how many entries does it examine?
@@ -393,16 +280,6 @@ points:
     weight: must
     term: two-phase ranking
     text: A two-phase ranking retrieves by text relevance and reranks the best matches with business signals.
-    examples:
-      - BM25 first, then a learned model on the top 500.
-      - Blend text score with sales and ratings.
-      - retrieve -> rerank
-      - Learning to rank uses click data.
-      - Boost popular, in-stock products.
-      - Only the best few hundred get the costly scorer.
-    followUp:
-      - How do you order the results?
-      - Why does one match come before another?
     hints:
       - Matching words is not the same as selling.
       - A good model is slow.
@@ -425,17 +302,7 @@ points:
     stage: dive
     weight: must
     term: query understanding
-    text: A query understanding step handles stemming, misspellings and synonyms.
-    examples:
-      - Spell-correct before searching.
-      - Map couch to sofa.
-      - lowercase, stem, synonyms, fuzzy
-      - Use the same analyzer for queries and documents.
-      - Fall back to edit distance when nothing matches.
-      - Add embeddings for different wording.
-    followUp:
-      - What if the shopper's words aren't in the listing?
-      - How do you avoid empty results?
+    text: A query understanding step, such as spelling correction, fuzzy matching or synonyms, finds products that the exact words would miss.
     hints:
       - People make mistakes.
       - One thing can have two names.
@@ -459,16 +326,6 @@ points:
     weight: must
     term: facet counts
     text: The engine computes filters and facet counts over all matches.
-    examples:
-      - Use terms aggregations for brands.
-      - Filters are cached bitsets.
-      - facets from doc values
-      - Each shard counts, and the coordinator adds up.
-      - Apply filters inside the engine, before the top k.
-      - Count across the result set, not the page.
-    followUp:
-      - How does the sidebar get its numbers?
-      - Where are the filters applied?
     hints:
       - The page shows only a few matches.
       - Each shard knows its own.
@@ -491,16 +348,8 @@ points:
     level: 4
     term: versioned index updates
     text: With versioned index updates, an older change cannot overwrite a newer one.
-    examples:
-      - Use external versioning in Elasticsearch.
-      - Drop events older than the document.
-      - upsert if version is higher
-      - Replays are harmless because writes are versioned.
-      - Keep tombstones for deletes.
-      - Partition by product so that edits stay ordered.
-    followUp:
-      - What if updates are replayed or reordered?
-      - How do you keep a document from going backward?
+    alternatives:
+      - One writer per product reads the catalog's current state whenever a change arrives.
     hints:
       - Indexers retry.
       - The catalog knows the true order.
@@ -524,13 +373,6 @@ points:
     weight: misconception
     term: instant index visibility
     text: A search engine gives instant index visibility to every acknowledged write.
-    examples:
-      - Elasticsearch is real time.
-      - After the 200, every query sees it.
-      - write then search = consistent
-      - The index always has the current price.
-      - Checkout can trust the search result.
-      - Replicas ack, so there is no lag.
     advice: Treat search as near real time, because new data appears only after a refresh.
     check:
       question: An OpenSearch index refreshes every 30 seconds. A test adds a product just after a refresh, gets a success response and searches for its title a second later. What does it get?
@@ -549,13 +391,6 @@ points:
     weight: misconception
     term: vector-only search
     text: A vector-only search is better than keyword matching for every query.
-    examples:
-      - Embeddings make the inverted index obsolete.
-      - Just put everything in a vector database.
-      - semantic search only, no BM25
-      - Nearest neighbors always include the exact match.
-      - Keyword search is legacy technology.
-      - One embedding model handles all queries.
     advice: Keep lexical matching beside vectors, because shoppers often need an exact identifier.
     check:
       question: After a move to embeddings alone, descriptive queries improve, but "TN-2420 toner" ranks the incompatible TN-2410 first, even with an exact vector scan. What fixes this and keeps the gains?
@@ -573,17 +408,9 @@ points:
     stage: failure
     weight: must
     term: partial results
-    text: Replicas cover a lost node, and a deadline returns partial results when a shard is slow.
-    examples:
-      - Time out the slow shard and return the rest.
-      - Keep a copy of each shard in every zone.
-      - "degrade: skip rerank, drop facets"
-      - Nine of ten shards beats an error.
-      - Hedge to another replica.
-      - One straggler must not hold up the page.
-    followUp:
-      - What happens when a node is slow or down?
-      - How do you protect the latency of a search?
+    text: At a deadline, a search returns partial results rather than waiting for a slow shard.
+    alternatives:
+      - Send a hedged request to another replica, and use the first answer.
     hints:
       - A query waits for every shard.
       - Shoppers rarely need every match.
@@ -606,17 +433,7 @@ points:
     stage: failure
     weight: must
     term: zero-downtime reindexing
-    text: For zero-downtime reindexing, a new index is built, catches up on changes and goes live with an alias swap.
-    examples:
-      - Build v2 beside v1 and flip the alias.
-      - Blue-green reindexing.
-      - snapshot + replay + swap
-      - Keep the old index for rollback.
-      - We can always rebuild from the catalog.
-      - Backfill, catch up and then cut over.
-    followUp:
-      - How do you change the way that text is indexed?
-      - What if the index is corrupted?
+    text: For zero-downtime reindexing, a new index is built beside the live one and takes over with a switch, such as an alias swap.
     hints:
       - Shoppers keep searching.
       - Sellers keep editing.
@@ -638,17 +455,7 @@ points:
     weight: should
     level: 4
     term: indexing lag
-    text: Alarms cover indexing lag and the zero-result rate as well as latency.
-    examples:
-      - Measure the time from edit to searchable.
-      - Alert on a spike in empty results.
-      - consumer lag, null rate, p99
-      - A canary product is updated every minute.
-      - Compare the index with the catalog.
-      - Watch the click rate after releases.
-    followUp:
-      - How do you know that search is healthy?
-      - What can go wrong without any errors?
+    text: Alarms cover failures that cause no errors, such as indexing lag or a rising zero-result rate.
     hints:
       - Old results come back quickly too.
       - Test the whole path.
@@ -672,17 +479,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Query limits and separate clusters reduce the blast radius of expensive queries and bulk work.
-    examples:
-      - Run independent clusters as cells.
-      - Cap the clauses and time per query.
-      - isolate bots and backfills
-      - A query of death shouldn't reach every replica.
-      - Throttle bulk imports.
-      - Internal analytics gets its own copy.
-    followUp:
-      - What could take down all of search at once?
-      - How do you contain a harmful workload?
+    text: Query limits or separate clusters reduce the blast radius of expensive queries.
     hints:
       - Replicas run the same code.
       - Retries spread a bad request.
@@ -706,17 +503,7 @@ points:
     stage: wrap
     weight: must
     term: eventually consistent index
-    text: An eventually consistent index trades freshness for fast, flexible queries, and the catalog remains the source of truth.
-    examples:
-      - Search is eventually consistent.
-      - The catalog stays the source of truth.
-      - stale index OK, verify at checkout
-      - I accept a minute of lag for speed.
-      - We pay for a second copy of the data.
-      - Availability matters more than freshness here.
-    followUp:
-      - What is your main trade-off?
-      - What does a separate search system cost you?
+    text: Searches read a separate, eventually consistent index, and the catalog remains the source of truth.
     hints:
       - There are now two copies.
       - One of them is behind.
@@ -740,17 +527,7 @@ points:
     weight: should
     level: 5
     term: relevance evaluation
-    text: A relevance evaluation with judged queries and online experiments guides ranking changes.
-    examples:
-      - Track NDCG on a labeled set.
-      - A/B test ranking on conversion.
-      - offline judgments, then interleaving
-      - Correct clicks for position bias.
-      - Sample tail queries for human raters.
-      - Don't ship a ranker without an experiment.
-    followUp:
-      - How would you improve the results over time?
-      - How do you know that a ranking change helped?
+    text: A controlled relevance evaluation, such as an A/B test on purchases, decides whether a ranking change launches.
     hints:
       - Clicks depend on more than quality.
       - Use both offline and live evidence.
@@ -767,14 +544,100 @@ points:
           why: That applies the correction backward.
       explanation: B is clicked in 30% of the searches in which it is seen, and A in 10%.
 
-twists:
-  - Results must now be personalized. What happens to your cache?
-  - A recalled product must vanish within five seconds. How do you do it?
-  - Shoppers start typing whole sentences. What changes?
+  - id: stale-overwrite
+    stage: dive
+    weight: should
+    term: stale overwrite
+    text: Applying changes as they arrive allows a stale overwrite, which lasts until the product changes again.
+    advice: Tell a copy that is briefly behind from one that stays wrong.
 
-principles:
-  - name: Dive Deep
-    question: Tell me about a time the averages looked fine but some customers were having a bad experience.
-  - name: Deliver Results
-    question: Tell me about a time you replaced a live system without downtime.
+  - id: tombstones
+    stage: dive
+    weight: should
+    level: 4
+    term: tombstone
+    text: A delisted product leaves a tombstone with its version, so a late update can't bring it back.
+    alternatives:
+      - The indexer checks the catalog's current state before it writes.
+    advice: Keep a record of a delete for as long as an older write can arrive.
 
+  - id: reuse-results
+    stage: dive
+    weight: should
+    term: cache key
+    text: Repeated searches share results under a cache key that includes the query, the filters and the sort order.
+    advice: Put everything that changes the results in the key, and nothing else.
+
+  - id: freshness-budget
+    stage: dive
+    weight: should
+    level: 4
+    term: freshness budget
+    text: Indexing delay and cache age add up, so they share one freshness budget of a minute.
+    advice: Add up every delay between a change and the shopper.
+
+  - id: replay-changes
+    stage: dive
+    weight: should
+    term: catches up
+    text: The new index catches up on every change since its snapshot, through a replay or writes to both indexes.
+    advice: Start the replay from when the snapshot was taken, and not from when the load ended.
+
+  - id: keep-old-index
+    stage: dive
+    weight: should
+    level: 4
+    term: rollback
+    text: The old index keeps receiving updates for a while, so a rollback is quick and loses no edits.
+    advice: Keep the way back current until you trust the change.
+
+  - id: zone-replicas
+    stage: failure
+    weight: must
+    term: replicas
+    text: Replicas on other machines take over a lost node's searches.
+    advice: Keep a copy of every shard in each zone.
+
+  - id: search-alarms
+    stage: failure
+    weight: should
+    term: search alarms
+    text: Search alarms cover the error rate and p99 latency that shoppers experience.
+    advice: Start your alarms from the stated latency and availability targets.
+
+agenda:
+  api:
+    points: [search-endpoint, facets, pagination]
+    pushback: A search matches a million products. Where does the count next to each brand come from, and what happens when a scraper asks for page 5,000?
+    answer: "`GET /search` takes the query, filters such as brand and price, a sort order and a cursor. It returns 24 product summaries, the facet counts and the next cursor. The server filters, sorts and counts over all of the matches, since one page says nothing about the rest. Reaching a deep page means finding and discarding everything before it, so I use a cursor and stop at 1,000 results. Few real shoppers go past the third page."
+  design:
+    points: [document-model, indexing-pipeline, derived-data, sharding]
+    pushback: Suppose that your 400 GB of searchable data fits on three machines, but at 10,000 searches per second, they run out of CPU. What exactly do you add, and how many machines does one search touch?
+    answer: "The catalog remains the source of truth, and a search service queries a slightly delayed copy in OpenSearch. An indexer follows the catalog's change stream and flattens each product into one document, with analyzed text and exact fields for filters. I hash product IDs into ten shards, and each search visits one copy of all ten. More shards therefore wouldn't add throughput. I add nodes and replicas: three copies on 16 nodes cover the 100 cores that the peak needs."
+  deepDives:
+    ranking:
+      points: [inverted-index, ranking, query-understanding]
+      pushback: Someone types "iphnoe." A million cases and cables mention the iPhone, some three times in the title. How does the phone itself come first, within 300 ms?
+      answer: I first correct the spelling and add synonyms, since I can't rank what didn't match. An inverted index lists the products for each word, and I intersect those lists. Text relevance alone would favor the cases, and running a model on a million matches would take ten seconds. So each shard scores cheaply, with BM25 and a boost for sales, which gets the phone onto the shortlist. A model then reranks the best 1,000 by sales, ratings and price.
+    update-order:
+      points: [stale-overwrite, versioned-updates, tombstones]
+      pushback: Now the newer change removes the product from sale, and the older price change is replayed three hours later. Can shoppers find the product?
+      answer: If the last arrival wins, search shows the old price until the product next changes, which may be never. So each write carries the whole document and the catalog's version, and the index accepts only a higher version. Deleting a document would also discard its version, and the replay would bring the product back. I write a tombstone instead, which keeps the version and is excluded from every search, and clear it only after the longest possible replay.
+    freshness:
+      points: [reuse-results, result-cache, freshness-budget]
+      pushback: A price drops from $60 to $45, so the product now belongs in thousands of "under $50" searches that didn't include it. At worst, how many seconds pass before it appears?
+      answer: "About 60% of searches repeat within half a minute, so I cache results under the normalized query, filters, sort order and cursor. I can't invalidate them, because a price cut moves a product into entries that don't mention it. They simply expire after 30 seconds. The delays add up: I allow 15 seconds for the pipeline, 10 for the index to refresh and 30 for the cache. The worst case is 55 seconds, which is within the minute."
+    reindex:
+      points: [reindex, replay-changes, keep-old-index]
+      pushback: The job takes three hours, during which sellers make millions of edits. A day later, you find that the new results are worse. How do you keep every edit, both when you launch the change and when you undo it?
+      answer: I build a second index from the daily export while the first keeps serving. Then I replay the change stream from when that export was taken, so no edit is missed. Once it has caught up, I compare counts and sample results, and switch an alias atomically. I keep updating the old index for a few days, so going back is the same switch and loses nothing. The price is twice the storage for that time.
+  failure:
+    question: At the peak, one search machine dies, and another starts taking five seconds to answer. What do shoppers see?
+    points: [zone-replicas, partial-results, query-isolation]
+    pushback: The cause turns out to be one scraper's enormous query, which takes down every machine that it is retried on. How do you keep it from stopping all of search?
+    answer: Every shard has a copy in each of three zones, so the others cover the dead machine. The slow one is worse, because a search waits for every shard. At a deadline, I return what I have, marked as partial, and don't cache it. Replicas don't help against a harmful query, since they run the same code. I limit query complexity and shed bots first, and as we grow, I would pin clients to independent clusters.
+  operations:
+    question: You own search in production. What do you monitor to know that it is working well for shoppers?
+    points: [search-alarms, monitoring, relevance-evaluation]
+    pushback: A teammate has a new ranking model, and says that it's better because its top result gets the most clicks. What would convince you to launch it?
+    answer: I alarm on errors and p99 latency. Stale or empty results come back quickly too, so I also watch the zero-result rate and the time until a test edit is searchable. Those clicks prove little, because shoppers favor whatever is on top. I would screen the model against queries that people have judged, and then run an A/B test on a share of the traffic. It launches if purchases improve and latency stays under 300 ms.

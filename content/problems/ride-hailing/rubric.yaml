@@ -1,80 +1,56 @@
 points:
   - id: ask-scale
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: number of drivers
     text: Asks about the number of drivers and how often they send location updates.
     facts: [traffic, users, update-frequency]
-    followUp:
-      - What would you like to know about the load?
-      - Which numbers do you need before you can size this?
     hints:
       - Drivers keep moving.
       - The load is a count multiplied by a frequency.
     advice: Ask for the number of drivers and their update interval, because together they set the largest load in the system.
 
   - id: ask-exclusivity
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: exclusive offers
     text: "Asks about exclusive offers: whether a driver can be offered to only one rider at a time."
     facts: [exclusive-offers, consistency]
-    followUp:
-      - Which correctness rules would you like to confirm?
-      - Is there anything that must never happen during matching?
     hints:
       - Think about a street with only one free car.
       - Two people on that street request a ride at once.
     advice: Ask whether offers are exclusive, because that tells you where you need strong consistency.
 
   - id: ask-ranking
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: matching criteria
     text: "Asks about the matching criteria: whether the best driver is the nearest, the soonest to arrive or the fairest choice."
     facts: [best-driver]
-    followUp:
-      - What would you ask about the goal of matching?
-      - What do you need to know in order to choose among several cars?
     hints:
       - A river may lie between the rider and the car.
       - Distance and travel time are different things.
     advice: Ask what makes a match good, because ranking by arrival time needs more than coordinates.
 
   - id: ask-freshness
-    formerId: clarify.4
     stage: clarify
     weight: should
     term: location accuracy
     text: Asks about location accuracy and how long a location stays useful.
     facts: [location-accuracy, retention]
-    followUp:
-      - What would you ask about the location data itself?
-      - Which properties of a position would affect how you store it?
     hints:
       - Think about who needs yesterday's position.
       - Data that expires quickly can be stored cheaply.
     advice: Ask how long a location matters, because short-lived data needs no durable storage.
 
   - id: update-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: location updates
     text: Drivers send 250,000 location updates per second.
-    examples:
-      - 1M drivers / 4 s = 250k writes per second.
-      - We ingest a quarter of a million GPS pings every second.
-      - Location write QPS is about 250K.
-      - Each driver reports 15 times a minute, so 15 million positions a minute.
-      - The tracking path has to absorb 250,000 updates a second.
-      - 'pings: 1e6 / 4 = 2.5e5 per sec'
     estimates:
       - name: location updates per second
         question: How many location updates arrive per second?
@@ -82,28 +58,17 @@ points:
         unit: per second
         keywords: [location, update, ping, gps, position, write]
         calculation: 1 million drivers ÷ 4 seconds = 250,000 updates per second.
-    followUp:
-      - How much traffic do the drivers generate?
-      - What load comes from the driver apps alone?
     hints:
       - Every online driver reports on a timer.
       - Divide the drivers by the interval.
     advice: Work out the update rate first, because it rules out an ordinary database.
 
   - id: ride-rate
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: ride requests per second
     text: There are only about 230 ride requests per second on average, so location writes dominate the load.
-    examples:
-      - 20M rides over 86,400 seconds is roughly 230 per second.
-      - Matching is only a couple hundred QPS, maybe 2,300 at peak.
-      - Ride requests are a thousand times rarer than pings.
-      - Bookings average about 230/s, so the location writes are the real problem.
-      - 'rides: 20M/day, ~230 rps'
-      - Trips come to around 14,000 a minute, which is tiny next to the GPS traffic.
     estimates:
       - name: average ride requests per second
         question: How many rides are requested per second on average?
@@ -117,9 +82,6 @@ points:
         unit: per second
         keywords: [peak, rush, evening]
         calculation: 230 per second × 10 = 2,300 per second.
-    followUp:
-      - How much traffic do the riders generate?
-      - How does the load from riders compare with the rest?
     hints:
       - Start from the rides per day.
       - A day has 86,400 seconds.
@@ -130,13 +92,6 @@ points:
     weight: should
     term: memory footprint
     text: The latest location of every driver has a memory footprint of only about 100 MB.
-    examples:
-      - 1M drivers times 100 bytes is 100 MB.
-      - The whole live map is about a hundred megs.
-      - Current positions fit in RAM on one box, so we shard for throughput and not size.
-      - Only 0.1 GB of location state.
-      - Even with index overhead, the positions take a few hundred megabytes.
-      - 'working set: 1e6 x 100 B = 100 MB'
     estimates:
       - name: size of the latest locations
         question: How much space does the latest location of every driver take, before replication?
@@ -144,32 +99,18 @@ points:
         unit: bytes
         keywords: [memory, ram, size, space, fit]
         calculation: 1 million drivers × 100 bytes = 100 MB.
-    followUp:
-      - How much state do you need in order to know where everyone is?
-      - How large is the data that matching searches?
     hints:
       - Only the newest position counts.
       - Multiply the drivers by the size of one record.
     advice: Size the live data, because it shows that throughput is the constraint and storage is not.
 
   - id: driver-connection
-    formerId: design.4
     stage: api
     weight: should
     term: persistent connection
     text: Drivers keep a persistent connection that carries their locations up and offers down.
-    examples:
-      - The driver app holds a WebSocket to our gateway.
-      - We push the offer over the same socket that sends GPS pings.
-      - A bidirectional gRPC stream connects each driver to the backend.
-      - Drivers stay connected over MQTT, so dispatch can reach them instantly.
-      - 'No polling: one long-lived channel per driver for updates and offers.'
-      - A registry maps each driver to the gateway that holds their connection so we can push to them.
     alternatives:
       - Locations are sent by HTTP POST, and offers arrive by server-sent events or long polling.
-    followUp:
-      - How does a driver find out about a ride?
-      - How do the driver app and the backend communicate?
     hints:
       - An offer is valid for only a few seconds.
       - The phone already talks to you constantly.
@@ -192,18 +133,8 @@ points:
     weight: should
     term: idempotency key
     text: A ride request carries an idempotency key, so that a retry returns the same ride and doesn't send a second car.
-    examples:
-      - POST /rides takes a client-generated request ID that we deduplicate on.
-      - If the rider double taps, they get the existing ride back.
-      - Creating a ride is idempotent, because mobile clients retry.
-      - The app sends a UUID with the booking and reuses it after a timeout.
-      - Idempotency-Key header on ride creation.
-      - We store the request token with the trip, so a resend can't book twice.
     alternatives:
       - A unique constraint allows one active ride per rider, and a repeated request returns that ride.
-    followUp:
-      - The rider's request times out on a weak signal. What happens next?
-      - How does your API behave when the app sends the same request twice?
     hints:
       - The first request may have succeeded.
       - The server needs to recognize a repeat.
@@ -222,23 +153,12 @@ points:
       explanation: The key must identify the booking and not the attempt, so create it once before the first send.
 
   - id: locations-in-memory
-    formerId: design.1
     stage: data
     weight: must
     term: in-memory location store
     text: Keep only each driver's latest location, in an in-memory location store, and overwrite it with every update.
-    examples:
-      - Driver positions go in Redis with a short TTL.
-      - Locations are ephemeral, so they never touch the disk.
-      - Each ping overwrites the previous one in an in-memory map.
-      - I'd use ElastiCache for live locations because a database can't take 250k writes a second cheaply.
-      - Latest position only, held in RAM, expires after 30 s.
-      - There's no point persisting something that is obsolete in four seconds.
     alternatives:
       - Each matching server holds the locations for its own area in process memory.
-    followUp:
-      - Where do the location updates go?
-      - What kind of store would you choose for driver positions, and why?
     hints:
       - Consider how long each value is useful.
       - If you lost them all, the drivers would soon tell you again.
@@ -257,24 +177,13 @@ points:
       explanation: Overwriting is safe only if the order comes from the sender, because the network can reorder reports.
 
   - id: geospatial-index
-    formerId: design.2
     stage: data
     weight: must
     learn: [lesson geospatial]
     term: geospatial index
-    text: A geospatial index divides the map into cells, so a search reads only the rider's cell and its neighbors.
-    examples:
-      - Bucket drivers by geohash and query the surrounding cells.
-      - I'd use H3 hexagons and search the rings around the pickup.
-      - Redis GEOSEARCH returns the drivers within a radius.
-      - A quadtree narrows the search to the nearby region.
-      - Lay a grid over the city and keep a set of driver IDs per square.
-      - S2 cell ID -> list of available drivers.
+    text: A geospatial index, such as geohash cells or a quadtree, limits a search to the drivers near the rider.
     alternatives:
       - An R-tree or k-d tree answers nearest-neighbor queries.
-    followUp:
-      - How do you find the drivers near a rider?
-      - A million cars are on the map. How do you get to a short list?
     hints:
       - Most drivers are nowhere near this rider.
       - Group drivers by area.
@@ -292,23 +201,13 @@ points:
       explanation: A rider on the edge of a cell is 1 km from the edge of the block, so a wider search needs another ring of cells.
 
   - id: atomic-reservation
-    formerId: design.3
     stage: design
     weight: must
     term: conditional write
     text: A conditional write moves a driver from available to offered, so only one rider can reserve them.
-    examples:
-      - UPDATE drivers SET status = 'offered' WHERE id = ? AND status = 'available'.
-      - Compare-and-set on the driver's state, and the loser tries another car.
-      - Lock the driver with SET NX before sending the offer.
-      - A DynamoDB condition expression prevents double-booking.
-      - The driver is a state machine (available, offered, on trip) with atomic transitions.
-      - SELECT FOR UPDATE on the driver row so that two matchers can't both assign him.
     alternatives:
       - A single-threaded dispatcher owns each driver and makes all of that driver's assignments in order.
-    followUp:
-      - Two riders request a car on the same street at the same moment. What happens?
-      - How does matching stay correct with many matchers running?
+      - An atomic set-if-absent with an expiration reserves the driver.
     hints:
       - Both searches return the same driver.
       - Checking and changing the driver's state must be one step.
@@ -331,18 +230,8 @@ points:
     weight: should
     term: ETA ranking
     text: Shortlist drivers by distance, then apply ETA ranking by road to the shortlist.
-    examples:
-      - Take the closest 20 and ask the routing service for their drive times.
-      - Straight-line distance is only a prefilter, and we sort by ETA.
-      - The nearest car may be across the river, so score by time to pickup.
-      - 'Two phases: cheap candidate retrieval, then traffic-aware ranking.'
-      - Call the maps API only for the top few candidates.
-      - Pick whoever can get there soonest on the road network.
     alternatives:
       - Rank with a precomputed table of travel times between cells.
-    followUp:
-      - You have a list of nearby cars. How do you choose one?
-      - What decides which driver gets the offer?
     hints:
       - Cars follow roads.
       - The accurate measure is too expensive to compute for everyone.
@@ -360,18 +249,10 @@ points:
       explanation: Ranking can't recover a driver whom the shortlist dropped, so its length trades ETA calls for match quality.
 
   - id: scan-all-drivers
-    formerId: design.5
     stage: design
     weight: misconception
     term: full scan
     text: A full scan can compute the distance to every driver and sort the results.
-    examples:
-      - I'll calculate the haversine distance to all drivers and take the minimum.
-      - SELECT * FROM drivers ORDER BY distance LIMIT 10 is good enough.
-      - Loop over the available cars and keep the closest.
-      - Just scan the table and sort by how far each one is.
-      - Ordinary indexes on lat and long make the distance sort fast.
-      - For each request, compare the rider's coordinates with each driver's.
     advice: Narrow the search by area first, because a scan does a million calculations per request.
     check:
       question: A table of 1 million drivers has B-tree indexes on latitude and on longitude. What does ORDER BY haversine(driver, rider) LIMIT 10 do?
@@ -390,13 +271,6 @@ points:
     weight: misconception
     term: durable location updates
     text: Matching needs durable location updates, each committed to a database before it is used.
-    examples:
-      - Each GPS ping is an UPDATE on the drivers table in Postgres.
-      - We can't lose any location, so write them all to MySQL first.
-      - I'll save each position in DynamoDB and match from there.
-      - Locations need ACID guarantees just like trips.
-      - Write through to the database on every ping so the cache is never ahead.
-      - Keep live coordinates in the same SQL database as the rides.
     advice: Separate disposable locations from durable trips, because durable location writes cost a lot and protect nothing.
     check:
       question: Drivers report every 4 seconds, and matching uses an in-memory index. A teammate wants to commit each report to a replicated database first. When the index crashes, what does that gain?
@@ -411,21 +285,10 @@ points:
       explanation: A position is replaced within seconds, so history belongs in an asynchronous log if anyone needs it.
 
   - id: offer-expiration
-    formerId: dive.1
     stage: dive
     weight: must
     term: offer timeout
-    text: An offer timeout of a few seconds moves the offer to the next driver, and a late acceptance is rejected.
-    examples:
-      - The driver has 10 seconds, then we go down the list.
-      - Put a TTL on the offer and try the next candidate when it lapses.
-      - An accept succeeds only if that offer ID is still the current one.
-      - If there's no response, release the driver and dispatch someone else.
-      - A Step Functions timeout moves the request on to another driver.
-      - Late accepts get a 409 because the ride has been reoffered.
-    followUp:
-      - A driver gets an offer and never answers. What happens?
-      - What does the rider experience if the chosen driver is in a tunnel?
+    text: An offer timeout frees the driver and moves the ride to the next candidate.
     hints:
       - The rider can't wait forever.
       - The first driver may still answer after you have moved on.
@@ -444,23 +307,12 @@ points:
       explanation: The offer ID works as a fencing token, and the store that holds the ride decides which offer is current.
 
   - id: hot-cells
-    formerId: dive.2
     stage: dive
     weight: must
     term: hot cell
-    text: Partition the map across servers by area, and split a hot cell such as a stadium into smaller ones.
-    examples:
-      - Shard by city, and subdivide dense areas.
-      - Use a finer H3 resolution downtown and around airports.
-      - When a cell gets too busy, break it into four and spread them over nodes.
-      - Geo-sharding creates hot spots after a concert, so cell size must adapt.
-      - Each region goes to its own server, with big cities split further.
-      - Rebalance the geohash ranges when one partition overheats.
+    text: Split a hot cell, such as the stadium's, into smaller ones that different servers handle.
     alternatives:
       - Replicate a hot cell to several nodes and spread its searches across them.
-    followUp:
-      - A game ends, and 40,000 people want a ride from one place. What happens to your servers?
-      - How do you spread the load when demand is concentrated?
     hints:
       - Load follows people and not land area.
       - The units that you partition by need not be the same size.
@@ -479,23 +331,12 @@ points:
       explanation: Splitting spreads the load but increases the fan-out of wide searches, so start with the nearest cells and stop early.
 
   - id: adaptive-updates
-    formerId: dive.3
     stage: dive
     weight: should
     term: update throttling
-    text: Use update throttling to skip updates from drivers who have barely moved, and smooth bursts before they reach the index.
-    examples:
-      - Parked cars can report every 20 seconds instead of every 4.
-      - The phone sends a position only after moving 25 meters.
-      - Adapt the ping rate to the driver's speed.
-      - Coalesce updates per driver and write them in batches.
-      - Drop unchanged coordinates at the gateway and just refresh the heartbeat.
-      - Buffer GPS bursts in a stream and apply only the newest.
-    followUp:
-      - How could you reduce the load from location updates?
-      - Do all of those updates deserve the same treatment?
+    text: Use update throttling to skip updates from drivers who have barely moved.
     hints:
-      - Half of the drivers are parked.
+      - Many of those drivers are parked.
       - The phone knows whether anything has changed.
     advice: Send fewer updates for stationary cars, because they cost capacity and battery without adding information.
     check:
@@ -511,22 +352,11 @@ points:
       explanation: A slow heartbeat separates a parked driver from a disconnected one at a fraction of the cost.
 
   - id: batch-matching
-    formerId: dive.4
     stage: dive
     weight: should
     level: 4
     term: batch matching
     text: Collect requests for about two seconds and use batch matching, which lowers the total pickup time.
-    examples:
-      - Greedy matching is only locally optimal, so I'd match in short windows.
-      - Every couple of seconds, solve a bipartite assignment for the area.
-      - Run the Hungarian algorithm over waiting riders and free drivers.
-      - Hold requests briefly and minimize the overall ETA.
-      - First come, first served can take the only car that another rider could use.
-      - Batched dispatch, 2 s window, min-cost matching.
-    followUp:
-      - How could you shorten pickup times across a busy neighborhood?
-      - Is the best choice for each rider also the best for all of them?
     hints:
       - One rider's choice limits the next rider's options.
       - A short wait lets you see several requests together.
@@ -548,13 +378,6 @@ points:
     weight: misconception
     term: driver availability
     text: Search results show true driver availability, so the matcher can assign a driver directly.
-    examples:
-      - The index holds only free drivers, so there is no race.
-      - Redis is single-threaded, so two riders can't get the same driver.
-      - Take the first result, assign it and remove it from the set afterward.
-      - Two requests for the same car are too unlikely to matter.
-      - We don't need locking because busy drivers are filtered out of the query.
-      - If the cache says available, we just book them.
     advice: Treat search results as candidates, because a driver can be taken between your search and your assignment.
     check:
       question: A Redis set holds only free drivers. Each matcher runs GEOSEARCH, offers the ride to the first result and then removes that driver. Can two riders get the same driver?
@@ -573,13 +396,6 @@ points:
     weight: misconception
     term: sharding by driver ID
     text: Sharding by driver ID scales the location index's searches as well as it scales writes.
-    examples:
-      - Hash on driver_id so that the load is even, and searches scale too.
-      - I'd partition the geo index by driver ID.
-      - Consistent hashing on the driver spreads all the queries across nodes.
-      - Shard locations by user ID like any other table.
-      - Driver ID mod N picks the node, so a nearby query hits just one.
-      - With driver-keyed shards, adding nodes reduces each node's search traffic.
     advice: Partition the index by area, because a search has a location and would otherwise go to every shard.
     learn: [lesson sharding, question index-local-or-global]
     check:
@@ -595,23 +411,12 @@ points:
       explanation: With this key, every proximity search is a scatter-gather across all shards.
 
   - id: index-rebuild
-    formerId: failure.1
     stage: failure
     weight: must
     term: index rebuild
     text: If an index server dies, another takes over its cells and completes an index rebuild within seconds from incoming updates.
-    examples:
-      - The next round of pings repopulates the cache.
-      - Location state is self-healing, since drivers report every 4 seconds.
-      - Reassign the dead node's cells and let them refill.
-      - No backup needed for Redis; it's warm again after one update interval.
-      - A standby takes over the city and learns the positions from new reports.
-      - Losing the geo index costs us a few seconds of matching.
     alternatives:
       - A replica of each index shard is promoted when its primary fails.
-    followUp:
-      - The server that holds a city's locations dies. What happens?
-      - How do you recover from losing the position data?
     hints:
       - Think about where that data came from.
       - It is about to be sent again.
@@ -630,21 +435,10 @@ points:
       explanation: A partly rebuilt index gives poor matches without any error, so wait for one reporting interval before trusting it.
 
   - id: durable-trips
-    formerId: failure.2
     stage: failure
     weight: must
     term: durable trip storage
     text: Trips and assignments go to durable trip storage in a replicated database, because they must survive any failure.
-    examples:
-      - Rides go in Postgres with a Multi-AZ standby.
-      - Persist the match before confirming it to either side.
-      - Trip state lives in DynamoDB, so a matcher crash loses nothing.
-      - Who is driving whom must be on disk and replicated.
-      - The trips table is the system of record, with synchronous replication.
-      - After a restart we reload active rides from the database.
-    followUp:
-      - Which data here can you not afford to lose?
-      - What happens to rides in progress when servers crash?
     hints:
       - Someone is sitting in a car right now.
       - The two kinds of data need different guarantees.
@@ -663,21 +457,10 @@ points:
       explanation: A confirmation is a promise, so the record must already exist outside the zone that might fail.
 
   - id: per-city-metrics
-    formerId: failure.3
     stage: failure
     weight: should
     term: time to match
     text: Monitor the time to match and the match rate for each city.
-    examples:
-      - Alarm on p95 wait for a driver, per city.
-      - Track the share of requests that end without a car in each market.
-      - Global averages hide a local outage, so slice the metrics by region.
-      - Dashboards show request-to-accept latency by city.
-      - Page when offer timeouts jump in one area.
-      - 'Key SLI: match success rate per metro.'
-    followUp:
-      - How would you know that the service is unhealthy?
-      - What would you put on the on-call dashboard?
     hints:
       - Think about what a rider notices.
       - A worldwide average can look fine during a local outage.
@@ -700,17 +483,7 @@ points:
     weight: should
     level: 4
     term: backoff and jitter
-    text: Drain gateways gradually and have apps reconnect with backoff and jitter, which avoids a reconnect storm.
-    examples:
-      - When a gateway dies, clients wait a random delay before reconnecting.
-      - Exponential backoff with jitter on the driver's socket.
-      - Deploys drain connections a few percent at a time.
-      - Rate limit handshakes so a thundering herd can't take down the other gateways.
-      - Keep spare connection capacity and stagger the reconnects.
-      - Avoid 300k simultaneous TLS handshakes by randomizing retries.
-    followUp:
-      - What happens when you lose or redeploy the servers that drivers connect to?
-      - A third of the drivers are disconnected at once. What comes next?
+    text: Apps reconnect with backoff and jitter, which avoids a reconnect storm.
     hints:
       - They all notice at the same moment.
       - A handshake costs far more than an update.
@@ -733,17 +506,7 @@ points:
     weight: should
     level: 5
     term: blast radius
-    text: Run groups of cities as independent stacks with staged deployments, which limits the blast radius of a failure.
-    examples:
-      - Use a cell-based architecture with a few cities per cell.
-      - Each metro has a home Region and shares nothing with the others.
-      - Roll out to one small market first, then in waves.
-      - A bad deploy should take down one group of cities at most.
-      - Rides are local, so there's no global database on the matching path.
-      - A thin router maps each city to its own isolated stack.
-    followUp:
-      - How do you keep one failure from becoming a worldwide outage?
-      - How would you organize this system across hundreds of cities?
+    text: Deploy in waves to independent groups of cities, which limits the blast radius of a bad release.
     hints:
       - Rides rarely cross between cities.
       - Redundant servers still share software and data stores.
@@ -762,21 +525,10 @@ points:
       explanation: Cells contain only the changes that reach them separately, so configuration needs staged rollouts too.
 
   - id: consistency-trade-off
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: consistency trade-off
     text: The main consistency trade-off is that locations may be seconds old so that they are cheap, while assignments stay exact.
-    examples:
-      - I accepted stale positions in exchange for write throughput.
-      - AP for locations, CP for assignments.
-      - We gave up durability of GPS data to keep it fast and cheap.
-      - Eventual consistency is fine for the map but not for the match.
-      - The chosen car may not be the very nearest, but it's never double-booked.
-      - Approximate where, exact who.
-    followUp:
-      - What did you give up in this design?
-      - Where did you accept imprecision, and where did you refuse it?
     hints:
       - There are two kinds of data.
       - Compare the cost of being wrong about each.
@@ -795,21 +547,10 @@ points:
       explanation: Stale locations cost a slightly worse match, while a stale assignment double-books a driver.
 
   - id: weakest-point
-    formerId: wrap.2
     stage: wrap
     weight: should
     term: concentrated demand
-    text: The bottleneck is concentrated demand, such as a stadium in the rain, where many requests compete for a few drivers.
-    examples:
-      - The weakest part is a surge in one neighborhood.
-      - I'd worry most about New Year's Eve downtown.
-      - Contention on the same few drivers is what breaks first.
-      - My biggest risk is an airport or concert overwhelming one shard.
-      - With more time, I'd load test a localized spike.
-      - Average load is easy, and the local peak is the weak spot.
-    followUp:
-      - Which part of your design worries you most?
-      - What would break first on your worst night?
+    text: Concentrated demand sends thousands of requests to the same partition and the same few drivers, so more servers alone don't help.
     hints:
       - The total load is not the problem.
       - Picture everyone in one place.
@@ -832,17 +573,7 @@ points:
     weight: should
     level: 5
     term: switchback experiments
-    text: Evolve the matching algorithm with shadow runs and switchback experiments, because riders in one city share the same drivers.
-    examples:
-      - Run the new matcher in shadow mode before it makes real offers.
-      - Alternate algorithms by city and time window to compare them.
-      - A per-rider A/B test is biased because both arms compete for the same cars.
-      - Replay recorded demand in a simulator to evaluate dispatch changes.
-      - Use switchback tests with pickup time and cancellations as guardrails.
-      - Randomize the experiment by market and not by user.
-    followUp:
-      - How would you know that a new matching algorithm is better?
-      - How would you evaluate a change to dispatch in production?
+    text: Compare algorithms with switchback experiments or across whole cities, because riders in one city share the same drivers.
     hints:
       - One rider's match affects other riders.
       - Think about what you randomize.
@@ -859,14 +590,109 @@ points:
           why: The clock assigns riders, and they don't know which matcher is running.
       explanation: A match affects supply for a whole trip, so slots must be long enough for that carryover to fade.
 
-twists:
-  - Two riders who are going the same way can now share a car. What changes?
-  - Drivers discover that prices rise if they all go offline together. How would you detect and handle that?
-  - A city requires a record of where every car was at any time. How do you provide it without slowing down matching?
-principles:
-  - name: Customer Obsession
-    question: Tell me about a time when two groups of customers wanted opposite things.
-  - name: Bias for Action
-    question: Tell me about a time you had to make a decision with outdated or incomplete data.
-  - name: Success and Scale Bring Broad Responsibility
-    question: Tell me about a time something you built had a side effect that you didn't intend.
+  - id: async-match
+    stage: api
+    weight: should
+    term: ride ID
+    text: Requesting a ride returns a ride ID at once, and the match arrives later by polling or a push.
+    advice: Don't hold a request open while a person decides.
+
+  - id: neighbor-cells
+    stage: dive
+    weight: must
+    term: neighboring cells
+    text: The search covers neighboring cells or a radius around the rider, and widens if it finds too few drivers.
+    advice: Look beyond the rider's own cell, because the closest car may be just across its edge.
+
+  - id: next-candidate
+    stage: dive
+    weight: should
+    term: next candidate
+    text: The request that loses moves to its next candidate instead of waiting for that driver to answer.
+    advice: Say what the loser of a race does next.
+
+  - id: durable-guard
+    stage: dive
+    weight: should
+    level: 4
+    term: durable record
+    text: A durable record has the last word on an assignment, because an in-memory lock can be lost in a failover.
+    advice: Back any lock in a cache with a condition or a unique constraint in the database.
+
+  - id: current-offer
+    stage: dive
+    weight: should
+    term: current offer
+    text: An acceptance commits only if it matches the ride's current offer, so a late one is refused.
+    advice: Give each offer an ID, and check it in the write that accepts it.
+
+  - id: stored-deadline
+    stage: dive
+    weight: should
+    level: 4
+    term: stored deadline
+    text: A stored deadline, delayed message or durable workflow lets another server continue the search after a crash.
+    advice: Never keep a deadline only in one process's memory.
+
+  - id: greedy-cost
+    stage: dive
+    weight: should
+    term: greedy matching
+    text: Greedy matching is immediate, but can give away the only car that is close to the next rider.
+    advice: Try your matching rule on two riders and two cars.
+
+  - id: waiting-priority
+    stage: dive
+    weight: should
+    level: 4
+    term: priority grows
+    text: A rider's priority grows with their wait, so a good average doesn't leave anyone without a car.
+    advice: When you optimize a total, check who always loses.
+
+  - id: trips-continue
+    stage: failure
+    weight: should
+    term: trips in progress
+    text: Trips in progress are unaffected, because assignments are stored apart from locations.
+    advice: Say what keeps working in an outage as well as what stops.
+
+agenda:
+  api:
+    points: [driver-connection, idempotent-request, async-match]
+    pushback: Finding a driver can take a minute. The rider loses their signal right after tapping Request, and taps again. What does their app get back?
+    answer: "`POST /rides` takes the pickup and destination, and returns 202 with a ride ID while we look. The rider follows it with `GET /rides/{id}`, and can cancel. The app makes one idempotency key per booking, so the second tap returns the same ride instead of sending another car. Drivers keep a WebSocket open, because a ten-second offer can't wait for a poll. It carries offers down, and locations, acceptances and declines up."
+  design:
+    points: [locations-in-memory, durable-trips, consistency-trade-off]
+    pushback: A million drivers report every four seconds, against a few thousand ride requests per second. Which of those writes can you afford to lose or read late, and what does that buy you?
+    answer: Drivers connect to gateways, and each location overwrites the previous one in sharded Redis. That's 250,000 writes per second but only 100 MB, and each is replaced in four seconds, so I accept stale or lost positions rather than pay for 50 database primaries. Assignments must be exact and durable, so rides and drivers are rows, keyed by ID, in a replicated relational database sharded by metro area. The API saves a ride, and a matcher picks a driver and sends the offer through their gateway.
+  deepDives:
+    nearby-drivers:
+      points: [geospatial-index, neighbor-cells, rank-by-eta]
+      pushback: The only car within two kilometers is across a river, 20 minutes away by road. Another is three kilometers up the highway. How does your search choose?
+      answer: "I store each driver under a geohash cell about a kilometer wide. A search reads the rider's cell and its eight neighbors, since the closest car may be across a boundary, and adds rings while it has too few candidates. That brings in the car on the highway. Distance only makes the shortlist: I ask the maps service for road ETAs for the closest 15, which would be too expensive for everyone, and choose whoever can arrive soonest."
+    driver-race:
+      points: [atomic-reservation, next-candidate, durable-guard]
+      pushback: The machine that recorded the winner dies a millisecond later, and its replacement takes over. Can both riders now end up with that car?
+      answer: The search only suggests drivers. I reserve one with a conditional write that changes their row from available to offered, so one matcher wins, and the other moves straight to its next candidate. No lock is held while the driver thinks. That row is replicated synchronously, so a failover keeps it. A Redis lock could be forgotten in a failover, so if I used one, I'd add a database constraint that allows one active trip per driver.
+    late-acceptance:
+      points: [offer-expiration, current-offer, stored-deadline]
+      pushback: The server that sent the offer crashes five seconds into the wait. What happens to the rider and to that driver?
+      answer: Each offer has an ID and a deadline. After ten seconds, the driver is free again and the ride goes to the next candidate. An acceptance commits only if its offer ID is still current on both the ride and the driver, so the late driver is told that it expired. The deadline is in the database, so it survives the crash. A sweeper finds overdue offers every second and continues the search, and the rider barely notices.
+    stadium:
+      points: [weakest-point, hot-cells, adaptive-updates]
+      pushback: Two thousand cars are parked outside, each reporting every four seconds. One of your servers is at 100% while the rest are idle. How do you take work off it?
+      answer: "Every search reads the same cell on one shard and competes for the same cars, and adding shards doesn't divide a key. I split just the busy cells into smaller ones that hash to different shards, and do that in advance for known venues. Small cells everywhere would make ordinary searches read hundreds of empty ones. I also cut the writes: a parked car sends only a heartbeat every 15 seconds, and I keep just the newest position from a burst."
+    many-riders:
+      points: [greedy-cost, batch-matching, waiting-priority]
+      pushback: Your average pickup time looks good, but a rider at the edge of the neighborhood keeps losing cars to people who asked later. What do you change?
+      answer: Giving each request its nearest car is immediate, but the first rider may save one minute and cost the second seven. Where demand is dense, I collect requests for about two seconds and choose the pairing with the lowest total pickup time. Elsewhere, I match greedily. Minimizing the total can keep skipping someone in an awkward spot, so a rider's weight grows as they wait, and I accept a slightly worse average.
+  failure:
+    question: At rush hour, the server that holds a city's driver locations dies. What do riders notice, and how do you recover?
+    points: [index-rebuild, trips-continue, gateway-reconnects]
+    pushback: The same fault cuts off 100,000 drivers' apps at once, many of them in the middle of a trip. What happens in the next 30 seconds?
+    answer: New searches there find few cars for a few seconds. A replica or an empty node takes over, and incoming reports refill it within four seconds, or 15 for parked cars, so I need no backup. Trips in progress continue, because assignments are in the database, although the car may freeze on the rider's map. The apps reconnect with exponential backoff and jitter, so that they don't overwhelm the surviving gateways.
+  operations:
+    question: You're releasing a new matching algorithm to several hundred cities. How do you roll it out, and what do you watch?
+    points: [per-city-metrics, city-cells, matching-experiments]
+    pushback: A teammate tried it on half of Chicago's riders, and they were picked up 10% sooner than the other half. Are you convinced?
+    answer: "I run it in shadow mode first, and then deploy in waves to groups of cities that run as independent stacks. I watch the time to match and the match rate per city, because a global average hides a small city's outage. The Chicago result doesn't convince me: both halves share the same cars, so one may simply have taken them from the other. I'd run a switchback experiment, which alternates the whole city between versions."

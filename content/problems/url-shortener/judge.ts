@@ -377,9 +377,18 @@ const generationScenarios: Scenario[] = [
     rules: [generatedCodeIsUnique],
   },
   {
-    title: 'A asks for a generated code as an alias.',
+    title: 'A asks for a generated code as an alias for another URL.',
     before: [['A', 'shorten']],
-    clients: [['A', withOwnCode('create')]],
+    // With the same URL, the request would look like a retry, which may succeed.
+    clients: [
+      [
+        'A',
+        {
+          operation: 'create',
+          fields: (_, getReply) => ({ code: getReply('shorten')[0] ?? null, url: 'url-B' }),
+        },
+      ],
+    ],
     rules: [
       {
         ...codeIsUnique,

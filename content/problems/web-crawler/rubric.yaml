@@ -1,65 +1,45 @@
 points:
   - id: ask-scale
-    formerId: clarify.1
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: crawl size
     text: Asks about the crawl size and how often pages are revisited.
     facts: [traffic, recrawl]
-    followUp:
-      - What would you like to know about the size of the job?
-      - What do you need from me before you can size this?
     hints:
       - The web doesn't stand still.
       - Think about the volume, and whether the crawl ever ends.
     advice: Ask for the page count and the recrawl interval first, because together they set the fetch rate.
 
   - id: ask-politeness
-    formerId: clarify.2
     stage: clarify
     weight: must
     learn: [lesson interview-method]
     term: politeness policy
     text: "Asks about the politeness policy: per-site rate limits and robots.txt."
     facts: [politeness]
-    followUp:
-      - Who else does this system affect, and what would you ask about them?
-      - Is there anything to ask about the sites that we visit?
     hints:
       - Other people pay for the servers that you call.
       - Sites publish rules for visitors like you.
     advice: Ask about politeness early, because the per-site limit shapes how you distribute work.
 
   - id: ask-content
-    formerId: clarify.3
     stage: clarify
     weight: should
     term: content types
     text: Asks which content types to keep and whether JavaScript must be rendered.
     facts: [content-types, javascript]
-    followUp:
-      - What would you ask about the pages themselves?
-      - Is anything unclear about what we download?
     hints:
       - A page is more than its words.
       - Media and scripts cost far more than HTML.
     advice: Ask which content is in scope, because media and rendering multiply the cost.
 
   - id: fetch-rate
-    formerId: estimate.1
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: pages per second
     text: A billion pages per month is about 400 pages per second.
-    examples:
-      - 1B over 2.6M seconds is roughly 400 pages a second.
-      - We need to sustain about 385 fetches per second.
-      - 33 million pages a day, so around 400 QPS.
-      - "Crawl rate: ~400/s."
-      - A billion a month works out to four hundred downloads every second.
-      - Throughput has to average just under 400 URLs per second.
     estimates:
       - name: fetch rate
         question: How many pages must the crawler fetch per second on average?
@@ -67,28 +47,17 @@ points:
         unit: per second
         keywords: [pages, fetch, crawl, rate, qps]
         calculation: 1 billion pages ÷ 2.6 million seconds ≈ 400 pages per second.
-    followUp:
-      - How fast does the crawler have to run?
-      - What rate does the monthly goal imply?
     hints:
       - Convert the month to seconds.
       - A month has about 2.6 million seconds.
     advice: Convert the monthly goal to a rate, because it sizes the fetcher fleet.
 
   - id: data-volume
-    formerId: estimate.2
     stage: estimate
     weight: must
     learn: [lesson estimation]
     term: storage
     text: The crawl downloads about 40 MB per second and needs 100 TB of storage per month before compression.
-    examples:
-      - 1B pages times 100 KB is 100 TB a month.
-      - 400 pages a second at 100 KB each is 40 MB/s inbound.
-      - About 320 Mbps of bandwidth.
-      - Raw HTML is 100 terabytes monthly, maybe 20 gzipped.
-      - "Storage: ~100 TB per crawl cycle."
-      - We ingest a bit over 3 TB every day.
     estimates:
       - name: storage per month
         question: How much page data does one month of crawling produce, before compression and replication?
@@ -102,9 +71,6 @@ points:
         unit: bytes per second
         keywords: [bandwidth, download, network, inbound]
         calculation: 400 pages per second × 100 KB ≈ 40 MB per second.
-    followUp:
-      - How much data does this involve?
-      - What comes in over the network, and what piles up?
     hints:
       - Start from the size of one page.
       - Multiply it by the rate, and then by the monthly count.
@@ -116,13 +82,6 @@ points:
     level: 4
     term: Little's law
     text: By Little's law, about 400 fetches are in flight at once, and they mostly wait on the network.
-    examples:
-      - 400 a second times one second each is 400 concurrent connections.
-      - Little's law gives about 400 requests in flight.
-      - We'd need some 400 blocked threads, so use async I/O.
-      - Concurrency is rate times latency, about 400 sockets.
-      - Around four hundred downloads are open at any moment.
-      - "In flight: ~400, I/O-bound."
     estimates:
       - name: concurrent fetches
         question: How many fetches are in flight at once on average?
@@ -130,9 +89,6 @@ points:
         unit: count
         keywords: [concurrent, flight, connections, threads]
         calculation: 400 fetches per second × 1 second ≈ 400 fetches in flight.
-    followUp:
-      - What determines the size of the download fleet?
-      - How much work is in progress at any moment?
     hints:
       - A fetch spends most of its time waiting.
       - Multiply the arrival rate by the duration.
@@ -142,19 +98,9 @@ points:
     stage: api
     weight: must
     term: asynchronous API
-    text: Seed URLs go to an asynchronous API that stores them, returns 202 and reports their status later.
-    examples:
-      - POST /seeds takes a list of URLs and returns 202 Accepted.
-      - The submit call just enqueues, and you poll for status.
-      - addUrls(urls, priority) returns a job id right away.
-      - Operators add seeds through an admin endpoint that doesn't wait for the fetch.
-      - GET /urls/{hash} tells you whether it's been crawled yet.
-      - "Seed API: persist, ack, crawl later."
+    text: Seed URLs go to an asynchronous API that stores them, replies at once and reports their status later.
     alternatives:
       - Operators drop a seed file in a bucket, and a loader adds its URLs to the queue.
-    followUp:
-      - How does work get into the crawler from outside?
-      - What interface does an operator use to start a crawl?
     hints:
       - Consider how long a batch of URLs takes to crawl.
       - The caller shouldn't have to wait for that.
@@ -177,19 +123,9 @@ points:
     level: 4
     term: claim check pattern
     text: With the claim check pattern, downstream consumers get an event with a pointer to the stored page, not the page itself.
-    examples:
-      - The message carries the S3 key, not the HTML.
-      - Publish a page-fetched event with the URL and storage location.
-      - Claim-check pattern between the fetcher and the parser.
-      - The indexer subscribes to a feed of file names and offsets.
-      - Write the body first, then enqueue a reference to it.
-      - Keep queue messages tiny by passing only the blob path.
     alternatives:
       - The indexer reads a manifest of completed files at regular intervals.
     learn: [question payload-or-pointer]
-    followUp:
-      - How do other systems get what you have crawled?
-      - What is the contract between the crawler and the indexer?
     hints:
       - Some pages are several megabytes.
       - A message can say where something is.
@@ -207,24 +143,13 @@ points:
       explanation: Storing first means that every message refers to a page that exists. A crash in between only causes a refetch.
 
   - id: page-storage
-    formerId: design.4
     stage: data
     weight: must
     term: object storage
-    text: Compressed pages go into object storage, and their metadata goes into a table.
-    examples:
-      - Raw HTML goes to S3 and the URL metadata to DynamoDB.
-      - Blob store for content, database for last crawl time and status.
-      - Pack pages into gzipped WARC files.
-      - The row only holds the location of the body.
-      - Content in HDFS, crawl state in a key-value store.
-      - Batch many pages into one large object to save on PUTs.
+    text: Pages go into object storage, and their metadata goes into a table.
     alternatives:
       - A wide-column store on a distributed file system, such as Bigtable, holds both content and metadata.
     learn: [question small-objects-bill]
-    followUp:
-      - Where does everything that you download end up?
-      - What do you store about a page, and where?
     hints:
       - Bodies are written once and read in bulk.
       - Bodies and bookkeeping have different access patterns.
@@ -245,18 +170,8 @@ points:
     stage: data
     weight: should
     term: normalized URL
-    text: The URL table is keyed by a hash of the normalized URL and records the last fetch, the content hash and the next due time.
-    examples:
-      - Primary key is the hash of the canonical URL.
-      - "Normalize first: lowercase the host and strip fragments and tracking params."
-      - urls(url_hash, last_crawled, etag, content_hash, next_crawl).
-      - Canonicalize links so that variants map to one row.
-      - Partition the metadata by URL hash so a huge site isn't a hot partition.
-      - One record per URL with status and timestamps.
+    text: Links are compared by their normalized URL, so different spellings of one address share a key.
     learn: [question shard-key-choice]
-    followUp:
-      - How do you identify a page in your data model?
-      - What is the key of your crawl records?
     hints:
       - One address can be spelled in many ways.
       - Clean it up before you use it as a key.
@@ -274,24 +189,13 @@ points:
       explanation: The scheme and host are case-insensitive, and the fragment is never sent to the server. The path and query can select different pages.
 
   - id: frontier
-    formerId: design.1
     stage: design
     weight: must
     term: URL frontier
     text: Fetchers take URLs from a URL frontier, and the links that parsers extract go back into it.
-    examples:
-      - Seeds go into a frontier queue, workers download the pages, and new links get enqueued.
-      - It's a BFS over the web with a distributed queue.
-      - SQS holds the URLs to crawl and a fleet of fetchers polls it.
-      - Fetch, parse, extract links, push them back.
-      - The parser feeds discovered URLs to the scheduler.
-      - A durable to-do list of URLs drives the downloaders.
     alternatives:
       - A scheduler periodically selects due URLs from a table and hands them to fetchers in batches.
     learn: [lesson sqs]
-    followUp:
-      - Walk me through the life of one URL.
-      - How does the crawler know what to do next?
     hints:
       - Each page gives you more work.
       - Something has to remember that work.
@@ -309,24 +213,13 @@ points:
       explanation: Discovery outruns fetching, so the frontier needs disk storage and priorities.
 
   - id: per-host-queues
-    formerId: design.2
     stage: design
     weight: must
     term: per-host politeness
     text: To enforce per-host politeness, each host has its own queue and delay and is assigned to a single fetcher.
-    examples:
-      - Partition the frontier by domain so one worker owns each site.
-      - Per-host back queues with a next-allowed time, like Mercator.
-      - Hash the hostname to a fetcher, which waits a second between requests.
-      - Rate limit each domain to 1 request per second.
-      - Use the host as the FIFO message group and pause between fetches.
-      - A heap of hosts ordered by when we may hit them next.
     alternatives:
       - Fetchers take an atomic per-host lock or token in Redis before each request.
     learn: [run sqs/fifo-groups]
-    followUp:
-      - A million pending URLs belong to one site. What happens?
-      - How do you keep your fleet from overwhelming a small site?
     hints:
       - Fetchers don't know what the others are doing.
       - Think about how you divide the work among them.
@@ -344,23 +237,12 @@ points:
       explanation: Politeness by hostname misses shared servers, so add a limit for each IP address or domain.
 
   - id: seen-urls
-    formerId: design.3
     stage: design
     weight: must
     term: URL deduplication
     text: For URL deduplication, a set of seen URLs, possibly behind a Bloom filter, keeps a link from being enqueued twice.
-    examples:
-      - Check a visited set before adding a link to the queue.
-      - A Bloom filter tells us whether we've met this URL.
-      - Dedupe URLs with a Redis set of hashes.
-      - Conditional insert into the URL table, and only enqueue if it's new.
-      - 10 bits per URL is 1.25 GB for a billion, with 1% false positives.
-      - Skip links that we already know so cycles don't loop.
     alternatives:
       - A unique key on the URL table rejects links that are already known.
-    followUp:
-      - Every page of a site links to its home page. What happens to those links?
-      - The web has cycles. How does your design cope?
     hints:
       - Most of the links that you extract aren't new.
       - You need a fast membership test.
@@ -382,17 +264,7 @@ points:
     weight: should
     level: 4
     term: pipeline stages
-    text: Fetching and parsing are separate pipeline stages, because one is I/O-bound and the other is CPU-bound.
-    examples:
-      - Split the downloader from the parser with a queue in between.
-      - Fetchers use async I/O, and parsers scale by cores.
-      - If parsing fails we can rerun it without refetching.
-      - Pipeline it so each stage scales independently.
-      - Download workers only save HTML, and another pool extracts text.
-      - Decouple network waits from CPU work.
-    followUp:
-      - How do you divide the work on one page among your machines?
-      - Which resources does processing a page use, and when?
+    text: Fetching and parsing are separate pipeline stages, so each can be scaled or run again on its own.
     hints:
       - Compare the time spent waiting with the time spent computing.
       - The two kinds of work don't have to share a thread.
@@ -410,21 +282,10 @@ points:
       explanation: Fetching needs 400 × 2 connections and parsing needs 400 × 0.02 cores, so the stages scale independently.
 
   - id: content-dedup
-    formerId: dive.1
     stage: dive
     weight: must
     term: content hash
-    text: A content hash detects the same page under different URLs, and SimHash catches near-duplicates.
-    examples:
-      - Checksum the body and skip it if we've stored that hash.
-      - Use SimHash for near-duplicate pages.
-      - Fingerprint the text to catch mirrors.
-      - MD5 the HTML and look it up before indexing.
-      - MinHash over shingles finds pages that are almost the same.
-      - Different URLs can have identical content, so dedupe on the content too.
-    followUp:
-      - A store serves one page under 10,000 addresses. What do you do?
-      - How do you keep mirrors from filling the index?
+    text: A content hash, or a fingerprint such as SimHash, detects the same page under different URLs.
     hints:
       - The addresses differ, but the words don't.
       - Reduce a long text to a short number.
@@ -442,21 +303,10 @@ points:
       explanation: Finding close values takes a special index, such as one table for each of four 16-bit blocks.
 
   - id: crawler-traps
-    formerId: dive.2
     stage: dive
     weight: must
     term: crawler traps
-    text: A depth limit and a page budget per site defend against crawler traps such as endless calendars.
-    examples:
-      - Cap the depth at 20 hops to escape spider traps.
-      - Each domain gets a maximum number of pages.
-      - Infinite calendars are cut off by a crawl budget.
-      - Drop URLs that are too long or repeat path segments.
-      - Track depth with each URL and stop at a limit.
-      - Flag sites that keep generating links without new content.
-    followUp:
-      - A calendar always links to the next month. When are you done with it?
-      - What if a site can generate new links forever?
+    text: A page budget per site bounds crawler traps, such as endless calendars or filters, including those that a depth limit misses.
     hints:
       - Every one of those links really is new.
       - No site deserves unlimited attention.
@@ -474,21 +324,10 @@ points:
       explanation: The last level alone has 10 to the 10th power pages, so a branching trap needs a page budget as well.
 
   - id: adaptive-recrawl
-    formerId: dive.3
     stage: dive
     weight: should
     term: recrawl interval
-    text: Pages that changed recently get a shorter recrawl interval, and conditional requests skip unchanged bodies.
-    examples:
-      - Revisit news sites hourly and static pages monthly.
-      - Halve the interval when the page changed, and double it when it didn't.
-      - Send If-Modified-Since or the ETag and get a 304.
-      - Prioritize by change frequency and PageRank.
-      - Use sitemap lastmod to schedule refreshes.
-      - A scheduler re-enqueues URLs according to how often they update.
-    followUp:
-      - When do you go back to a page?
-      - How do you treat a news front page and a poem from 1998?
+    text: Each page's recrawl interval adapts to how often it has changed.
     hints:
       - Your earlier visits tell you something.
       - HTTP also lets you ask whether anything changed.
@@ -506,22 +345,11 @@ points:
       explanation: The crawler learns only by fetching, so cap the interval and use hints such as sitemaps.
 
   - id: dns-cache
-    formerId: dive.4
     stage: dive
     weight: should
     learn: [lesson caching]
     term: DNS caching
     text: The crawler uses DNS caching, because a lookup before every fetch is slow and overloads the resolver.
-    examples:
-      - Run a local caching DNS resolver.
-      - Name resolution becomes a bottleneck, so keep the IPs.
-      - Cache host-to-IP mappings until the TTL expires.
-      - Resolve asynchronously and prefetch for upcoming hosts.
-      - Put Unbound on every fetcher.
-      - Don't look up the same domain for each page.
-    followUp:
-      - What has to happen before a fetcher can connect to a site?
-      - Where else does the time in a fetch go?
     hints:
       - A URL contains a name, not an address.
       - You ask the same question a million times.
@@ -539,24 +367,13 @@ points:
       explanation: A cache helps only when visits fall within the TTL, so fetch a host's URLs close together or resolve names ahead of time.
 
   - id: fetcher-crash
-    formerId: failure.1
     stage: failure
     weight: must
     term: visibility timeout
     text: A URL is acknowledged only after its page is stored, so a visibility timeout returns a dead fetcher's work to the queue.
-    examples:
-      - If a worker dies, the message reappears and another one takes it.
-      - Lease URLs and requeue them when the lease expires.
-      - Delete from SQS only after the page is in S3.
-      - Commit the Kafka offset after processing.
-      - Checkpoint the frontier so we can resume after a crash.
-      - At-least-once delivery means no URL is lost when a fetcher fails.
     alternatives:
       - Fetchers checkpoint their partition of the frontier, and a replacement resumes from the checkpoint.
     learn: [run sqs/visibility-timeout]
-    followUp:
-      - A fetcher dies with 200 pages in progress. What happens to them?
-      - How does the crawl survive losing a machine?
     hints:
       - Consider when a URL counts as done.
       - Fetching a page twice does no harm.
@@ -574,24 +391,13 @@ points:
       explanation: Redelivery also repeats poison messages, so cap the attempts and use a dead-letter queue.
 
   - id: slow-sites
-    formerId: failure.2
     stage: failure
     weight: must
     term: exponential backoff
-    text: Fetches have a timeout, and failing sites are retried with exponential backoff and eventually dropped.
-    examples:
-      - Time out after 20 seconds and retry later with backoff.
-      - On a 429 or 503, slow down for that host.
-      - After five failures the URL goes to a DLQ.
-      - Double the wait each time a site is down, then give up.
-      - A circuit breaker per domain.
-      - Put a deadline on each download so slow servers can't tie up workers.
+    text: Failing sites are retried with exponential backoff and eventually set aside.
     learn: [question timeout-choice, run timeout-retry/full-jitter]
-    followUp:
-      - A site responds after a minute, or never. What does that cost you?
-      - How do you treat a site that keeps failing?
     hints:
-      - A waiting connection does nothing useful.
+      - Retrying at once makes a struggling site worse.
       - Come back later, and later still the next time.
     advice: Bound every fetch and back off per host, because dead sites otherwise consume your capacity.
     check:
@@ -607,24 +413,13 @@ points:
       explanation: Tens of thousands of untried URLs keep the queue busy, so the backoff has to apply to the host.
 
   - id: site-complaints
-    formerId: failure.3
     stage: failure
     weight: should
     level: 4
     term: site owner protections
     text: As site owner protections, the User-Agent identifies the crawler and a contact, and a blocklist stops the crawl of a site immediately.
-    examples:
-      - Put our name and a contact URL in the user agent.
-      - We need a per-domain kill switch.
-      - Site owners can opt out, and on-call can block a host in seconds.
-      - Fetchers check a dynamic denylist before each request.
-      - Identify the bot so webmasters can reach us.
-      - If someone complains, disable their domain through config.
-    followUp:
-      - A site owner says that you took their site down. What happens in the next five minutes?
-      - How do you handle complaints about the crawler?
     hints:
-      - How did they know that it was you?
+      - A site's owner sees only your requests in a log.
       - You need a control that affects only one site.
     advice: Build a per-site off switch, because a complaint can't wait for a deployment.
     check:
@@ -644,17 +439,7 @@ points:
     weight: should
     level: 5
     term: SSRF
-    text: Fetchers are isolated from internal networks to prevent SSRF, and size limits contain hostile pages.
-    examples:
-      - Block private IP ranges after resolving the name to stop SSRF.
-      - A link could redirect to the instance metadata endpoint.
-      - Run fetchers in their own VPC with egress only to the internet.
-      - Cap the decompressed size to defuse zip bombs.
-      - Sandbox the parser, since the HTML is attacker-controlled.
-      - The crawler's account has no route to production.
-    followUp:
-      - What can a hostile site do to you?
-      - What risk does the company take by running this system?
+    text: Fetchers can't reach internal addresses, even through a redirect, which prevents SSRF.
     hints:
       - Strangers choose the addresses that you call.
       - Consider what a fetcher can reach from inside your network.
@@ -676,20 +461,10 @@ points:
     weight: should
     level: 5
     term: consistent hashing
-    text: Hosts move between fetchers through consistent hashing and leases, so resizing the fleet doesn't violate politeness.
-    examples:
-      - Use consistent hashing so adding a node moves only a few domains.
-      - The old owner must release a host before the new one starts.
-      - Fixed virtual partitions are leased to fetchers.
-      - During a rebalance two workers could hit one site, so hand over ownership.
-      - Drain a partition before reassigning it on deploys.
-      - Keep the next-allowed time with the partition when it moves.
+    text: Hosts move between fetchers through consistent hashing or another assignment, with leases, so two never crawl one site during a resize.
     alternatives:
       - A shared per-host rate limiter makes it unnecessary for a fetcher to own a host.
     learn: [lesson sharding, question modulo-rehash-cost]
-    followUp:
-      - What happens to the crawl while you resize or redeploy the fleet?
-      - How do you add machines without upsetting any site?
     hints:
       - For a moment, machines disagree about who does what.
       - Move little, and hand it over explicitly.
@@ -707,21 +482,10 @@ points:
       explanation: Modulo hashing remaps about 95% of hosts, and old and new fetchers disagree during the rollout.
 
   - id: trade-offs
-    formerId: wrap.1
     stage: wrap
     weight: must
     term: politeness over speed
     text: The main trade-off is politeness over speed, along with accepting duplicate fetches over lost pages.
-    examples:
-      - I chose being polite over being fast.
-      - I'd rather fetch a page twice than miss it.
-      - We give up freshness on huge sites to respect their limits.
-      - Coverage versus freshness comes out of one fixed budget.
-      - Occasional duplicate work is the price of a simple pipeline.
-      - "Trade-off: slower crawl, but nobody bans us."
-    followUp:
-      - What did you give up in this design?
-      - Which of your choices had a real cost?
     hints:
       - You could crawl much faster.
       - Consider what you prefer when a fetch may or may not have happened.
@@ -739,22 +503,11 @@ points:
       explanation: A month has 2.6 million seconds, so you have to prioritize within the site or ask its owner for a higher limit.
 
   - id: bottleneck
-    formerId: wrap.2
     stage: wrap
     weight: should
     level: 4
     term: scaling bottleneck
     text: "At ten times the scale, the scaling bottleneck is the state that every link passes through: the seen set and the frontier."
-    examples:
-      - The seen-URL store breaks first at 10x.
-      - The frontier is my weakest part.
-      - Dedup lookups grow 50 times faster than fetches, so I'd shard them.
-      - The Bloom filter would saturate with ten billion URLs.
-      - Fetchers scale easily, but the shared URL state doesn't.
-      - DNS and the central queue are the likely bottlenecks.
-    followUp:
-      - What breaks first with ten times as many pages?
-      - Which part of your design worries you most?
     hints:
       - Count operations per page in each component.
       - Each page has about 50 links.
@@ -776,13 +529,6 @@ points:
     weight: misconception
     term: crawl throughput
     text: Adding more fetchers always raises crawl throughput.
-    examples:
-      - If we fall behind on a site, just add workers.
-      - Throughput scales linearly with the number of crawlers.
-      - Autoscale on queue depth and any backlog will drain.
-      - A thousand threads will finish Wikipedia in minutes.
-      - To crawl a big domain faster, spread it over more machines.
-      - The only limit is how many fetchers we run.
     advice: Count the distinct hosts that are ready, because politeness caps the rate at one request per second for each.
     check:
       question: The frontier holds 10 million URLs from 50 hosts, each limited to one request per second. You double a fleet that can fetch 400 pages per second. What is the crawl rate now?
@@ -801,13 +547,6 @@ points:
     weight: misconception
     term: recrawling
     text: Once a URL is marked as visited, it never needs recrawling.
-    examples:
-      - If it's in the visited set, we never crawl it again.
-      - Each URL is fetched exactly once, and then we're done.
-      - The Bloom filter is all the crawl state we need.
-      - Updated pages get picked up when we find links to them again.
-      - When the queue is empty, the crawl is finished for good.
-      - A visited flag per URL is enough.
     advice: Schedule revisits separately from discovery, because the seen set blocks every known URL.
     check:
       question: Links enter the frontier only if they aren't in the seen set, and nothing else adds URLs. A crawled page is edited and gains many new inbound links. When is it refetched?
@@ -826,13 +565,6 @@ points:
     weight: misconception
     term: robots.txt
     text: Sites enforce robots.txt themselves, or the crawler needs to read it only once.
-    examples:
-      - We fetch robots.txt once per domain and keep it forever.
-      - If a page is disallowed, the server will just return 403.
-      - Anything that returns 200 is fine to crawl.
-      - Robots rules don't change, so load them at the start.
-      - The site will block us if we aren't allowed.
-      - Check robots.txt on the first visit and never again.
     advice: Refresh robots.txt daily and check it before fetching, because the rules change and only the crawler enforces them.
     check:
       question: You cached a site's robots.txt a month ago. Last week the owner disallowed /private. What happens when your crawler requests a page there?
@@ -851,13 +583,6 @@ points:
     weight: misconception
     term: exactly-once fetching
     text: A FIFO queue guarantees exactly-once fetching of each page.
-    examples:
-      - SQS FIFO gives exactly-once, so no page is fetched twice.
-      - Kafka transactions mean we never download a URL twice.
-      - The queue guarantees only one worker ever handles a URL.
-      - With exactly-once delivery we don't need idempotent writes.
-      - A lock on the URL rules out duplicate fetches.
-      - Duplicates can't happen because the queue deduplicates.
     learn: [question exactly-once-claim]
     advice: Make storing a page idempotent, because no queue can prevent a repeated fetch after a crash.
     check:
@@ -872,16 +597,92 @@ points:
           why: The queue has no control over a consumer.
       explanation: Deduplication covers repeated sends. A message that isn't deleted in time is delivered again.
 
-twists:
-  - Breaking news must now reach the index within a minute. What changes?
-  - Half of all pages turn out to be empty unless you run their JavaScript. How do you adapt?
-  - A country forbids keeping copies of its sites' pages for more than a month. How do you comply?
+  - id: ready-hosts
+    stage: dive
+    weight: should
+    term: ready hosts
+    text: Fetchers work on other ready hosts while one waits for its turn, so a large site doesn't stall the crawl.
+    advice: Get throughput from many sites at once, because each yields only a page per second.
 
-principles:
-  - name: Earn Trust
-    question: Tell me about a time your system caused problems for someone outside your company.
-  - name: Dive Deep
-    question: Tell me about a time you traced bad data to a cause that nobody expected.
-  - name: Frugality
-    question: Tell me about a time you found and eliminated work that nobody needed.
+  - id: bloom-cost
+    stage: dive
+    weight: should
+    level: 4
+    term: false positives
+    text: A Bloom filter saves memory, but its false positives are pages that are never crawled unless an exact store confirms them.
+    advice: Say what a false positive costs before you choose a Bloom filter.
 
+  - id: seen-and-due
+    stage: dive
+    weight: should
+    level: 4
+    term: single write
+    text: Marking a URL as seen and scheduling it are a single write, so a crash can't leave it known but never fetched.
+    alternatives:
+      - Queue the URL first and mark it afterward, so a crash causes only a duplicate.
+    advice: Check that a retry can't mistake half-finished work for a duplicate.
+
+  - id: repeat-fetches
+    stage: dive
+    weight: should
+    term: duplicate fetch
+    text: Accepts an occasional duplicate fetch as the price of losing nothing.
+    advice: Choose at-least-once processing, and make the repeats harmless.
+
+  - id: fetch-deadline
+    stage: failure
+    weight: must
+    term: total deadline
+    text: Every fetch has a total deadline, so slow or endless responses can't tie up the connections.
+    advice: Limit the whole fetch, because a trickle of bytes defeats an idle timeout.
+
+  - id: crawl-progress
+    stage: failure
+    weight: should
+    term: crawl progress
+    text: Monitors crawl progress, such as pages per second or the age of the oldest due URL.
+    advice: Alarm on progress, because a stalled crawler raises no errors.
+
+  - id: refusal-rate
+    stage: failure
+    weight: should
+    term: refusals from sites
+    text: Watches for refusals from sites, such as a rising share of 429 and 403 responses.
+    advice: Treat other people's error responses as feedback about your own behavior.
+
+agenda:
+  api:
+    points: [submit-seeds, page-events]
+    pushback: An operator submits 100,000 seeds, and some of those pages are several megabytes. What does the operator get back, and what exactly does the indexing team receive?
+    answer: The API is internal. `POST /seeds` stores the URLs and returns 202 with a batch ID, because crawling them can take hours. `GET /seeds/{batchId}` counts the queued, fetched and failed ones, and `PUT /hosts/{host}` changes a site's settings. The indexer subscribes to events that carry the URL, the fetch time and a pointer to the stored page. Events therefore stay small however large a page is, and the indexer reads the content in bulk.
+  design:
+    points: [frontier, page-storage, separate-stages]
+    pushback: You discover that a bug has missed half of the links on every page for a week. That's over 200 million pages. What do you have to do again?
+    answer: A table keyed by URL records each page's status, location and next due time. A scheduler moves due URLs to a frontier. Fetchers download them, pack the compressed pages into S3 and queue pointers. Parsers extract the links, feed new ones back into the table and notify the indexer. I separate those stages because fetching waits on the network while parsing needs CPU. After that bug, I parse the stored pages again without downloading any of them twice.
+  deepDives:
+    politeness:
+      points: [per-host-queues, ready-hosts, rebalancing]
+      pushback: The next 50,000 URLs all belong to one site, and you're in the middle of doubling the fleet. What does that site see, and do you still fetch 400 pages per second?
+      answer: I partition the frontier by host, so one fetcher owns each site, with its queue, robots rules and next allowed time. A heap orders hosts by that time, and a free connection takes whichever is ready. The big site sees one request per second, and I keep my rate as long as about 400 hosts have work. When the fleet grows, consistent hashing reassigns hosts, and a new owner starts only once it holds the lease, so the two never overlap.
+    seen-urls:
+      points: [url-key, seen-urls, bloom-cost]
+      pushback: You check 20,000 links per second against billions of URLs, and 98% are repeats. Could you do that in a few gigabytes of memory, and what would you give up?
+      answer: I normalize each link by lowercasing the host and dropping fragments and tracking parameters. Then I insert its hash into the URL table, whose primary key rejects repeats. A Bloom filter needs only 1.2 GB per billion URLs, but its 1% false positives are pages that we never crawl. Confirming its positives saves little when 98% really are repeats. So I keep the exact table, with a cache of recent URLs in each parser to absorb navigation links.
+    wasted-fetches:
+      points: [content-dedup, crawler-traps, adaptive-recrawl]
+      pushback: A store's filters combine into billions of slightly different pages, all within a few clicks of its home page. Its deals change hourly, and its help pages never do. What do you fetch there next month?
+      answer: A content hash catches copies under different URLs, and SimHash catches those that differ only by a date or an ad. A depth limit stops endless calendars, but not this store, so each site also gets a page budget based on how widely others link to it. Within that, I halve a page's revisit interval when it has changed and double it when it hasn't. The deals get frequent visits, and the help pages get a rare conditional request.
+    lost-urls:
+      points: [fetcher-crash, seen-and-due, repeat-fetches]
+      pushback: It died just after noting that it had seen a new link. Another machine handles that page again and finds the same link. How many times is each of the two pages fetched?
+      answer: "Each stage acknowledges its work only after saving the result, so a dead machine's work reappears after the visibility timeout. The page may be fetched twice, which is harmless. The link is the real risk: if seen and queued were separate writes, the retry would skip it forever. So one row both marks a URL as seen and says that it's due, and it stays due until a fetch is recorded. Both pages are fetched at least once."
+  failure:
+    question: A large hosting provider has trouble, and thousands of sites start hanging or returning errors. What happens to your crawl?
+    points: [fetch-deadline, slow-sites, untrusted-content]
+    pushback: Some of them come back under an attacker's control. One sends a byte per second forever, and another redirects you to 169.254.169.254. What happens?
+    answer: Each host occupies only one connection, and errors pause the whole host with exponential backoff and jitter, so the crawl dips and then moves on to healthy sites. URLs that keep failing go to a dead-letter queue. A 20-second deadline covers the entire fetch, which also ends the trickle. The redirect aims at our instance metadata, so fetchers are blocked from private and link-local addresses. I cap redirects and decompressed sizes too.
+  operations:
+    question: Nobody is waiting on any single page. How do you know that the crawl is healthy, and that it isn't bothering anyone?
+    points: [crawl-progress, refusal-rate, site-complaints]
+    pushback: At 3 a.m., a small shop's owner sees you in their logs and wants you gone. Thousands of their URLs are already scheduled. How do they reach you, and when does the last request go out?
+    answer: I alarm on pages per second, the age of the oldest due URL and the number of ready hosts. A rising share of 429 and 403 responses tells me that sites are objecting. Our User-Agent names the crawler and links to a contact page. A change to robots.txt could take a day to reach us, so on-call blocks the host. Fetchers check the blocklist before every request, so even scheduled URLs stop right away.

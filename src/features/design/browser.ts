@@ -1,4 +1,5 @@
 /** The wording and the rules that chat and the web app share for the judge. */
+import type { DesignMistake } from '@quorum/judge/verdict';
 import type { ProblemStatus } from './api.ts';
 
 export {
@@ -60,9 +61,31 @@ export const DESCRIPTION_PROMPT =
   'Say where the data is kept and what each operation does, step by step. You’ll confirm a readback before anything is judged.';
 export const CORRECTION_PROMPT = 'What should be different? Say it in your own words.';
 export const TRANSLATION_QUESTIONS_TITLE = 'Before I read your design back, tell me more';
+/** The heading of a readback, by the scope of its summary. */
+export const READBACK_TITLES = {
+  whole: 'Is this your design?',
+  changes: 'Are these your changes?',
+  unchanged: 'Nothing changed. Is this your design?',
+} as const;
 export const READBACK_EXPLANATION =
-  'This says what was written down, and not whether it is right. Confirm it only if every step is what you meant. A translated design never counts toward a ranking or a certificate.';
+  'Confirm only if this is what you meant. Translated designs don’t count toward rankings or certificates.';
 export const ORIGIN_LABELS = {
   translated: 'Translated from words',
   assistant: 'Sent by an assistant',
 } as const;
+
+export const MISTAKE_NAMES: Readonly<Record<DesignMistake, string>> = {
+  'data-model': 'Data model gaps',
+  race: 'Race conditions',
+  'repeated-request': 'Unsafe retries',
+  'repeated-message': 'Duplicate messages',
+  'partial-failure': 'Partial failures',
+  'lost-lease': 'Expired leases',
+  'stale-read': 'Stale reads',
+  'stale-cache': 'Stale caches',
+  overload: 'Overload',
+  sizing: 'Storage and cost',
+  'lost-server': 'Server failures',
+  outage: 'Outages',
+  'cold-cache': 'Cold caches',
+};

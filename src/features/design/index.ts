@@ -16,7 +16,7 @@
  */
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
-export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
+export { CORRECTION_PROMPT, MISTAKE_NAMES, ORIGIN_LABELS } from './browser.ts';
 export {
   createDesignRunConfig,
   getCachedDesign,
@@ -28,7 +28,6 @@ export { presentListedDesign } from './judge/listed-designs.ts';
 export { formatTargetTitle, getWorkspacePath, normalizeDesign } from './judge/rules.ts';
 export {
   assertNotInterviewedOn,
-  type PreparedSubmission,
   prepareSubmission,
   requireUnlockedTarget,
 } from './judge/submissions.ts';
@@ -56,6 +55,7 @@ export { TRANSLATION_RULES, type Translation, translationSchema } from './transl
 export {
   buildAssistantTranslationBlocks,
   buildConfirmationButtons,
+  buildFullReadbackBlocks,
   buildTranslationBlocks,
   formatTranslationQuestions,
 } from './translation/views.ts';

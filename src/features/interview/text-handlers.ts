@@ -1,6 +1,6 @@
 /** Implements the jobs that read what a candidate wrote. */
 
-import { createBrief, isCopyOf, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
+import { readFlowDesign } from '@quorum/judge/notation';
 import { probeDesign } from '@quorum/judge/probes';
 import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
@@ -11,14 +11,17 @@ import {
   type JobHandler,
   type WorkerJobDescriptor,
 } from '../../infra/workers/job.ts';
-import { listDesignFeatures } from './design/features.ts';
-import { detectCopyJob, outlineDesignJob, probeDesignJob } from './design/jobs.ts';
-import { applyMoveJob, checkEstimateJob } from './jobs.ts';
+import { respond } from './conversation/respond.ts';
+import {
+  checkEstimateJob,
+  findMistakesJob,
+  listTextsToEmbedJob,
+  probeDesignJob,
+  readMessageJob,
+  respondJob,
+} from './jobs.ts';
 import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
-import { readEstimateAnswer } from './reading/estimates.ts';
-import { listTextsToEmbedJob, matchMessageJob } from './reading/jobs.ts';
-import { listRubricTexts, matchRubricPoints } from './reading/rubric-matcher.ts';
-import { applyInterviewMove } from './state-machine.ts';
+import { findCorrectEstimates, readEstimateAnswer } from './reading/estimates.ts';
 
 /** Loads the problem first, so that the time that takes is not blamed on the candidate's text. */
 function defineProblemHandler<Input extends { readonly problemId: string }, Output>(
@@ -27,47 +30,30 @@ function defineProblemHandler<Input extends { readonly problemId: string }, Outp
 ): JobHandler {
   return defineJobHandler(job, (input, budget) => {
     const problem = requireDefined(getProblemCatalog().find(input.problemId), 'the problem');
-    // The rubric and the fact sheet are loaded on first access.
-    void problem.rubric;
+    // A problem's files are parsed on first access.
+    void [problem.rubric, problem.modelAnswer];
     return budget.readText(() => read(input, problem));
   });
 }
 
 export const interviewTextJobHandlers: readonly JobHandler[] = [
-  defineProblemHandler(listTextsToEmbedJob, ({ message, context }, problem) => ({
-    rubricTexts: listRubricTexts(message, problem),
-    factTexts: listFactTexts(message, problem, context),
-  })),
-  defineProblemHandler(matchMessageJob, ({ message, context, rubricVectors, factVectors }, problem) => ({
-    ...matchRubricPoints(message, problem, context, rubricVectors),
-    questions: findClarifyingQuestions(message, problem, context, factVectors),
-  })),
-  defineProblemHandler(applyMoveJob, ({ state, move, now }, problem) =>
-    applyInterviewMove(state, problem, move, now),
+  defineProblemHandler(listTextsToEmbedJob, ({ message, stage }, problem) =>
+    listFactTexts(message, problem, { stage }),
   ),
+  defineProblemHandler(readMessageJob, ({ message, stage, assumptions, vectors }, problem) => ({
+    questions: findClarifyingQuestions(message, problem, { stage }, vectors),
+    rightEstimates:
+      stage === 'clarify' || stage === 'estimate'
+        ? findCorrectEstimates(message, problem, assumptions).map(({ name }) => name)
+        : [],
+  })),
+  defineProblemHandler(respondJob, ({ state, now }, problem) => respond(state, problem, now)),
   defineProblemHandler(checkEstimateJob, ({ quote, estimate, assumptions }, problem) =>
     readEstimateAnswer(quote, estimate, problem, assumptions),
   ),
-  defineTextJobHandler(outlineDesignJob, ({ brief, text }) => {
-    const { design, errors } = readFlowDesign(brief, text);
-    return {
-      mistakes: errors,
-      tableNames: design.tables.map(({ name }) => name),
-      features: listDesignFeatures(design),
-    };
-  }),
-  defineJobHandler(detectCopyJob, async ({ problemId, followUp, text, originals }) => {
+  defineTextJobHandler(findMistakesJob, ({ brief, text }) => readFlowDesign(brief, text).errors),
+  defineJobHandler(probeDesignJob, async ({ problemId, followUp, text, seed }, { isExhausted }) => {
     const { specification } = await requireJudgedTarget(problemId, followUp);
-    const brief = createBrief(specification);
-    const [outline = [], ...others] = [text, ...originals].map((source) => {
-      const { design, errors } = readFlowDesign(brief, source);
-      return errors.length > 0 ? [] : outlineDesign(specification, design);
-    });
-    // Either design may be the one that was padded.
-    return others.some((other) => other.length > 0 && (isCopyOf(outline, other) || isCopyOf(other, outline)));
-  }),
-  defineJobHandler(probeDesignJob, async ({ problemId, followUp, text, ...options }, { isExhausted }) => {
-    const { specification } = await requireJudgedTarget(problemId, followUp);
-    return probeDesign(specification, text, { ...options, shouldStop: isExhausted });
+    return probeDesign(specification, text, { seed, shouldStop: isExhausted });
   }),
 ];

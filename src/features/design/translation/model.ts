@@ -8,10 +8,7 @@ import type { ReviewedTranslation, TranslationSource } from './review.ts';
 import { TRANSLATION_RULES, type Translation, translationSchema } from './rules.ts';
 
 const TASK =
-  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. If `isDataModel` is true, write only stores and tables.';
-
-/** A design and its quotes are much longer than an interviewer's turn. */
-const MAX_OUTPUT_TOKENS = 4000;
+  'The user message is JSON. Translate `candidateMessages` by calling write_design, even if they describe little or nothing. Where they don’t change `previousDesign`, copy its lines exactly, and those need no quotes. `shownDesign` is the translation that they are correcting. Keep its names, and the lines that they don’t correct, but quote for those as usual.';
 
 /**
  * @param budgetKey What the tokens are charged to.
@@ -23,7 +20,7 @@ export async function requestTranslation(
   source: TranslationSource & { readonly messages: readonly string[] },
   { workers }: Pick<DesignServices, 'workers'>,
 ): Promise<ReviewedTranslation | undefined> {
-  const { brief, messages, previousDesign, isDataModel } = source;
+  const { brief, messages, previousDesign, shownDesign } = source;
   let result: ReviewedTranslation | undefined;
   let isFinished = false;
   async function run(translation: Translation) {
@@ -40,8 +37,8 @@ export async function requestTranslation(
   const data = {
     brief: listBriefSections(brief),
     starter: createStarter(brief),
-    isDataModel,
     previousDesign,
+    shownDesign,
     candidateMessages: messages,
   };
   await model.takeTurn({
@@ -49,7 +46,6 @@ export async function requestTranslation(
     instructions: [TRANSLATION_RULES, TASK, formatJudgeNotationHelp()].join('\n\n'),
     messages: [{ role: 'user', content: JSON.stringify(data) }],
     tools: [{ name: 'write_design', description: 'Submit the translation.', input: translationSchema, run }],
-    maxOutputTokens: MAX_OUTPUT_TOKENS,
     isFinished: () => isFinished,
   });
   return result;

@@ -1,135 +1,138 @@
-/** Posts the interviewers' combined assessment once all of them have voted. */
+/** Shows a finished interview to its candidate, and exports its transcript. */
 
-import { truncateAtWord } from '@quorum/util';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { stripMarkdown } from '@quorum/util';
+import type { ActionInteraction } from '../../../bot/command.ts';
+import { recordFeedbackRating } from '../../../bot/rating.ts';
 import {
-  buttons,
   footnote,
-  formatTimeTag,
-  heading,
+  formatUtcDateTime,
   type MessageBlock,
   privateReply,
   type Reply,
-  reply,
-  text,
+  toPlainText,
 } from '../../../chat/index.ts';
-import { loadInterview } from '../access.ts';
-import type { InterviewIdArgs } from '../actions.ts';
-import { mockInterviewActions } from '../actions.ts';
-import { createInterviewCardSource } from '../card/interview-card.ts';
-import { syncCard } from '../card/live-card.ts';
-import { getProblemTitle, loadInterviewDisplayNames } from '../display-names.ts';
+import { getProblemCatalog } from '../../../content/problems/index.ts';
 import {
-  formatHireDecision,
-  getVotingDeadline,
-  type InterviewParticipant,
-  listPendingVoters,
-  summarizeBallots,
-} from '../participants.ts';
+  getDebriefInterviewId,
+  loadFinishedInterview,
+  loadInterview,
+  requireInterviewProblem,
+} from '../access.ts';
+import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
+import { buildOldScorecardBlocks } from '../debrief/old-scorecard.ts';
+import { listAskedTopics } from '../debrief/results.ts';
+import { buildDebriefBlocks, buildTopicReview } from '../debrief/view.ts';
+import { loadInterviewDisplayNames } from '../display-names.ts';
+import { getModelReview, isInterviewOver } from '../interview.ts';
+import { computeModelReview } from '../interviewer/reply.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { postInInterviewThread } from '../thread.ts';
-import { describeQuotedMessages } from '../views/levels.ts';
-import { renderScorecardImage } from '../views/scorecard-image.ts';
-import { requireOwnParticipant } from './participants.ts';
+import { saveMove, saveSlowUpdate } from '../turn.ts';
 
-/**
- * Confirms a ballot to its rater, updates the card, and posts the debrief if this was the last one.
- */
-export async function acknowledgeBallotAndPostStatus(
+const buildResultBlocks = async (
   record: InterviewRecord,
-  { role }: InterviewParticipant,
+  context: InterviewContext,
+): Promise<MessageBlock[]> =>
+  record.scorecard
+    ? buildOldScorecardBlocks(record, record.scorecard)
+    : buildDebriefBlocks(record, requireInterviewProblem(record), context);
+
+/** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */
+export async function showDebrief(
+  interaction: ActionInteraction<MockInterviewActionArgs<'card'>>,
   context: InterviewContext,
 ): Promise<Reply> {
-  if (role === 'observer')
-    return privateReply(
-      text(
-        'Your practice scores are saved and don’t affect the result. Compare them with the panel’s scores.',
-      ),
-    );
-  const pending = listPendingVoters(await context.store.interviews.listParticipants(record.id));
-  const unposted = await syncCard(createInterviewCardSource(record.id, context), context);
-  if (pending.length > 0) return privateReply(text('Your scores were submitted.'), ...unposted);
-  const blocks = await buildDebriefBlocks(record, context);
-  return (await postInInterviewThread(record, { blocks, dedupeKey: `mock-${record.id}-0` }, context))
-    ? privateReply(
-        text(
-          'Your scores were submitted. Everyone has finished scoring, so the debrief is now in the interview thread.',
-        ),
-      )
-    : privateReply(
-        text(
-          'Your scores were submitted. I can no longer post in the interview thread, so here is the update:',
-        ),
-        ...blocks,
-      );
+  const finished = await loadFinishedInterview(getDebriefInterviewId(interaction), context);
+  const { interviewer, messageCount } = finished.state;
+  if (finished.scorecard || interviewer.kind !== 'model' || messageCount === 0)
+    return privateReply(...(await buildResultBlocks(finished, context)));
+  const { record } = await saveSlowUpdate(finished.id, 'review', context, (latest) =>
+    computeModelReview(latest, requireInterviewProblem(latest), context),
+  );
+  return privateReply(
+    ...(await buildResultBlocks(record, context)),
+    ...(getModelReview(record.state)
+      ? []
+      : [footnote('The language model gave no assessment. Open the debrief again to retry.')]),
+  );
 }
 
-/**
- * Posts the debrief without the missing votes. Anyone who has not voted becomes an observer, because a vote cast
- * after seeing the others is no longer independent.
- *
- * @throws UserError if the requester has not voted, or if the others still have time to.
- */
-export async function debriefWithoutRemainingVotes(
+export async function showTopicReview(
+  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'review'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const record = await loadFinishedInterview(args.interviewId, context);
+  const topic = listAskedTopics(record.state, requireInterviewProblem(record)).find(
+    ({ id }) => id === (selectedValues[0] ?? args.topic),
+  );
+  return privateReply(
+    ...(topic ? buildTopicReview(record, topic) : await buildResultBlocks(record, context)),
+  );
+}
+
+export async function assessFromDebrief(
+  { args: { interviewId, topic }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'reassess'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  await loadFinishedInterview(interviewId, context);
+  const { record } = await saveMove(
+    interviewId,
+    { type: 'assess', topic, indexes: selectedValues.map(Number) },
+    context,
+  );
+  return privateReply(...(await buildResultBlocks(record, context)));
+}
+
+export async function saveInterviewStarRating(
+  { args }: ActionInteraction<MockInterviewActionArgs<'rate'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { id, state } = await loadFinishedInterview(args.interviewId, context);
+  return recordFeedbackRating(
+    { kind: 'interview', activityId: String(id), description: state.problem },
+    args.stars,
+    context,
+  );
+}
+
+/** Returns the full transcript as a text file. */
+export async function exportInterviewTranscript(
   interaction: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const record = await loadInterview(interaction.args.interviewId, context);
-  const { ballot, role } = await requireOwnParticipant(record, context);
-  if (!ballot || role === 'observer')
-    throw new UserError('Submit your own scores first, so that the other scores don’t influence you.');
-  const { participants } = await loadInterviewDisplayNames(record, context);
-  const pending = listPendingVoters(participants);
-  // The debrief has already been posted, unless this request was interrupted before it could do so.
-  const cardSource = createInterviewCardSource(record.id, context);
-  if (pending.length === 0) {
-    await syncCard(cardSource, context);
-    return {
-      blocks: await buildDebriefBlocks(record, context),
-      private: !context.chatEvent.crashedAttemptCount,
-    };
-  }
-  const names = pending.map(({ name }) => `**${escapeDisplayName(name)}**`).join(' and ');
-  const deadline = getVotingDeadline(participants);
-  if (context.now() < deadline)
-    throw new UserError(
-      `${names} can still vote until ${formatTimeTag(deadline)}. After that, you can show the debrief without them.`,
+  const interview = await loadInterview(interaction.args.interviewId, context);
+  const { id, at, state } = interview;
+  const { candidate, participants } = await loadInterviewDisplayNames(interview, context);
+  const names = new Map(participants.map((participant) => [participant.learner, participant.name]));
+  const lines = await context.store.interviews.getTranscript(id);
+  let messageNumber = 0;
+  const entries = lines.map((line) => {
+    const speaker =
+      line.speaker === 'candidate'
+        ? `${candidate}, message ${++messageNumber}`
+        : (names.get(line.learner ?? 0) ?? 'Interviewer');
+    // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
+    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
+  });
+  const { latest } = state.design;
+  if (latest)
+    entries.push(`Latest design${latest.isTranslated ? ' (translated from words)' : ''}\n${latest.text}\n`);
+  // Other participants can export the transcript too, but the debrief is the candidate's alone.
+  if (
+    isInterviewOver(state) &&
+    interview.learner === context.learner.id &&
+    getProblemCatalog().find(state.problem)
+  ) {
+    const results = (await buildResultBlocks(interview, context)).filter(
+      ({ kind }) => kind === 'heading' || kind === 'text',
     );
-  await context.store.interviews.saveAssignments(
-    record.id,
-    pending.map((participant) => ({ ...participant, role: 'observer' })),
-  );
-  await syncCard(cardSource, context);
-  return reply(
-    ...(await buildDebriefBlocks(record, context)),
-    footnote(`This result doesn’t include ${names}, who didn’t vote in time.`),
-  );
-}
-
-/** The debrief is public, so it contains only the votes and nothing from the candidate's private scorecard. */
-async function buildDebriefBlocks(
-  record: InterviewRecord,
-  context: InterviewContext,
-): Promise<MessageBlock[]> {
-  const { id, state } = record;
-  const { candidate, participants } = await loadInterviewDisplayNames(record, context);
-  const title = getProblemTitle(state.problem);
-  const candidateMessages = (await context.store.interviews.getTranscript(id)).flatMap(({ speaker, text }) =>
-    speaker === 'candidate' ? text : [],
-  );
-  const quotes = participants.flatMap(({ name, role, ballot }) =>
-    ballot
-      ? [
-          `**${escapeDisplayName(name)}**${role === 'observer' ? ' (observer)' : ''}: ${ballot.hire ? 'hire' : 'no hire'}. ${truncateAtWord(ballot.evidence.replace(/\s+/g, ' '), 180)}${describeQuotedMessages(ballot, candidateMessages)}`,
-        ]
-      : [],
-  );
-  return [
-    heading(formatHireDecision(summarizeBallots(participants))),
-    await renderScorecardImage({ candidate, title, participants }, context),
-    text(quotes.join('\n')),
-    buttons({ action: mockInterviewActions.transcript.id({ interviewId: id }), label: 'Transcript' }),
-  ];
+    entries.push(`${stripMarkdown(toPlainText(results))}\n`);
+  }
+  const day = formatUtcDateTime(at).slice(0, 10);
+  return privateReply({
+    kind: 'file',
+    name: `interview-${state.problem}-${day}.txt`,
+    bytes: new TextEncoder().encode(entries.join('\n')),
+    title: 'Transcript',
+  });
 }

@@ -3,10 +3,9 @@
  * `npm run -s eval -- questions`.
  */
 
-import type { Problem } from '../../../content/problems/index.ts';
+import type { InterviewStageId, Problem } from '../../../content/problems/index.ts';
 import { tokenizeWords } from '../../../content/questions/index.ts';
 import { type FactRequest, findFactRequests } from './fact-requests.ts';
-import type { MatchingContext } from './rubric-matcher.ts';
 import {
   type Comparison,
   computeScore,
@@ -14,6 +13,10 @@ import {
   listExamples,
   type TextVectors,
 } from './similarity.ts';
+
+interface MatchingContext {
+  readonly stage: InterviewStageId;
+}
 
 export interface ClarifyingQuestion {
   readonly quote: string;
@@ -99,8 +102,12 @@ interface FactTopic {
   readonly examples: readonly string[];
 }
 
+/** A fact's id is an example too, because it is the usual name of the topic, which the questions often only paraphrase. */
 const listFactTopics = ({ factSheet }: Problem): FactTopic[] => [
-  ...factSheet.facts.map(({ id, questions, answer }) => ({ id, examples: [...questions, answer] })),
+  ...factSheet.facts.map(({ id, questions, answer }) => ({
+    id,
+    examples: [...questions, answer, id.replaceAll('-', ' ')],
+  })),
   ...OFF_TOPIC_EXAMPLES.map((examples) => ({ examples })),
 ];
 const compareWithFacts = createTopicComparer(listFactTopics);

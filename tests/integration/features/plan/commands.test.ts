@@ -10,9 +10,10 @@ import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { DesignSubmission } from '../../../../src/features/design/api.ts';
 import type { PlanOverview, WholePlan } from '../../../../src/features/plan/api.ts';
 import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
+import { recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { getListedDesign } from '../../../support/interviews.ts';
+import { getListedDesign, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
@@ -323,6 +324,24 @@ describe('following a plan', () => {
     expect(await findPosition()).toBeLessThan(before);
   });
 
+  it('adds a review for a missed deep dive, and moves its lesson forward', { tags: 'slow' }, async () => {
+    const user = await submitGoal({ interview: 'in 12 weeks' });
+    const findPosition = async () =>
+      (await listTasks(user)).findIndex(({ kind, id }) => kind === 'lesson' && id === 'unique-ids');
+    const before = await findPosition();
+    const miss = {
+      problemId: 'url-shortener',
+      deepDiveId: 'codes',
+      level: 3,
+      isRecalled: false,
+      key: 'miss',
+    };
+    await recordDeepDiveResult({ ...miss, assessor: 'peer' }, (await user.learner()).id, core.services);
+    expect((await loadPlan(user)).openToday.at(-1)?.title).toBe('Review 1 question');
+    expect(await findPosition()).toBeGreaterThan(0);
+    expect(await findPosition()).toBeLessThan(before);
+  });
+
   it('says what it dropped after missed days', async () => {
     const user = await submitGoal();
     now += 10 * DAY_MS;
@@ -352,12 +371,15 @@ describe('following a plan', () => {
     const { id } = await user.learner();
     await user.runCommand('/mock start problem=url-shortener');
     const interview = await store.interviews.findActive(id);
-    for (let i = 0; i < 5; i++)
+    // This answers every question up to the central one.
+    while ((await store.interviews.findActive(id))!.state.topic !== interview!.state.deepDives[1]) {
       await user.sendEvent({
         kind: 'submit',
         action: `mock:said:${interview!.id}`,
-        fields: { words: 'How much traffic is there?' },
+        fields: { words: VAGUE_ANSWER },
       });
+      await user.press('Move on');
+    }
     await user.runCommand('/mock end');
     await user.sendEvent({
       kind: 'press',

@@ -1,0 +1,70 @@
+/** Answers from the fact sheet, so that the interviewer never invents a requirement. */
+
+import { joinWithOr, stripMarkdown, truncateAtWord } from '@quorum/util';
+import { union } from 'es-toolkit';
+import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
+import { getTopic } from '../agenda.ts';
+import { say, type Transition } from '../effects.ts';
+import type { InterviewState } from '../interview.ts';
+import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
+
+const MAX_QUOTE_LENGTH = 300;
+/** The lookup can miss a fact that the sheet has, so this doesn't claim that there is none. */
+export const UNKNOWN_FACT_REPLY =
+  'I couldn’t match your question to a requirement. Ask in other words, or state an assumption.';
+
+export const cleanQuote = (text: string): string =>
+  truncateAtWord(stripMarkdown(text).replace(/\s+/g, ' ').trim(), MAX_QUOTE_LENGTH);
+
+export const formatList = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
+
+export const listFactAnswers = ({ factSheet }: Problem, ids: readonly string[]): string[] =>
+  ids.flatMap((id) => factSheet.facts.find((fact) => fact.id === id)?.answer ?? []);
+
+/** A fact is repeated only if a question asks for nothing else. */
+export function answerQuestions(
+  interview: InterviewState,
+  problem: Problem,
+  questions: readonly ClarifyingQuestion[],
+): Transition {
+  const ids = questions.flatMap(({ factIds, isRemark }) => {
+    const newIds = factIds.filter((id) => !interview.askedFacts.includes(id));
+    return newIds.length > 0 || isRemark ? newIds : factIds.slice(0, 1);
+  });
+  const answers = listFactAnswers(problem, [...new Set(ids)]);
+  const unanswered = questions.flatMap(({ factIds, quote }) =>
+    factIds.length === 0 ? `“${cleanQuote(quote)}”` : [],
+  );
+  if (unanswered.length > 0)
+    answers.push(
+      answers.length > 0
+        ? `If you need more on ${joinWithOr(unanswered)} than that, ask in other words or state an assumption.`
+        : UNKNOWN_FACT_REPLY,
+    );
+  return {
+    interview: { ...interview, askedFacts: union(interview.askedFacts, ids) },
+    effects: say(answers.length === 1 ? answers.join('') : formatList(answers)),
+  };
+}
+
+/** A point's facts mostly say the same in other words, so one of them is enough. */
+export const hasAskedAbout = ({ askedFacts }: InterviewState, { facts }: RubricPoint): boolean =>
+  facts.some((id) => askedFacts.includes(id));
+
+/** Lists the requirements and the figures that the candidate needs and has not been told. */
+export function formatGivens(interview: InterviewState, problem: Problem): string[] {
+  // Only Quorum's own answers are known to have been given.
+  const isScripted = interview.interviewer.kind === 'quorum';
+  const unasked = isScripted
+    ? getTopic(problem, 'clarify').points.filter((point) => !hasAskedAbout(interview, point))
+    : [];
+  const requirements = listFactAnswers(problem, [...new Set(unasked.flatMap(({ facts }) => facts[0] ?? []))]);
+  const told = [...listFactAnswers(problem, interview.askedFacts), ...requirements].join('\n').toLowerCase();
+  const figures = Object.values(problem.factSheet.figures).flatMap(({ text }) =>
+    told.includes(text.toLowerCase()) ? [] : text,
+  );
+  return [
+    ...(requirements.length > 0 ? [`You’ll also need these requirements:\n${formatList(requirements)}`] : []),
+    ...(figures.length > 0 ? [`Here are figures to work with:\n${formatList(figures)}`] : []),
+  ];
+}

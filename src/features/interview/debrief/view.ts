@@ -1,0 +1,241 @@
+/**
+ * The debrief: what code verified, then what someone assessed, and then one thing to practice. It is computed from the
+ * interview each time, and rates nothing that wasn't asked.
+ */
+
+import { joinWithOr, truncateAtWord } from '@quorum/util';
+import { sortBy, uniqBy } from 'es-toolkit';
+import {
+  buildTextIfNotEmpty,
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  text,
+} from '../../../chat/index.ts';
+import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
+import { buildJudgeText, type DesignSubmission, MISTAKE_NAMES } from '../../design/index.ts';
+import { mockInterviewActions } from '../actions.ts';
+import {
+  describeExpectations,
+  formatPoint,
+  getTopic,
+  getTopicTitle,
+  LEVEL_NAMES,
+  listEstimates,
+  type Topic,
+} from '../agenda.ts';
+import { hasAskedAbout } from '../conversation/facts.ts';
+import { summarizeVerdict } from '../design/task.ts';
+import {
+  type Assessment,
+  getDiscussion,
+  getModelReview,
+  type InterviewState,
+  isCompletedInterview,
+  isInterviewOver,
+} from '../interview.ts';
+import type { InterviewContext } from '../services.ts';
+import { canSelfAssess } from '../state-machine.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { buildComparison } from '../views/effects.ts';
+import { buildTickControls, createButtonFactory } from '../views/interview.ts';
+import { chooseNextStep } from './next-step.ts';
+import { formatOldScore } from './old-scorecard.ts';
+import { listAskedTopics, listAssessedTopics, listDeepDiveResults, listGaps } from './results.ts';
+
+/** Slack allows an option's label 75 characters. */
+const MAX_OPTION_LENGTH = 72;
+const MAX_EARLIER_BUGS = 2;
+/** Further missed points are only named, so that the debrief fits on one screen. */
+const MAX_EXPLAINED_GAPS = 3;
+const MAX_NAMED_POINTS = 8;
+
+/** Returns a few words for a list of interviews. */
+export function describeOutcome(record: InterviewRecord): string {
+  if (record.scorecard) return formatOldScore(record.scorecard);
+  if (!isInterviewOver(record.state)) return 'in progress';
+  return isCompletedInterview(record) ? 'completed' : 'not completed';
+}
+
+export async function buildDebriefBlocks(
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { id, learner, state } = record;
+  const loaded = await Promise.all(
+    state.design.submissions.map((one) => context.store.designSubmissions.get(learner, one.id)),
+  );
+  const submissions = loaded.filter((one) => one !== undefined);
+  const verified = [
+    ...describeRequirements(state, problem),
+    ...describeEstimates(state, problem),
+    ...describeVerdicts(submissions),
+  ];
+  const nextStep = chooseNextStep(record, problem, submissions.at(-1), context);
+  const asked = listAskedTopics(state, problem);
+  const notes = [
+    listDeepDiveResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
+      'The deep dives that you missed will come back in `/review`.',
+    !isCompletedInterview(record) &&
+      'An interview counts as completed once you have discussed its central question and half of the agenda.',
+  ].filter(Boolean);
+  const create = createButtonFactory(id);
+  return [
+    heading(`Debrief: ${problem.title}, ${LEVEL_NAMES[state.level]}`),
+    ...buildSection('**Verified by Quorum**', verified),
+    ...(['model', 'peer', 'candidate'] as const).flatMap((assessor) =>
+      describeAssessments(state, problem, assessor),
+    ),
+    ...buildTextIfNotEmpty(
+      getModelReview(state)
+        ? ''
+        : describeExpectations(problem, state.level).replace(/^\*\*.*?\*\*/, '**The bar at this level:**'),
+    ),
+    text(`**Practice next:** ${nextStep.advice}`),
+    ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),
+    buttons(
+      { ...nextStep.button, style: 'primary' },
+      create('quiz', 'Optional quiz'),
+      create('reference', 'Model answer'),
+      create('transcript', 'Transcript'),
+    ),
+    ...(asked.length > 0
+      ? [
+          {
+            kind: 'select' as const,
+            action: mockInterviewActions.review.id({ interviewId: id }),
+            placeholder: 'Compare an answer with a strong one',
+            options: asked.map((topic) => ({
+              value: topic.id,
+              label: truncateAtWord(getTopicTitle(topic), MAX_OPTION_LENGTH),
+            })),
+          },
+        ]
+      : []),
+  ];
+}
+
+/** The lookup can overlook a question, so no requirement is ever called missed on its word. */
+function describeRequirements(interview: InterviewState, problem: Problem): string[] {
+  const terms = getTopic(problem, 'clarify').points.flatMap((point) =>
+    hasAskedAbout(interview, point) ? point.term : [],
+  );
+  return terms.length > 0 ? [`✓ Asked about: ${terms.join(', ')}`] : [];
+}
+
+function describeEstimates({ estimates }: InterviewState, problem: Problem): string[] {
+  const listWith = (outcome: string) =>
+    listEstimates(problem).filter(({ name }) =>
+      estimates.some((one) => one.name === name && one.outcome === outcome),
+    );
+  const right = listWith('right').map(({ name }) => name);
+  return [
+    ...(right.length > 0 ? [`✓ Estimated correctly: ${right.join(', ')}`] : []),
+    ...listWith('wrong').map(
+      ({ name, calculation }) => `✗ Your estimate of the ${name} was off. ${calculation}`,
+    ),
+  ];
+}
+
+/** Names the first bugs even if they were repaired, because the candidate brought those to the interview. */
+function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
+  const last = submissions.at(-1);
+  if (!last) return [];
+  const earlier = uniqBy(submissions, ({ verdict }) => verdict.headline).filter(
+    ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
+  );
+  return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
+    const { verdict, isAssisted, isDisputed, origin } = submission;
+    const name =
+      submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
+    const subject = origin === 'translated' ? `${name}, as it was read back,` : name;
+    const untested =
+      verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
+    const line = {
+      accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
+      rejected: `✗ ${subject} was rejected${verdict.mistake ? ` for **${MISTAKE_NAMES[verdict.mistake].toLowerCase()}**` : ''}. ${verdict.headline}`,
+      'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
+    }[verdict.verdict];
+    return isDisputed ? `${line} You disputed this.` : line;
+  });
+}
+
+function nameAssessor({ interviewer }: InterviewState, assessor: Assessment['assessor']): string {
+  if (assessor === 'candidate') return 'you';
+  if (assessor === 'peer') return interviewer.kind === 'panel' ? 'your panel' : 'your interviewer';
+  return interviewer.kind === 'model' ? `a language model (${interviewer.name})` : 'your assistant';
+}
+
+const buildSection = (title: string, lines: readonly string[]): MessageBlock[] =>
+  lines.length > 0 ? [buildJudgeText([title, ...lines].join('\n'))] : [];
+
+function describeAssessments(
+  interview: InterviewState,
+  problem: Problem,
+  assessor: Assessment['assessor'],
+): MessageBlock[] {
+  const topics = listAssessedTopics(interview, problem).filter(
+    ({ assessment }) => assessment.assessor === assessor,
+  );
+  const review = assessor === 'model' ? getModelReview(interview) : undefined;
+  if (topics.length === 0 && !review) return [];
+  const missed = listGaps(interview, problem).flatMap((gap) => (gap.assessor === assessor ? gap.point : []));
+  const listTerms = (label: string, points: readonly RubricPoint[]) => {
+    const terms = points.slice(0, MAX_NAMED_POINTS).map(({ term }) => term);
+    const rest = points.length > terms.length ? ` and ${points.length - terms.length} more` : '';
+    return terms.length > 0 ? [`${label}: ${terms.join(', ')}${rest}`] : [];
+  };
+  const points = [
+    ...listTerms(
+      '✓ Made',
+      sortBy(topics, [({ topic }) => topic.section !== 'dive']).flatMap(({ unaided }) => unaided),
+    ),
+    ...listTerms(
+      '✓ Made with help',
+      topics.flatMap(({ prompted }) => prompted),
+    ),
+    ...missed.slice(0, MAX_EXPLAINED_GAPS).map((point) => `✗ Missed: ${point.text}`),
+    ...listTerms('✗ Also missed', missed.slice(MAX_EXPLAINED_GAPS)),
+  ];
+  const title = `**Assessed by ${nameAssessor(interview, assessor)}**`;
+  if (!review) return buildSection(title, points);
+  return [
+    ...buildSection(title, [review.summary]),
+    ...buildSection(
+      '*What worked*',
+      review.strengths.map(({ quote, comment }) => `- “${quote}”: ${comment}`),
+    ),
+    ...buildSection(
+      '*What cost you*',
+      review.errors.map(({ quote, correction }) => `- “${quote}”: ${correction}`),
+    ),
+    ...buildSection('*Points for this level*', points),
+  ];
+}
+
+/** Shows one question in full. The candidate can tick its points if nobody else has. */
+export function buildTopicReview({ id, state }: InterviewRecord, topic: Topic): MessageBlock[] {
+  const { assessment } = getDiscussion(state, topic.id);
+  const points = topic.points.map((point, index) => {
+    const mark = assessment?.made.includes(point.id)
+      ? '✓ '
+      : assessment?.missed.includes(point.id)
+        ? '✗ '
+        : '';
+    const quote = assessment?.assessor === 'model' && assessment.quotes[point.id];
+    return `${index + 1}. ${mark}${formatPoint(point, state.level)}${quote ? ` You said, “${quote}”` : ''}`;
+  });
+  return [
+    text(`**${topic.question}**\n${topic.pushback ?? ''}`.trim()),
+    ...buildComparison(state, topic),
+    text(
+      [
+        `**${assessment ? `Assessed by ${nameAssessor(state, assessment.assessor)}` : 'Which of these did you say?'}**`,
+        ...points,
+      ].join('\n'),
+    ),
+    ...(canSelfAssess(state, topic.id) ? buildTickControls('reassess', id, topic) : []),
+  ];
+}

@@ -1,0 +1,183 @@
+/**
+ * Decides who replies to the candidate, and gives the operator's language model its turns. A turn works on a copy of the
+ * interview, which is kept only if the model finishes. Otherwise Quorum replies as it would without a model.
+ */
+
+import * as z from 'zod';
+import type { Problem } from '../../../content/problems/index.ts';
+import {
+  type InterviewerModel,
+  type ModelTurnRequest,
+  sanitizeTurnText,
+} from '../../../infra/llm/interviewer-model.ts';
+import { requestTranslation } from '../../design/index.ts';
+import { answerQuestions } from '../conversation/facts.ts';
+import { recordAnswer } from '../conversation/respond.ts';
+import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
+import { prependEffects, say, type Transition } from '../effects.ts';
+import { getModelReview, type InterviewState, isInterviewOver } from '../interview.ts';
+import { respondJob } from '../jobs.ts';
+import type { InterviewContext } from '../services.ts';
+import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
+import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
+import { resumeAfterUpgrade, revealTrace } from '../transitions.ts';
+import { INTERVIEWER_ACTIONS, type InterviewerAction, type WorkingCopy, writeDebrief } from './actions.ts';
+import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
+
+const MESSAGE_FORMAT =
+  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` is the candidate’s text. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
+
+const TRANSLATION_FAILURE_TEXT =
+  'The language model couldn’t write that down. Everything that you said is kept, so ask me to try again, or just go on.';
+
+/** An assessment with its quotes is much longer than a turn. */
+const MAX_DEBRIEF_TOKENS = 8000;
+
+/** A transcript goes only to the model that the candidate was told about at the start. */
+const findModel = ({ interviewer }: InterviewState, { interviewerModel }: InterviewContext) =>
+  interviewer.kind === 'model' && interviewerModel?.name === interviewer.name ? interviewerModel : undefined;
+
+/** Computes the reply to the pending messages of a solo interview. Nothing is saved. */
+export async function computeReply(
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<Transition> {
+  const { pending, ...state } = record.state;
+  const { interviewer, step } = state;
+  if (step.kind === 'upgraded') {
+    const facts = answerQuestions(state, problem, pending?.questions ?? []);
+    return prependEffects(facts.effects, resumeAfterUpgrade(facts.interview, problem));
+  }
+  const heard = revealTrace(recordAnswer({ ...state, step: { kind: 'question' } }, pending?.text ?? ''));
+  const respond = (from: InterviewState) =>
+    context.workers.run(respondJob, { state: from, problemId: problem.id, now: context.now() });
+  if (interviewer.kind !== 'model' || step.kind === 'self-assessment') return respond(record.state);
+
+  const model = findModel(state, context);
+  const recovered = { ...heard.interview, interviewer: { ...interviewer, hasFailed: false } };
+  const turn = model
+    ? await takeTurn(model, { ...record, state: recovered }, problem, context)
+    : 'unavailable';
+  if (typeof turn !== 'string') return prependEffects(heard.effects, turn);
+  const reason = turn === 'over-budget' ? 'has reached its usage limit' : 'didn’t answer';
+  return prependEffects(
+    say(
+      interviewer.hasFailed
+        ? ''
+        : `*The language model ${reason}, so I’ll take over until it’s back. Nothing is lost.*`,
+    ),
+    await respond({ ...record.state, interviewer: { ...interviewer, hasFailed: true } }),
+  );
+}
+
+async function takeTurn(
+  model: InterviewerModel,
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+) {
+  let needsTranslation = false;
+  let leadIn = '';
+  const translateDesign: InterviewerAction<{ leadIn?: string }> = {
+    description:
+      'Have the candidate’s words written down for the judge, bugs included. Use this when they want their design or a repair tested, answer Quorum’s questions about it, or correct a readback. It ends your turn.',
+    input: z.object({ leadIn: z.string().optional().describe('Anything that you need to say first') }),
+    run(input, { interview }) {
+      assertCanEnterDesign(interview, problem);
+      needsTranslation = true;
+      leadIn = sanitizeTurnText(input.leadIn ?? '');
+      return 'Quorum will reply to the candidate.';
+    },
+  };
+  const { request, copy } = await buildRequest(
+    record,
+    problem,
+    { ...INTERVIEWER_ACTIONS, translate_design: translateDesign },
+    context,
+  );
+  const { text, failure } = await model.takeTurn({ ...request, isFinished: () => needsTranslation });
+  if (failure) return failure;
+  const { interview, effects } = copy;
+  if (!needsTranslation || isInterviewOver(interview))
+    return { interview, effects: [...say(text), ...effects] };
+  return prependEffects(
+    [...effects, ...say(leadIn)],
+    await translate(model, { ...record, state: interview }, problem, context),
+  );
+}
+
+/** The translator gets a request of its own, because the interviewer has seen the strong answers and any verdict. */
+async function translate(
+  model: InterviewerModel,
+  { id, state }: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<Transition> {
+  const source = await loadTranslationSource(
+    state,
+    problem,
+    await context.store.interviews.getTranscript(id),
+  );
+  const reviewed = await requestTranslation(model, `interview:${id}`, source, context);
+  const move: InterviewMove = reviewed
+    ? createTranslationMove(reviewed, context.eventKey)
+    : { type: 'translate', prompt: TRANSLATION_FAILURE_TEXT };
+  return applyInterviewMove(state, problem, move, context.now());
+}
+
+/** Has the model assess a finished interview. Returns undefined if it fails, has done so already or has nothing to assess. */
+export async function computeModelReview(
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<Transition | undefined> {
+  const model = findModel(record.state, context);
+  if (!model || record.state.messageCount === 0 || getModelReview(record.state)) return undefined;
+  const { request, copy } = await buildRequest(
+    record,
+    problem,
+    { write_debrief: writeDebrief },
+    context,
+    'Call write_debrief.',
+  );
+  const isFinished = () => getModelReview(copy.interview) !== undefined;
+  await model.takeTurn({ ...request, maxOutputTokens: MAX_DEBRIEF_TOKENS, isFinished });
+  return isFinished() ? { interview: copy.interview, effects: [] } : undefined;
+}
+
+async function buildRequest(
+  record: InterviewRecord,
+  problem: Problem,
+  actions: Readonly<Record<string, InterviewerAction>>,
+  context: InterviewContext,
+  task?: string,
+): Promise<{ request: ModelTurnRequest; copy: WorkingCopy }> {
+  const { id, state } = record;
+  const transcript = await context.store.interviews.getTranscript(id);
+  const copy = { interview: state, effects: [], problem, messages: listCandidateMessages(transcript) };
+  const quorum = {
+    status: formatStatus(state, context.now()),
+    ...(await describeDesign(record, context)),
+    task,
+  };
+  const request: ModelTurnRequest = {
+    interviewKey: `interview:${id}`,
+    // What changes on every turn comes last, so that a server can reuse its work on the rest.
+    instructions: [INTERVIEWER_INSTRUCTIONS, MESSAGE_FORMAT, await formatBrief(state, problem)].join('\n\n'),
+    messages: [
+      ...transcript.map(({ speaker, text }) =>
+        speaker === 'candidate'
+          ? { role: 'user' as const, content: JSON.stringify({ candidate: text }) }
+          : { role: 'assistant' as const, content: text },
+      ),
+      { role: 'user', content: JSON.stringify({ quorum }) },
+    ],
+    tools: Object.entries(actions).map(([name, action]) => ({
+      ...action,
+      name,
+      run: (input) => action.run(input, copy, context),
+    })),
+  };
+  return { request, copy };
+}

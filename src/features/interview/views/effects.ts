@@ -1,0 +1,103 @@
+/** Turns the effects of a move into message blocks. */
+
+import { canAbridge } from '@quorum/judge/report';
+import { truncateAtWord } from '@quorum/util';
+import { buttons, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
+import {
+  buildJudgeText,
+  buildNotationReply,
+  buildTranslationBlocks,
+  buildVerdictBlocks,
+  type DesignSubmission,
+  offerCounterexample,
+} from '../../design/index.ts';
+import { formatBlockquote } from '../../practice/index.ts';
+import { requireInterviewProblem } from '../access.ts';
+import { formatPoint, getTopic, type Topic } from '../agenda.ts';
+import { loadDesignTask, NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
+import type { InterviewEffect } from '../effects.ts';
+import { getDiscussion, type InterviewState } from '../interview.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import type { TurnResult } from '../turn.ts';
+import { createButtonFactory } from './interview.ts';
+
+/** With the strong answer and the points, this still fits in one Discord message. */
+const MAX_OWN_ANSWER_LENGTH = 1400;
+const MAX_LISTED_STEPS = 10;
+
+export async function showEffects(
+  { record, effects }: TurnResult,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  return (await Promise.all(effects.map((effect) => showEffect(effect, record, context)))).flat();
+}
+
+async function showEffect(
+  effect: InterviewEffect,
+  record: InterviewRecord,
+  context: InterviewContext,
+): Promise<readonly MessageBlock[]> {
+  const { id, learner, state } = record;
+  const problem = requireInterviewProblem(record);
+  const create = createButtonFactory(id);
+  switch (effect.type) {
+    case 'say':
+      return [text(effect.text)];
+    case 'show-comparison': {
+      const topic = getTopic(problem, effect.topic);
+      const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point, state.level)}`);
+      return [
+        ...buildComparison(state, topic),
+        text(['**Which of these did you say?**', ...points].join('\n')),
+      ];
+    }
+    case 'show-verdict': {
+      const submission = await context.store.designSubmissions.get(learner, effect.submissionId);
+      if (!submission) return [];
+      const { verdict } = submission;
+      offerCounterexample((await loadDesignTask(problem)).brief, submission, verdict);
+      const result =
+        verdict.verdict === 'rejected'
+          ? await buildRejectionBlocks(submission, context)
+          : [buildJudgeText(summarizeVerdict(verdict))];
+      // The room's Verdict panel has the diagram, which would push the next question out of view.
+      return [
+        ...result.map((block) => (block.kind === 'image' ? markChatOnly(block) : block)),
+        buttons(create('verdict', 'Design and verdict')),
+      ];
+    }
+    case 'show-mistakes':
+      return [buildJudgeText(effect.text), buttons(NOTATION_BUTTON, create('brief', 'Design brief'))];
+    case 'show-readback': {
+      const { awaiting } = state.design;
+      return awaiting.kind === 'confirmation'
+        ? buildTranslationBlocks(awaiting.review, context.channelRef.platform)
+        : [];
+    }
+    case 'show-notation-help':
+      return buildNotationReply().blocks;
+  }
+}
+
+/** The steps quote the notation, so the diagram tells the trace alone if they are many or the candidate only talked. */
+async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, context: InterviewContext) {
+  const blocks = await buildVerdictBlocks(verdict, context, { decisiveSteps: 'only' });
+  const diagram = blocks.find(({ kind }) => kind === 'image');
+  const isLong = !canAbridge(verdict) && verdict.counterexample.length > MAX_LISTED_STEPS;
+  return diagram && (isLong || origin === 'translated')
+    ? [buildJudgeText(summarizeVerdict(verdict)), diagram]
+    : blocks.filter(({ kind }) => kind !== 'footnote');
+}
+
+/** Sets the candidate's answer beside the strong one. */
+export function buildComparison(interview: InterviewState, { id, answer }: Topic): MessageBlock[] {
+  const own = truncateAtWord(
+    getDiscussion(interview, id).answer.replace(/\n{2,}/g, '\n'),
+    MAX_OWN_ANSWER_LENGTH,
+  );
+  return [
+    ...(own ? [buildJudgeText(`**You said**\n${formatBlockquote(own)}`)] : []),
+    ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
+  ];
+}
