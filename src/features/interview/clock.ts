@@ -69,10 +69,12 @@ export const stopClock = (clock: Clock, endReason: EndReason, now: number): Cloc
 
 export function startSection(clock: Clock, section: SectionId, now: number): Clock {
   const sectionStartMs = getElapsedMs(clock, now);
+  const endMs = sectionStartMs + SECTIONS[section].minutes * MINUTE_MS;
   return {
     ...clock,
     sectionStartMs,
-    sectionEndMs: sectionStartMs + SECTIONS[section].minutes * MINUTE_MS,
+    // The last section gets whatever time the others left.
+    sectionEndMs: section === 'failure' ? Math.max(endMs, clock.totalMs) : endMs,
     announcedLimit: clock.announcedLimit === 'interview' ? 'interview' : 'none',
   };
 }

@@ -171,7 +171,8 @@ const debriefInput = z.object({
 });
 
 export const writeDebrief = {
-  description: 'Save your assessment for the candidate’s private debrief. Quorum checks every quote.',
+  description:
+    'Save your assessment for the candidate’s private debrief. Quorum checks every quote, which needs three words or more.',
   input: debriefInput,
   run({ summary, strengths, points, errors, nextStep }, copy) {
     const { problem, messages } = copy;
