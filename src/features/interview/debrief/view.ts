@@ -77,7 +77,7 @@ export async function buildDebriefBlocks(
   const asked = listAskedTopics(state, problem);
   const notes = [
     listDeepDiveResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
-      'The deep dives that you missed will come back in `/review`.',
+      'The deep dives that you missed or needed help with will come back in `/review`.',
     !isCompletedInterview(record) &&
       'An interview counts as completed once you have discussed its central question and half of the agenda.',
   ].filter(Boolean);
@@ -143,7 +143,11 @@ function describeEstimates({ estimates }: InterviewState, problem: Problem): str
 function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
   const last = submissions.at(-1);
   if (!last) return [];
-  const earlier = uniqBy(submissions, ({ verdict }) => verdict.headline).filter(
+  // A translation that can't run says more about its translator than about the candidate.
+  const own = submissions.filter(
+    ({ origin, verdict }) => origin !== 'translated' || verdict.test !== 'Paths',
+  );
+  const earlier = uniqBy(own, ({ verdict }) => verdict.headline).filter(
     ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
   );
   return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
