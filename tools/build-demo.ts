@@ -257,6 +257,8 @@ try {
   const routes = [
     '/',
     '/full-app/',
+    '/practice/',
+    '/puzzles/next/',
     ...courseRoutes,
     ...problemRoutes,
     ...puzzleRoutes,

@@ -99,7 +99,7 @@ async function readAchievements(user: Candidate, targets: readonly JudgeTarget[]
   const { weeks } = await user.request('plan/all', {});
   return {
     solutions,
-    ...pick(await user.request('progress/overview', {}), ['streak', 'points', 'days', 'seen']),
+    ...pick(await user.request('progress/overview', {}), ['streak', 'points']),
     goal,
     daysLeft: plan?.daysLeft,
     completedTasks: weeks

@@ -30,8 +30,8 @@ declare module 'virtual:pages' {
   const pages: readonly {
     /** A route pattern, such as `/learn/:lesson`. */
     readonly path: string;
-    /** The page's name in the navigation bar, if it appears there. */
-    readonly label?: string;
+    /** The entry of the navigation bar to which the page belongs. */
+    readonly place: string;
     load(): Promise<{ default: import('react').ComponentType }>;
   }[];
   export default pages;

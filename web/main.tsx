@@ -8,21 +8,13 @@
  */
 import './shell/base.css';
 import { SIGN_IN_PAGE } from '../src/chat/guest-sessions.ts';
-import { AccountMenu } from './shell/AccountMenu.tsx';
 import { mountApp } from './shell/mount.tsx';
 import { SessionGate } from './shell/SessionGate.tsx';
-import { Shell } from './shell/Shell.tsx';
 import { SignInPage } from './shell/SignInPage.tsx';
 
 // Links to a conversation used to look like `/#/general`, and some of them are in calendar invitations.
 if (location.hash.startsWith('#/')) history.replaceState(null, '', `chat${location.hash.slice(1)}`);
 
 mountApp(
-  location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname ? (
-    <SignInPage />
-  ) : (
-    <SessionGate>
-      <Shell account={<AccountMenu />} />
-    </SessionGate>
-  ),
+  location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname ? <SignInPage /> : <SessionGate />,
 );

@@ -5,7 +5,7 @@ import type { ClusterCoordination } from '../chat/cluster.ts';
 import type { GuestSessions } from '../chat/guest-sessions.ts';
 import type { Platform } from '../chat/index.ts';
 import type { AccountServices } from '../features/account/index.ts';
-import type { CourseServices, StudyPlanAdvisor } from '../features/course/index.ts';
+import type { CourseServices } from '../features/course/index.ts';
 import type { DailyServices, ReminderPlanSource } from '../features/daily/index.ts';
 import type { DesignServices, SubmissionListener } from '../features/design/index.ts';
 import type { CertificateKeyStore, ExamServices } from '../features/exam/index.ts';
@@ -13,7 +13,12 @@ import type { ExerciseServices } from '../features/exercises/index.ts';
 import type { HelpServices } from '../features/help/index.ts';
 import type { InterviewServices } from '../features/interview/index.ts';
 import type { PlanServices } from '../features/plan/index.ts';
-import type { LearningService, PracticeServices, ReadinessSource } from '../features/practice/index.ts';
+import type {
+  LearningService,
+  PracticeServices,
+  ReadinessSource,
+  StudyPlanAdvisor,
+} from '../features/practice/index.ts';
 import type { PuzzleServices } from '../features/puzzles/index.ts';
 import type { RoundServices } from '../features/rounds/index.ts';
 import type { SetupServices } from '../features/setup/index.ts';

@@ -8,6 +8,8 @@ interface TextFormProps {
   /** The limit in Unicode code points, which is how the server counts. */
   readonly maxLength: number;
   readonly submitLabel: string;
+  /** The default is true, which suits a form that is alone on its page or dialog. */
+  readonly shouldFocus?: boolean;
   /** If it rejects, the form shows the error and keeps the text. */
   onSubmit(text: string): Promise<unknown>;
 }
@@ -19,6 +21,7 @@ export function TextForm({
   defaultValue = '',
   maxLength,
   submitLabel,
+  shouldFocus = true,
   onSubmit,
 }: TextFormProps) {
   const id = useId();
@@ -36,7 +39,7 @@ export function TextForm({
         dir="auto"
         required
         // biome-ignore lint/a11y/noAutofocus: The field is the only thing on its page or dialog.
-        autoFocus
+        autoFocus={shouldFocus}
         aria-describedby={hint && `${id}-hint`}
         value={text}
         onChange={({ target }) => setText([...target.value].slice(0, maxLength).join(''))}

@@ -1,12 +1,14 @@
 import './course.css';
-import { ArrowRight, ChartGantt, CircleCheck, Clock, Search } from 'lucide-react';
+import { CircleCheck, Clock, Search } from 'lucide-react';
 import { lazy, Suspense } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import type { CourseOutline, LessonSummary, ReadingProgress } from '../../src/features/course/api.ts';
+import { NextTaskCard, useNextTask } from '../components/NextTask.tsx';
 import { Loading, Page, PendingPage } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
-import { courseApi, getLessonPath, useReadingProgress } from './course-api.ts';
+import { courseApi, useReadingProgress } from './course-api.ts';
+import { LearnTabs } from './LearnTabs.tsx';
 
 const SearchResults = lazy(() => import('./SearchResults.tsx'));
 
@@ -47,13 +49,14 @@ export default function CoursePage() {
         )
       }
     >
+      <LearnTabs />
       {hasServer && question ? (
         <Suspense fallback={<Loading />}>
           <SearchResults question={question} />
         </Suspense>
       ) : (
         <>
-          {hasServer && progress && <NextReading lessons={lessons} progress={progress} />}
+          {hasServer && <NextLesson />}
           {topics.map((topic, i) => (
             <Topic key={topic.id} topicNumber={i + 1} topic={topic} progress={progress} />
           ))}
@@ -63,31 +66,9 @@ export default function CoursePage() {
   );
 }
 
-const countFinished = (lessons: readonly LessonSummary[], { readSections }: ReadingProgress) =>
-  lessons.filter(({ id, sectionCount }) => readSections[id]?.length === sectionCount).length;
-
-function NextReading({
-  lessons,
-  progress,
-}: {
-  readonly lessons: readonly LessonSummary[];
-  readonly progress: ReadingProgress;
-}) {
-  const { next } = progress;
-  return (
-    <section className="next-reading">
-      <div>
-        <h2>{next?.label ?? 'You have read every lesson'}</h2>
-        <p>{next?.reason ?? 'Keep it fresh with quizzes, and try a mock interview.'}</p>
-      </div>
-      <p className="hint">
-        {countFinished(lessons, progress)} of {lessons.length} lessons read
-      </p>
-      <Link className="button primary" href={next ? getLessonPath(next) : '/quiz'}>
-        {!next ? 'Take a quiz' : next.pageId ? 'Continue reading' : 'Start reading'} <ArrowRight />
-      </Link>
-    </section>
-  );
+function NextLesson() {
+  const task = useNextTask('lessons').data?.task;
+  return task && <NextTaskCard heading="Next" task={task} />;
 }
 
 interface TopicProps {
@@ -104,11 +85,6 @@ function Topic({ topicNumber, topic: { title, lessons }, progress }: TopicProps)
           {topicNumber}
         </span>
         <h2>{title}</h2>
-        {progress && (
-          <span className="hint">
-            {countFinished(lessons, progress)} of {lessons.length} read
-          </span>
-        )}
       </header>
       <ul className="card-grid">
         {lessons.map((lesson) => (
@@ -124,7 +100,7 @@ function Topic({ topicNumber, topic: { title, lessons }, progress }: TopicProps)
 }
 
 function LessonCard({ lesson, readCount }: { readonly lesson: LessonSummary; readonly readCount: number }) {
-  const { id, title, summary, minutes, diagramCount, sectionCount } = lesson;
+  const { id, title, summary, minutes, sectionCount } = lesson;
   return (
     <li className="card">
       <h3>
@@ -135,11 +111,6 @@ function LessonCard({ lesson, readCount }: { readonly lesson: LessonSummary; rea
         <span>
           <Clock /> {minutes} min
         </span>
-        {diagramCount > 0 && (
-          <span>
-            <ChartGantt /> {diagramCount} diagrams
-          </span>
-        )}
         {readCount === sectionCount ? (
           <span className="badge success">
             <CircleCheck /> Read

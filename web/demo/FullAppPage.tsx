@@ -10,7 +10,7 @@ export default function FullAppPage() {
   );
 }
 
-export function FullAppInstructions() {
+function FullAppInstructions() {
   // `tools/build-demo.ts` adds this tag if it knows where the repository is.
   const repository = document.querySelector<HTMLMetaElement>('meta[name=repository]')?.content;
   return (

@@ -4,18 +4,23 @@
  */
 import type { CourseApi, ReadingProgress } from '../../src/features/course/api.ts';
 import type { InterviewApi } from '../../src/features/interview/api.ts';
+import type { PlanApi } from '../../src/features/plan/api.ts';
 import type { SimulateApi } from '../../src/features/simulate/api.ts';
 import type { LocalEndpoints } from '../lib/api.ts';
 import { embedFonts, readPublished } from './files.ts';
 import { readSectionIds, recordAnswerView, writeSectionIds } from './progress.ts';
 
-type PublishedApi = CourseApi & InterviewApi & SimulateApi;
+type PublishedApi = CourseApi & InterviewApi & PlanApi & SimulateApi;
 
 const readOutput = <Name extends keyof PublishedApi>(name: Name, input: PublishedApi[Name]['input']) =>
   readPublished<PublishedApi[Name]['output']>(name, input);
 
 /** The endpoints that need more than their file. */
 const endpoints: Partial<LocalEndpoints<PublishedApi>> = {
+  /** The demo has no plan, so it leads on to the list of everything. */
+  'plan/next': async () => ({
+    task: { kind: 'practice', title: 'More practice', minutes: 0, path: '/practice' },
+  }),
   'learn/progress': loadReadingProgress,
   async 'learn/read'({ lessonId, pageId }) {
     const { sections } = await readOutput('learn/lesson', { id: lessonId });

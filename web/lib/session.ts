@@ -3,11 +3,11 @@ import type { WebBootstrapResponse } from '../../adapters/web/wire.ts';
 
 export interface Session extends WebBootstrapResponse {
   readonly me: NonNullable<WebBootstrapResponse['me']>;
-  /** Changes the user's display name. */
-  rename(name: string): Promise<void>;
+  /** Changes the user's display name, and returns it as others will see it. */
+  rename(name: string): Promise<string>;
 }
 
-/** It is undefined only in the static demo, which has no server and no users. */
+/** It is undefined in the static demo, which has no server and no users, and for a visitor who hasn't joined. */
 export const SessionContext = createContext<Session | undefined>(undefined);
 
 /** Stands in for the user's id in the static demo's storage keys. */

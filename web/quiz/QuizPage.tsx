@@ -1,5 +1,5 @@
 /**
- * `/quiz` offers the kinds of practice. With `topic`, `lesson`, `mode`, `level`, `count` or `from`, it starts a session
+ * With `topic`, `lesson`, `mode`, `level`, `count` or `from`, `/quiz` starts a session
  * and adds `session` and `question` to the URL, so that a reload resumes it. Without `question`, it shows the results.
  */
 import { useEffect, useState } from 'react';
@@ -7,9 +7,9 @@ import { Link, useSearchParams } from 'wouter';
 import type { QuizApi } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading, Page } from '../components/Page.tsx';
+import OldListPage from '../practice/OldListPage.tsx';
 import { startQuiz } from './api.ts';
 import { QuestionCard } from './QuestionCard.tsx';
-import { QuizMenu } from './QuizMenu.tsx';
 import { QuizResults } from './QuizResults.tsx';
 
 const REQUEST_PARAMS = ['mode', 'topic', 'lesson', 'level', 'count', 'from'];
@@ -25,7 +25,7 @@ export default function QuizPage() {
   const request = new URLSearchParams(
     [...params].filter(([name, value]) => value && REQUEST_PARAMS.includes(name)),
   ).toString();
-  if (!request && !params.has('session')) return <QuizMenu />;
+  if (!request && !params.has('session')) return <OldListPage />;
 
   const sessionId = Number(params.get('session'));
   const position = Number(params.get('question')) - 1;

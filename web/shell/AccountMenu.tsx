@@ -10,6 +10,7 @@ import { deleteAllDrafts } from '../lib/draft-sync.ts';
 import { requestJsonWithRetry } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { AssistantDialog } from './AssistantDialog.tsx';
+import { LinkDialog } from './LinkDialog.tsx';
 
 const signOut = () =>
   requestJsonWithRetry('api/sign-out', {}).then(
@@ -17,10 +18,10 @@ const signOut = () =>
     (error) => showToast(`You are still signed in. ${getErrorText(error)}`),
   );
 
-/** Shows the user's name, and lets them connect an assistant or delete their drafts. A member can change the name, and a guest can sign out. */
+/** Shows the user's name, and lets them link accounts, connect an assistant or delete their drafts. A member can change the name, and a guest can sign out. */
 export function AccountMenu() {
   const { me, limits, rename } = useSession();
-  const [dialog, setDialog] = useState<'account' | 'assistant' | 'delete-drafts'>();
+  const [dialog, setDialog] = useState<'account' | 'link' | 'assistant' | 'delete-drafts'>();
   const close = () => setDialog(undefined);
   return (
     <>
@@ -53,6 +54,14 @@ export function AccountMenu() {
               onSubmit={(name) => rename(name).then(close)}
             />
           )}
+          {!isGuestId(me.id) && (
+            <section className="account-section">
+              <p>Use one account in several browsers, or in Discord and Slack.</p>
+              <button type="button" onClick={() => setDialog('link')}>
+                Link accounts
+              </button>
+            </section>
+          )}
           <section className="account-section">
             <p>Practice with your own AI assistant, and see the results here.</p>
             <button type="button" onClick={() => setDialog('assistant')}>
@@ -62,7 +71,7 @@ export function AccountMenu() {
           <section className="account-section">
             <p>
               Your code and designs are saved to your account. This browser keeps a copy, along with your
-              unsent text and latest results, which <code>/privacy erase</code> doesn’t delete.
+              unsent text and latest results, which erasing your account doesn’t delete.
             </p>
             <button type="button" onClick={() => setDialog('delete-drafts')}>
               Delete all drafts
@@ -70,6 +79,7 @@ export function AccountMenu() {
           </section>
         </Dialog>
       )}
+      {dialog === 'link' && <LinkDialog onClose={close} />}
       {dialog === 'assistant' && <AssistantDialog onClose={close} />}
       {dialog === 'delete-drafts' && (
         <ConfirmDialog

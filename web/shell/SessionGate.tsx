@@ -1,24 +1,34 @@
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import useSWRImmutable from 'swr/immutable';
+import { Link, useRoute } from 'wouter';
 import type { WebBootstrapResponse } from '../../adapters/web/wire.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { Loading } from '../components/Page.tsx';
+import { Loading, PendingPage } from '../components/Page.tsx';
 import { TextForm } from '../components/TextForm.tsx';
 import { savePendingDrafts } from '../lib/draft-sync.ts';
 import { requestJsonWithRetry, setExpectedUser } from '../lib/http.ts';
 import { type Session, SessionContext } from '../lib/session.ts';
+import { AccountMenu } from './AccountMenu.tsx';
+import { LinkDialog } from './LinkDialog.tsx';
+import { Shell } from './Shell.tsx';
+import { Welcome } from './Welcome.tsx';
 
-/** Asks a new visitor for a name, and then provides the session. The address stays, so a shared link still opens. */
-export function SessionGate({ children }: { readonly children: ReactNode }) {
-  const { data, error, mutate } = useSWRImmutable('api/start', (path) =>
-    requestJsonWithRetry<WebBootstrapResponse>(path),
-  );
-  const { join, session } = useMemo(() => {
-    const join = async (name: string) => {
+/**
+ * Shows the app once the visitor has chosen a name. Until then, only simulations open, because they run in the browser.
+ * The address stays, so a shared link still opens afterward.
+ */
+export function SessionGate() {
+  const query = useSWRImmutable('api/start', (path) => requestJsonWithRetry<WebBootstrapResponse>(path));
+  const { data, mutate } = query;
+  const [isSimulation] = useRoute('/simulate/:scenario?');
+  const [wantsLink, setWantsLink] = useState(false);
+  const [takenName, setTakenName] = useState<string>();
+  const { saveName, session } = useMemo(() => {
+    const saveName = async (name: string) => {
       const me = await requestJsonWithRetry<Session['me']>('api/join', { name });
       await mutate((current) => current && { ...current, me }, { revalidate: false });
+      return me.name;
     };
-    return { join, session: data?.me ? { ...data, me: data.me, rename: join } : undefined };
+    return { saveName, session: data?.me ? { ...data, me: data.me, rename: saveName } : undefined };
   }, [data, mutate]);
 
   const userId = session?.me.id;
@@ -32,25 +42,61 @@ export function SessionGate({ children }: { readonly children: ReactNode }) {
     return () => listeners.abort();
   }, [userId]);
 
-  if (session) return <SessionContext value={session}>{children}</SessionContext>;
-  if (!data && !error) return <Loading />;
-  return (
-    <div className="entry-card">
-      <main>
-        <h1>Quorum</h1>
-        <p>Practice for system design interviews with a judge that shows how your design fails.</p>
-        {data ? (
-          <TextForm
-            label="What should we call you?"
-            hint="Other people here will see this name. You don't need a password or an email address."
-            maxLength={data.limits.name}
-            submitLabel="Join"
-            onSubmit={join}
+  if (session)
+    return (
+      <SessionContext value={session}>
+        <Shell account={<AccountMenu />} />
+        {(wantsLink || takenName) && (
+          <LinkDialog
+            takenName={takenName}
+            onClose={() => {
+              setWantsLink(false);
+              setTakenName(undefined);
+            }}
           />
-        ) : (
-          <ErrorMessage error={error} onRetry={() => mutate()} />
         )}
-      </main>
-    </div>
+      </SessionContext>
+    );
+  if (!data) return query.error ? <PendingPage query={query} /> : <Loading />;
+  if (isSimulation)
+    return (
+      <Shell
+        account={
+          <Link className="button" href="/">
+            Join
+          </Link>
+        }
+      />
+    );
+
+  const join = async (name: string) => {
+    // The server numbers a name that is in use.
+    const [, taken] = /^(.+) \(\d+\)$/.exec(await saveName(name)) ?? [];
+    if (!name.trim().endsWith(')')) setTakenName(taken);
+  };
+  return (
+    <Shell>
+      <Welcome>
+        <TextForm
+          label="What should we call you?"
+          hint="Other people here will see this name. You don't need a password or an email address."
+          maxLength={data.limits.name}
+          submitLabel="Join"
+          shouldFocus={false}
+          onSubmit={join}
+        />
+        <label className="toolbar hint">
+          <input
+            type="checkbox"
+            checked={wantsLink}
+            onChange={({ target }) => setWantsLink(target.checked)}
+          />
+          I already have an account in another browser or in chat
+        </label>
+        {wantsLink && (
+          <p className="hint">Join with any name. You will then link this browser with a code.</p>
+        )}
+      </Welcome>
+    </Shell>
   );
 }

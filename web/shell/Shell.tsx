@@ -1,17 +1,19 @@
 import './shell.css';
 import pages from 'virtual:pages';
-import { Menu, Moon, Sun, SunMoon } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
+import { uniqBy } from 'es-toolkit/array';
+import { Moon, Sun, SunMoon } from 'lucide-react';
+import { lazy, type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { ErrorBoundary } from 'react-error-boundary';
 import { Link, Route, Switch, useLocation } from 'wouter';
 import { IconButton } from '../components/IconButton.tsx';
 import { Loading, Page } from '../components/Page.tsx';
 import { THEME_PREFERENCES, useThemePreference } from '../lib/theme.ts';
 
-/** A section's link omits the optional parameters of its route. */
-const SECTIONS = pages.flatMap(({ path, label }) =>
-  label ? { href: path.replace(/\/:.*/, ''), label } : [],
-);
+/** A place's link leads to its first page, without the optional parameters of its route. */
+const PLACES = uniqBy(pages, ({ place }) => place).map(({ path, place }) => ({
+  place,
+  href: path.replace(/\/:.*/, ''),
+}));
 
 const ROUTES = pages.map(({ path, load }) => {
   const View = lazy(load);
@@ -22,16 +24,20 @@ const ROUTES = pages.map(({ path, load }) => {
   );
 });
 
+interface ShellProps {
+  readonly account?: ReactNode;
+  /** Is shown instead of the current view and the links to the others. */
+  readonly children?: ReactNode;
+}
+
 /** The navigation bar and the area that shows the current view. `<main>` fills the window and scrolls. */
-export function Shell({ account }: { readonly account?: ReactNode }) {
+export function Shell({ account, children }: ShellProps) {
   const [location] = useLocation();
-  const [isMenuOpen, setMenuOpen] = useState(false);
   const main = useRef<HTMLElement>(null);
-  const section = `/${location.split('/')[1]}`;
+  const currentPlace = pages.find(({ path }) => path.split('/')[1] === location.split('/')[1])?.place;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: This must run after every navigation.
   useEffect(() => {
-    setMenuOpen(false);
     main.current?.scrollTo(0, 0);
     // Without this, a keyboard user would have to pass the whole navigation bar again.
     // While a view downloads, the link that led to it is only hidden, and is about to lose the focus.
@@ -46,35 +52,19 @@ export function Shell({ account }: { readonly account?: ReactNode }) {
         <button type="button" className="skip-link" onClick={() => main.current?.focus()}>
           Skip to content
         </button>
-        <button
-          type="button"
-          className="ghost menu-button"
-          aria-label="Menu"
-          aria-expanded={isMenuOpen}
-          onClick={() => setMenuOpen(!isMenuOpen)}
-        >
-          <Menu />
-        </button>
         <Link href="/" className="brand">
           <img src="icon.svg" alt="" width={24} height={24} />
           Quorum
         </Link>
-        <nav
-          aria-label="Sections"
-          data-open={isMenuOpen}
-          onKeyDown={({ key }) => key === 'Escape' && setMenuOpen(false)}
-        >
-          {SECTIONS.map(({ href, label }) => (
-            <Link
-              key={href}
-              href={href}
-              aria-current={href === section ? 'page' : undefined}
-              onClick={() => setMenuOpen(false)}
-            >
-              {label}
-            </Link>
-          ))}
-        </nav>
+        {!children && (
+          <nav aria-label="Sections">
+            {PLACES.map(({ href, place }) => (
+              <Link key={href} href={href} aria-current={place === currentPlace ? 'page' : undefined}>
+                {place}
+              </Link>
+            ))}
+          </nav>
+        )}
         <ThemeButton />
         {account}
       </header>
@@ -82,16 +72,18 @@ export function Shell({ account }: { readonly account?: ReactNode }) {
       <main ref={main} tabIndex={0}>
         <ErrorBoundary FallbackComponent={ViewFailure} resetKeys={[location]}>
           <Suspense fallback={<Loading />}>
-            <Switch>
-              {ROUTES}
-              <Route>
-                <Page title="Page not found">
-                  <p>
-                    There is nothing at this address. <Link href="/">Go to the start page.</Link>
-                  </p>
-                </Page>
-              </Route>
-            </Switch>
+            {children ?? (
+              <Switch>
+                {ROUTES}
+                <Route>
+                  <Page title="Page not found">
+                    <p>
+                      There is nothing at this address. <Link href="/">Go to the start page.</Link>
+                    </p>
+                  </Page>
+                </Route>
+              </Switch>
+            )}
           </Suspense>
         </ErrorBoundary>
       </main>

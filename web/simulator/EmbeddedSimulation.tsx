@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from 'react';
 import { Link } from 'wouter';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
+import { useMediaQuery } from '../lib/media-query.ts';
 import { findFirstViolation } from './Results.tsx';
 import { RunPlayer } from './RunPlayer.tsx';
 import { formatRunUrl } from './run-url.ts';
@@ -13,6 +14,8 @@ interface EmbeddedSimulationProps {
   readonly config: RunRequest;
   /** Where the playhead starts, in µs. The default is the moment that the run's headline is about. */
   readonly atUs?: number;
+  /** True to play from the start, unless the user prefers reduced motion. */
+  readonly shouldAutoplay?: boolean;
 }
 
 const findHeadlineTime = (playback: Playback): number =>
@@ -27,8 +30,10 @@ export function EmbeddedSimulation(props: EmbeddedSimulationProps) {
   return <Embed key={JSON.stringify(props)} {...props} />;
 }
 
-function Embed({ config, atUs }: EmbeddedSimulationProps) {
+function Embed({ config, atUs, shouldAutoplay }: EmbeddedSimulationProps) {
   const container = useRef<HTMLDivElement>(null);
+  const prefersStillness = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const isPlaying = shouldAutoplay && !prefersStillness;
   const [request, setRequest] = useState<RunRequest>();
   const { playback, extendedConfig, error, retry } = useSimulation(request);
   useEffect(() => {
@@ -48,7 +53,8 @@ function Embed({ config, atUs }: EmbeddedSimulationProps) {
         <RunPlayer
           isCompact
           playback={playback}
-          initialTimeUs={atUs ?? findHeadlineTime(playback)}
+          shouldAutoplay={isPlaying}
+          initialTimeUs={isPlaying ? 0 : (atUs ?? findHeadlineTime(playback))}
           extendedConfig={extendedConfig}
           onChange={(changed) => setRequest(changed)}
           renderActions={(time) => (

@@ -1,13 +1,12 @@
 import './simulator.css';
 import type { ScenarioCatalogEntry } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
-import { Play, Server } from 'lucide-react';
+import { Play } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
-import { formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
 import { Page } from '../components/Page.tsx';
+import { LearnTabs } from '../course/LearnTabs.tsx';
 import { SCENARIO_CATALOG } from './catalog.ts';
-import { useRecordings } from './recordings.ts';
 
 /** The topics in the order of the page. Any other topic follows them, under its id. */
 const TOPIC_TITLES: Readonly<Record<string, string>> = {
@@ -31,7 +30,7 @@ export default function ScenarioListPage() {
   const topics = new Set([...Object.keys(TOPIC_TITLES), ...found.map(({ topic }) => topic)]);
   return (
     <Page
-      title="Simulate"
+      title="Learn"
       className="scenario-list"
       description={
         <>
@@ -49,6 +48,7 @@ export default function ScenarioListPage() {
         />
       }
     >
+      <LearnTabs />
       {[...topics].map((topic) => {
         const scenarios = found.filter((scenario) => scenario.topic === topic);
         return (
@@ -77,9 +77,6 @@ function ScenarioCard({
   matches(text: string): boolean;
 }) {
   const { id, title, summary } = scenario;
-  const recordings = useRecordings()
-    .filter((recording) => recording.scenario === id)
-    .filter(({ product }, i, all) => all.findIndex((other) => other.product === product) === i);
   const presets = Object.entries(scenario.presets).sort(
     ([, a], [, b]) => Number(matches(b.title)) - Number(matches(a.title)),
   );
@@ -104,20 +101,6 @@ function ScenarioCard({
           <span className="hint">and {presets.length - PRESETS_PER_CARD} more</span>
         )}
       </p>
-      {recordings.length > 0 && (
-        <p className="presets">
-          {recordings.map((recording) => (
-            <Link
-              key={recording.id}
-              className="badge"
-              href={`/simulate/${id}?preset=${recording.preset}`}
-              title={`This preset has a recording: ${recording.title}`}
-            >
-              <Server /> {formatRecordingButtonLabel(recording)}
-            </Link>
-          ))}
-        </p>
-      )}
     </li>
   );
 }

@@ -1,7 +1,20 @@
 /** The account's endpoints. `src/lib/drafts.ts` explains how drafts are named and versioned. */
 import type { DraftSave, DraftVersion } from '../../lib/drafts.ts';
 
+export interface LinkPreview {
+  /** The code as `settings/link` takes it. */
+  readonly code: string;
+  /** The name of the account that created the code. */
+  readonly name: string;
+  readonly platformNames: readonly string[];
+}
+
 export type AccountApi = {
+  /** Returns a code that links another account to the requester's. It works once, for ten minutes. */
+  'settings/create-link-code': { input: Record<string, never>; output: { code: string } };
+  'settings/preview-link': { input: { code: string }; output: LinkPreview };
+  /** Permanently merges the requester's account with the one that created the code. */
+  'settings/link': { input: { code: string }; output: Record<string, never> };
   /** Returns the versions of one of the requester's drafts, newest first. */
   'settings/draft': { input: { name: string }; output: { versions: readonly DraftVersion[] } };
   /** Saves a version, and returns those that conflict with it. */

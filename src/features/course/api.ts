@@ -83,8 +83,6 @@ export interface LessonFigure {
 export interface ReadingProgress {
   /** The ids of the required sections that the learner has read, by lesson id. */
   readonly readSections: Readonly<Record<string, readonly string[]>>;
-  /** It is missing once every lesson has been read. */
-  readonly next?: LessonLocation & { readonly label: string; readonly reason: string };
 }
 
 export interface LessonSearchResults {

@@ -4,7 +4,7 @@
  *
  * Reading order:
  * 1. `course.ts` caches the lessons and the glossary, which `src/content/lessons` loads.
- * 2. `progress.ts` works out where a learner is and what to recommend next, from what `load-progress.ts` reads.
+ * 2. `progress.ts` works out where a learner is, from what `load-progress.ts` reads.
  * 3. `search.ts` scores the passages from `passages.ts`, which `terms.ts` tokenizes. `semantic-search.ts` adds the local
  *    model's scores, `lesson-ranking.ts` ranks the lessons, and `search-answer.ts` picks what to quote. `generated-answer.ts`
  *    lets a language model answer from the passages, and `requests.ts` recognizes messages that ask for an action instead.
@@ -23,4 +23,4 @@ export {
   getUnreadPages,
   recommendPlacement,
 } from './progress.ts';
-export type { CourseServices, StudyPlanAdvisor } from './services.ts';
+export type { CourseServices } from './services.ts';

@@ -12,11 +12,10 @@ export async function listUnsolvedExercises({ store, learner }: CourseContext) {
 
 export async function loadCourseProgress(context: CourseContext): Promise<CourseProgress> {
   const { store, learning, learner, now } = context;
-  const [pageViews, cards, dueReviewCount, unsolvedExercises] = await Promise.all([
+  const [pageViews, cards, dueReviewCount] = await Promise.all([
     store.pageViews.listByLearner(learner.id),
     store.cards.listByLearner(learner.id),
     learning.countDueReviews(learner, now()),
-    listUnsolvedExercises(context),
   ]);
   return {
     course: getCurriculum(context),
@@ -24,6 +23,5 @@ export async function loadCourseProgress(context: CourseContext): Promise<Course
     pageViews,
     cards: cards.filter(({ question }) => !isBugCardId(question) && !isDeepDiveId(question)),
     dueReviewCount,
-    unsolvedExercises,
   };
 }

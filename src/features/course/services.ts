@@ -1,6 +1,5 @@
 import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
-import type { Learner } from '../../infra/db/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
@@ -12,10 +11,10 @@ import type {
   PracticeSessionRepository,
   QuestionReportRepository,
   SessionSummaryStore,
+  StudyPlanAdvisor,
 } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
-import type { CourseRecommendation } from './progress.ts';
 import type { PageViewRepository } from './store/page-views.ts';
 
 /** The repositories that this feature uses. */
@@ -26,12 +25,6 @@ interface CourseStore extends RunViewStore, SessionSummaryStore {
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;
   readonly practiceSessions: PracticeSessionRepository;
-}
-
-/** The plan feature builds on this one, so what the home screen needs from it is described here. */
-export interface StudyPlanAdvisor {
-  /** Returns `undefined` if the learner has no plan. */
-  recommendNextTask(learner: Learner, now: number): Promise<CourseRecommendation | undefined>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */

@@ -17,8 +17,8 @@ export const planActions = {
     /** The current week is 0. */
     week: z.object({ index: integerArg.default(0) }),
     quiz: z.object({ lessonId: z.string() }),
-    /** Offers the ways to take the next mock interview. */
-    mock: noArgs,
+    /** Offers the ways to take the plan's next mock interview or, without a plan, one on this problem. */
+    mock: z.object({ problemId: z.string().optional() }),
     behavioral: noArgs,
     /** Opens the form for a solo slot, which offers the days between these dates. */
     slot: z.object({ firstDay: z.iso.date(), lastDay: z.iso.date(), suggestedDay: z.iso.date() }),

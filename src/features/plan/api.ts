@@ -1,4 +1,5 @@
 /** The JSON API of the study plan. See `src/chat/endpoints.ts`. */
+import type { StudyScope } from '../practice/api.ts';
 
 export interface PlanTask {
   readonly kind:
@@ -66,23 +67,12 @@ export interface WholePlan {
   readonly footnote?: string;
 }
 
-export interface RecentScore {
-  readonly kind: 'quiz' | 'interview' | 'exercise' | 'exam';
-  readonly title: string;
-  readonly result: string;
-  /** It is absent for a result that has no passing mark. */
-  readonly passed?: boolean;
-  /** The time is in epoch milliseconds. */
-  readonly at: number;
-  readonly path: string;
-}
-
 export type PlanApi = {
   'plan/today': { input: object; output: PlanOverview };
   'plan/all': { input: object; output: WholePlan };
   'plan/save': { input: StudyGoalInput; output: PlanOverview };
-  /** Returns the latest results, newest first, and the path of the lesson that the course starts with. */
-  'plan/activity': { input: object; output: { scores: readonly RecentScore[] } };
+  /** Returns the one task to suggest, with or without a plan. It is absent if `scope` has nothing left. */
+  'plan/next': { input: { scope?: StudyScope }; output: { task?: PlanTask } };
   /** Starts a quiz on a lesson, and returns its first question for the `quiz/…` endpoints. */
   'plan/quiz': { input: { lesson: string }; output: { sessionId: number; position: number } };
 };

@@ -20,6 +20,8 @@ const MONTHS = 'january february march april may june july august september octo
   ' ',
 );
 
+export const getTargetLevel = ({ preferences }: Learner) => preferences?.goal?.level ?? DEFAULT_GOAL.level;
+
 /** Returns the goal and the interview date, or `undefined` unless the interview is still ahead. */
 export function findActiveGoal(
   learner: Learner,

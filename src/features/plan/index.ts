@@ -9,8 +9,9 @@
  *    completed tasks, given the records that `history.ts` loads.
  * 3. `calendar.ts` divides the hours among the days, and `schedule.ts` assigns the tasks to them. Both are pure.
  * 4. `plan.ts` loads a learner's records and ties these together.
- * 5. `views.ts` presents the plan, and `commands/` has the setup form and the booking of mock interviews.
- * 6. `dashboard.ts` describes the plan and the recent results for the web app, whose API is in `api.ts`.
+ * 5. `next-task.ts` chooses the one thing to do next, with or without a plan.
+ * 6. `views.ts` presents the plan, and `commands/` has the setup form and the booking of mock interviews.
+ * 7. `overview.ts` describes the plan for the web app, whose API is in `api.ts`.
  *
  * `readiness/` measures how far the learner has come toward the goal's level, for `/progress`.
  */

@@ -47,18 +47,23 @@ export async function trackTutorials({
   acceptedDesigns,
   hasVersion1Solution,
 }: StudyHistory): Promise<TrackedTask> {
-  const ids = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial).map(({ id }) => id);
+  const tutorials = (await listJudgedTitles()).filter(({ isTutorial }) => isTutorial);
+  const ids = tutorials.map(({ id }) => id);
   // A tutorial that was added later must not reopen the task for a learner who began with version 1.0.
   const assignedIds = hasVersion1Solution ? ids.slice(0, VERSION_1_TUTORIAL_COUNT) : ids;
   const solvedTimes = assignedIds.map(
     (id) => acceptedDesigns.find(({ problem }) => problem === id)?.at ?? Infinity,
   );
   const unsolvedCount = solvedTimes.filter((at) => at === Infinity).length;
-  const nextId = getElementOrThrow(ids, Math.max(0, solvedTimes.indexOf(Infinity)));
+  const nextIndex = Math.max(0, solvedTimes.indexOf(Infinity));
+  const { id: nextId, title } = getElementOrThrow(tutorials, nextIndex);
   return {
     kind: 'tutorial',
     id: '',
-    title: 'Design tutorials: the notation',
+    title:
+      nextIndex === 0
+        ? 'Tutorials: write a design for the judge'
+        : `Tutorial ${nextIndex + 1} of ${assignedIds.length}: ${title}`,
     durationMinutes: MINUTES.tutorial * (unsolvedCount || assignedIds.length),
     actionId: judge.brief.id({ problemId: nextId }),
     path: `/problems/${nextId}`,
@@ -83,15 +88,15 @@ export function trackPuzzles(
   const single: StudyTask = {
     kind: 'puzzle',
     id: '',
-    title: 'Design review: one puzzle',
+    title: 'Puzzle: find the bug in a design',
     durationMinutes: MINUTES.puzzle,
     actionId: crossFeatureActions.puzzle.review.id(),
-    path: '/puzzles',
+    path: '/puzzles/next',
   };
   const firstSet: TrackedTask = {
     ...single,
     kind: 'puzzles',
-    title: `Design review: ${isUnderway ? `puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}`,
+    title: `${isUnderway ? `Puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}: find the bug in a design`,
     durationMinutes: MINUTES.puzzle * PUZZLE_COUNT,
     priority,
     prerequisites: ['lesson'],
@@ -138,7 +143,7 @@ export async function trackProblems(
       id,
       title: `Mock interview: ${title}`,
       durationMinutes: MOCK_MINUTES + MINUTES.debrief,
-      actionId: planActions.mock.id(),
+      actionId: planActions.mock.id({ problemId: id }),
       path: `/interviews?problem=${id}`,
       note: `The time includes ${MINUTES.debrief} minutes to go through your debrief. ${MOCK_ADVICE[context.level]}`,
       priority,

@@ -4,7 +4,6 @@ import type { TransactionalStore } from '../../infra/db/index.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignSubmissionRepository, OwnProblemRepository } from '../design/index.ts';
-import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from '../puzzles/index.ts';
@@ -23,9 +22,7 @@ export interface PlanSources {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export type PlanServices = PlanSources &
-  CourseServices &
-  DailyServices & { readonly store: Pick<ExamServices['store'], 'exams'> };
+export type PlanServices = PlanSources & CourseServices & DailyServices;
 
 /** What this feature's handlers receive: the request and the services. */
 export type PlanContext = RequestContext & PlanServices;

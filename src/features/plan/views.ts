@@ -14,12 +14,12 @@ import {
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
-import type { StudyPlanAdvisor } from '../course/index.ts';
 import type { ReminderPlanSource } from '../daily/index.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
-import { countDaysUntil } from '../practice/index.ts';
+import { countDaysUntil, type StudyPlanAdvisor } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { getWeeklyTaskMinutes, isCramPlan } from './calendar.ts';
+import { chooseNextTask } from './next-task.ts';
 import { loadStudyPlan, type StudyPlan } from './plan.ts';
 import { READINESS_TARGETS } from './readiness/targets.ts';
 import { isCoreLesson, isInterview, type ScheduledDay, type StudyTask, sumMinutes } from './schedule.ts';
@@ -100,6 +100,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
     heading(
       `Today: ${formatCountWithNoun(countDaysUntil(learner, goal.interviewDate, now), 'day')} until your interview`,
     ),
+    ...(plan.today <= goal.startedOn && plan.shortfalls.length > 0 ? [text(describeReadiness(plan))] : []),
     ...describeChanges(plan).map(text),
     ...(days.length === 1
       ? [text('There’s no time for new material, so rehearse what you know and get a good night’s sleep.')]
@@ -140,11 +141,7 @@ export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number)
   ];
 }
 
-/** Returns whether `describeChanges` says what the plan has no room for. */
-export const warnsOfShortfalls = ({ today, goal, shortfalls }: StudyPlan): boolean =>
-  today <= goal.startedOn && shortfalls.length > 0;
-
-/** Explains what a new plan has no room for, and how missed days and recent designs have changed it. */
+/** Explains how missed days and recent designs have changed it. */
 export function describeChanges(plan: StudyPlan): string[] {
   const remedies = plan.days
     .slice(1)
@@ -156,13 +153,12 @@ export function describeChanges(plan: StudyPlan): string[] {
   const postponed = plan.postponedToday.map(
     ({ title, note }) => `*${title}* has moved to a later day. ${note}`,
   );
-  const warnings = warnsOfShortfalls(plan) ? [describeReadiness(plan)] : [];
-  return [...warnings, ...describeAbsence(plan), ...postponed, ...remedies];
+  return [...describeAbsence(plan), ...postponed, ...remedies];
 }
 
 function describeReadiness({ shortfalls, goal }: StudyPlan): string {
   if (shortfalls.length > 0)
-    return `Not everything that readiness asks for fits in this plan. Completing it gets you to ${joinWithAnd(shortfalls)}.`;
+    return `Not all of Quorum’s readiness targets fit in this plan. Completing it gets you to ${joinWithAnd(shortfalls)}.`;
   const needsSecondQuiz = READINESS_TARGETS[goal.level].questionsPerLesson > QUIZ_LENGTH;
   return `This plan has all the practice that readiness asks for${needsSecondQuiz ? ', if you take each lesson’s quiz twice' : ''}. Your figures depend on how well it goes.`;
 }
@@ -171,7 +167,7 @@ function describeAbsence({ absence }: StudyPlan): string[] {
   if (!absence) return [];
   const { missedDays, droppedTasks } = absence;
   return [
-    `Welcome back. I replanned around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.${droppedTasks.length > 0 ? ` To stay within your hours, I dropped the lowest-priority work: ${formatTitles(droppedTasks, 3)}.` : ''}`,
+    `Welcome back. Your plan was rebuilt around the ${formatCountWithNoun(missedDays, 'day')} you were away, so there’s nothing to catch up on.${droppedTasks.length > 0 ? ` To stay within your hours, it drops the lowest-priority work: ${formatTitles(droppedTasks, 3)}.` : ''}`,
   ];
 }
 
@@ -181,7 +177,7 @@ function describeFreeDay({ completedToday }: StudyPlan, upcoming: ScheduledDay |
 }
 
 /** Says how the plan fits the learner's hours, and what it doesn't cover. */
-export function describeTimeBudget(plan: StudyPlan, { omitReadiness = false } = {}): string {
+export function describeTimeBudget(plan: StudyPlan): string {
   const { goal, days, omittedTasks } = plan;
   const plannedPerWeek = (7 * sumMinutes(days.flatMap(({ tasks }) => tasks))) / days.length;
   const usedShare = plannedPerWeek / getWeeklyTaskMinutes(goal.hoursPerWeek);
@@ -191,7 +187,7 @@ export function describeTimeBudget(plan: StudyPlan, { omitReadiness = false } = 
   const hasSpareHours = omitted.length === 0 && !isCramPlan(days.length) && usedShare < MIN_USED_SHARE;
   return [
     `Times are estimates${isCramPlan(days.length) ? '' : ', and leave about a fifth of your hours for reviewing questions'}.`,
-    ...(omitReadiness ? [] : [describeReadiness(plan)]),
+    describeReadiness(plan),
     ...(omitted.length > 0
       ? [`With more hours, the next lessons would be ${formatTitles(omitted, 3)}.`]
       : []),
@@ -258,7 +254,7 @@ const countByKind = (tasks: readonly StudyTask[]): string =>
     }),
   );
 
-/** Lets the course's home screen and the daily reminder show the plan's tasks without depending on this feature. */
+/** Lets the course, `/progress` and the daily reminder show the plan's tasks without depending on this feature. */
 export const createStudyPlanAdvisor = (sources: PlanSources): StudyPlanAdvisor & ReminderPlanSource => ({
   async listOpenTasks(learner, now) {
     const plan = await loadStudyPlan(learner, sources, now);
@@ -269,21 +265,14 @@ export const createStudyPlanAdvisor = (sources: PlanSources): StudyPlanAdvisor &
       }
     );
   },
-  async recommendNextTask(learner, now) {
-    const plan = await loadStudyPlan(learner, sources, now);
-    if (!plan) return undefined;
-    const [next] = plan.openToday;
-    if (!next)
-      return {
-        label: 'See what’s ahead',
-        reason: 'Nothing is left in today’s plan.',
-        actionId: planActions.week.id(),
-      };
-    const total = plan.completedToday.length + plan.openToday.length;
-    return {
-      label: next.title,
-      reason: `It’s task ${plan.completedToday.length + 1} of ${total} in today’s plan and takes about ${formatCountWithNoun(next.durationMinutes, 'minute')}.`,
-      actionId: next.actionId,
-    };
+  async recommendNextTask(learner, now, scope) {
+    const task = await chooseNextTask(learner, sources, now, scope);
+    return (
+      task && {
+        label: task.title,
+        reason: task.note ?? `It takes about ${formatCountWithNoun(task.durationMinutes, 'minute')}.`,
+        actionId: task.actionId,
+      }
+    );
   },
 });

@@ -153,14 +153,8 @@ export interface ReadinessArea {
   readonly evidence: string;
   /** What the figure does and doesn't measure, as plain text. */
   readonly basis: string;
-  /** What would raise the figure. `actionId` starts it in chat, and `path` opens it in the web app. */
-  readonly nextStep: {
-    readonly label: string;
-    readonly actionId: string;
-    readonly path: string;
-    /** Set if the action opens a thread that a channel's members can read. */
-    readonly startsInterview?: true;
-  };
+  /** The page of the web app on which the area is practiced. */
+  readonly path: string;
 }
 
 export interface Readiness {
@@ -168,7 +162,7 @@ export interface Readiness {
   readonly target: string;
   /** Knowledge, design, interviewing and behavioral stories. */
   readonly areas: readonly ReadinessArea[];
-  /** Must be shown with the figures. */
+  /** Must be available with the figures. */
   readonly caveat: string;
 }
 
@@ -189,52 +183,23 @@ export interface BugProfile {
   readonly basis: string;
 }
 
-export interface Solve {
-  /** A custom problem is one that the learner or a member of their group wrote. */
-  readonly kind: 'tutorial' | 'problem' | 'follow-up' | 'puzzle' | 'custom problem';
-  /** Plain text, which a user may have written. */
-  readonly title: string;
-  /** Its page in the web app. */
-  readonly path: string;
-  /** When it was solved, in epoch milliseconds. */
-  readonly at: number;
-  /** What it lacks to be a full solution, such as "with help". */
-  readonly note?: string;
-}
-
-export interface SolveHistory {
-  /** Newest first. */
-  readonly solves: readonly Solve[];
-  /** A phrase such as "5 tutorials and 1 puzzle". */
-  readonly summary: string;
-  /** It is absent once every problem is solved. */
-  readonly nextDesign?:
-    | { readonly id: string; readonly title: string; readonly isTutorial: boolean }
-    | undefined;
-}
+/** What a suggested task may be. */
+export type StudyScope = 'all' | 'lessons';
 
 export interface ProgressOverview {
-  /** `share` is the recall from 0 to 1, in which unseen questions count as zero. It is absent until one is learned. */
+  /** `seen` and `total` count questions. */
   readonly topics: readonly {
     readonly id: string;
     readonly name: string;
-    readonly share?: number;
-    readonly note: string;
     readonly seen: number;
     readonly total: number;
   }[];
   readonly readiness: Readiness;
-  readonly bugs: BugProfile;
-  readonly solved: SolveHistory;
-  readonly seen: number;
-  readonly total: number;
   /** The number of questions that a review would ask today. */
   readonly due: number;
-  /** The number of reviews due now and on each of the following days. */
-  readonly forecast: readonly number[];
-  /** The dates with answers or a streak freeze, oldest first. The last is always today. */
-  readonly days: readonly { readonly day: string; readonly count: number; readonly frozen?: boolean }[];
-  readonly weakest: readonly { readonly text: string; readonly note: string }[];
+  /** Whether a quiz in the `weak` mode would have questions. */
+  readonly hasWeakSpots: boolean;
+  readonly hasPracticedToday: boolean;
   readonly streak: { readonly length: number; readonly freezes: number };
   readonly points: { readonly week: number; readonly all: number };
 }

@@ -16,7 +16,7 @@
 
 export { recordAchievement, recordPractice } from './achievements.ts';
 export { formatAnkiExport } from './anki.ts';
-export type { BugProfile, ReadinessArea, Solve, SolveHistory } from './api.ts';
+export type { BugProfile, ReadinessArea, StudyScope } from './api.ts';
 export { findDuePuzzle, isBugCardId, toBugCardId } from './bug-cards.ts';
 export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export {
@@ -50,11 +50,12 @@ export {
   toQuizItemArgs,
 } from './present.ts';
 export { isCardLearningOrRelearning } from './progress.ts';
+export { buildNextTaskBlocks } from './progress-view.ts';
 export { describeQuestionInput } from './question-view.ts';
 export { buildRankingTable, describeStanding, loadRanking } from './ranking.ts';
 export { quizResponseSchema } from './response-schema.ts';
 export { isCollusionSuspected } from './scoring.ts';
-export type { PracticeServices, ReadinessSource } from './services.ts';
+export type { PracticeServices, ReadinessSource, StudyPlanAdvisor, StudyRecommendation } from './services.ts';
 export type { SessionSummaryStore } from './session-summary.ts';
 export {
   getQuestionRunActionId,

@@ -3,7 +3,7 @@
 import { formatCountWithNoun, formatPercent, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
-import { buttons, type ChannelRef, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import type { ChartViews } from '../../infra/render/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import type { BugProfile, Readiness } from './api.ts';
@@ -11,33 +11,39 @@ import { MIN_PREDICTIONS_FOR_ACCURACY, type RecallForecastAccuracy } from './fsr
 import type { GroupProgress } from './group.ts';
 import type { ReviewWorkload } from './load.ts';
 import type { LearnerProgress } from './progress.ts';
+import type { StudyRecommendation } from './services.ts';
 
 const CALENDAR_DAYS = 17 * 7;
 
 const formatRecallPercent = (fraction: number): string => formatPercent(fraction, 0);
 
-/** Shows each area of readiness with its evidence, and one button for each area's next step. */
-export function buildReadinessBlocks(
-  { target, areas, caveat }: Readiness,
-  channelRef: ChannelRef,
-): MessageBlock[] {
-  const steps = areas.map(({ nextStep: { label, actionId, startsInterview } }) => {
-    const isPublic = startsInterview && !channelRef.isDirect;
-    return {
-      action: actionId,
-      label: fitButtonLabel(isPublic ? `${label.replace(/:.*/, '')} (public)` : label),
-    };
-  });
-  return [
-    heading(`Readiness for ${target}`),
-    ...areas.flatMap(({ name, share, evidence, basis }) => [
-      text(`**${name}: ${formatPercent(share, 0)}** · ${evidence}`),
-      footnote(basis),
-    ]),
-    text(`${caveat} The first four buttons are the next step for each.`),
-    buttons(...steps),
-  ];
-}
+export const buildReadinessBlocks = ({ target, areas, caveat }: Readiness): MessageBlock[] => [
+  heading(`Readiness for ${target}`),
+  ...areas.flatMap(({ name, share, evidence, basis }) => [
+    text(`**${name}: ${formatPercent(share, 0)}** · ${evidence}`),
+    footnote(basis),
+  ]),
+  footnote(caveat),
+];
+
+/** Names the suggested task, and offers it as the first of a row of buttons. */
+export const buildNextTaskBlocks = (
+  task: StudyRecommendation | undefined,
+  ...otherButtons: Button[]
+): MessageBlock[] =>
+  task
+    ? [
+        text(`**Next: ${task.label}.** ${task.reason}`),
+        buttons(
+          {
+            action: task.actionId,
+            label: fitButtonLabel(task.label, 'Start the next task'),
+            style: 'primary',
+          },
+          ...otherButtons.filter(({ action }) => action !== task.actionId),
+        ),
+      ]
+    : [buttons(...otherButtons)];
 
 export function buildBugProfileBlocks({ rows, basis }: BugProfile): MessageBlock[] {
   const lines = rows.map(({ name, playedCount, spottedCount, missedKinds, writtenCount }) => {

@@ -6,7 +6,7 @@ import type { Learner, RatingRepository } from '../../infra/db/index.ts';
 import type { LanguageModel } from '../../infra/llm/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
-import type { BugProfile, Readiness, SolveHistory } from './api.ts';
+import type { BugProfile, Readiness, StudyScope } from './api.ts';
 import type { BugCardRepositories } from './bug-cards.ts';
 import type { LearningService } from './learning.ts';
 import type { LearningStore } from './learning-store.ts';
@@ -23,7 +23,25 @@ export interface ReadinessSource {
   /** @param recallByQuestion See `LearnerProgress`. */
   measure(learner: Learner, recallByQuestion: ReadonlyMap<string, number>): Promise<Readiness>;
   profileBugs(learner: Learner): Promise<BugProfile>;
-  loadSolves(learner: Learner): Promise<SolveHistory>;
+  /** Returns a phrase such as "5 tutorials and 1 puzzle", or an empty string. */
+  summarizeSolves(learner: Learner): Promise<string>;
+}
+
+export interface StudyRecommendation {
+  readonly label: string;
+  /** Says why the task is suggested, or how long it takes. */
+  readonly reason: string;
+  readonly actionId: string;
+}
+
+/** The plan feature chooses every suggested task, and builds on the features that show them. */
+export interface StudyPlanAdvisor {
+  /** Returns `undefined` if the scope has nothing left. */
+  recommendNextTask(
+    learner: Learner,
+    now: number,
+    scope?: StudyScope,
+  ): Promise<StudyRecommendation | undefined>;
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
@@ -33,6 +51,7 @@ export interface PracticeServices {
   readonly workers: WorkerPool;
   readonly learning: LearningService;
   readonly readiness: ReadinessSource;
+  readonly planAdvisor: StudyPlanAdvisor;
   /** An optional language model. It gives opinions on written answers, but never grades them. */
   readonly model?: LanguageModel;
   /** Returns the current time in epoch milliseconds. */

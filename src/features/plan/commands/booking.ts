@@ -2,7 +2,7 @@
 import ical, { ICalAlarmType, ICalCalendarMethod } from 'ical-generator';
 import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
-import { createStartInterviewButton, crossFeatureActions } from '../../../bot/links.ts';
+import { createStartInterviewButton, crossFeatureActions, SET_UP_PLAN_BUTTON } from '../../../bot/links.ts';
 import { buildTimezonePrompt, formatTimezoneCity } from '../../../bot/timezone-prompt.ts';
 import {
   buttons,
@@ -16,6 +16,7 @@ import {
 import { addDays, localTimeToEpochMs } from '../../../lib/time/index.ts';
 import { formatTimeOfDay, parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { planActions } from '../actions.ts';
+import { getTargetLevel } from '../goal.ts';
 import type { StudyPlan } from '../plan.ts';
 import { MOCK_MINUTES } from '../problem-tasks.ts';
 import type { PlanContext } from '../services.ts';
@@ -25,17 +26,34 @@ import { findNextMock, formatDay, TODAY_BUTTON } from '../views.ts';
 const SELECTABLE_DAYS = 25;
 const ALARM_LEAD_SECONDS = 15 * 60;
 
-export const buildBehavioralIntro = ({ goal }: StudyPlan, { channelRef }: PlanContext): MessageBlock[] => [
+export const buildBehavioralIntro = ({ learner, channelRef }: PlanContext): MessageBlock[] => [
   heading('Behavioral round'),
   text(
     `I’ll ask for stories about Amazon’s Leadership Principles and follow up as an interviewer would.${channelRef.isDirect ? '' : ' To keep your stories private, open `/plan` in a direct message and start there.'}`,
   ),
   buttons(
     createStartInterviewButton(
-      crossFeatureActions.mock.behavioral.id({ level: goal.level }),
+      crossFeatureActions.mock.behavioral.id({ level: getTargetLevel(learner) }),
       'Start now',
       channelRef,
     ),
+  ),
+];
+
+/** Without a plan there is no day to book, so the interview can only start now. */
+export const buildUnplannedMockIntro = (
+  problemId: string | undefined,
+  { learner, channelRef }: PlanContext,
+): MessageBlock[] => [
+  heading('Mock interview'),
+  text(`The interview takes ${MOCK_MINUTES} minutes and ends with a debrief.`),
+  buttons(
+    createStartInterviewButton(
+      crossFeatureActions.mock.solo.id({ problemId, level: getTargetLevel(learner) }),
+      'Start now',
+      channelRef,
+    ),
+    SET_UP_PLAN_BUTTON,
   ),
 ];
 

@@ -4,8 +4,9 @@ import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { toQuizItemArgs } from '../../practice/index.ts';
 import type { PlanApi } from '../api.ts';
-import { listRecentScores, loadPlanOverview, loadWholePlan } from '../dashboard.ts';
 import { parseHoursPerWeek, parseInterviewDate, parseTargetLevel, saveStudyGoal } from '../goal.ts';
+import { chooseNextTask } from '../next-task.ts';
+import { describeTask, loadPlanOverview, loadWholePlan } from '../overview.ts';
 import type { PlanServices } from '../services.ts';
 import { requireLesson, startLessonQuiz } from './lesson-quiz.ts';
 
@@ -30,10 +31,13 @@ export const planEndpoints = defineEndpoints<PlanApi, PlanServices>({
       return loadPlanOverview({ ...context, learner: (await store.learners.get(learner.id)) ?? learner });
     },
   },
-  'plan/activity': {
-    input: z.object({}),
+  'plan/next': {
+    input: z.object({ scope: z.enum(['all', 'lessons']).optional() }),
     policy: allowAll,
-    run: async (_input, context) => ({ scores: await listRecentScores(context) }),
+    async run({ scope }, context) {
+      const task = await chooseNextTask(context.learner, context, context.now(), scope);
+      return { task: task && describeTask(task) };
+    },
   },
   'plan/quiz': {
     input: z.object({ lesson: z.string().max(100) }),

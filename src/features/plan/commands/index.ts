@@ -17,7 +17,13 @@ import {
   describeGoal,
   TODAY_BUTTON,
 } from '../views.ts';
-import { bookSoloSlot, buildBehavioralIntro, buildMockOptions, buildSlotForm } from './booking.ts';
+import {
+  bookSoloSlot,
+  buildBehavioralIntro,
+  buildMockOptions,
+  buildSlotForm,
+  buildUnplannedMockIntro,
+} from './booking.ts';
 import { planEndpoints } from './endpoints.ts';
 import { requireLesson, startLessonQuiz } from './lesson-quiz.ts';
 import { buildGoalForm, formatPeriod, saveGoalForm } from './setup.ts';
@@ -90,11 +96,15 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       ackMode: 'private',
       run: ({ args }, context) => startQuiz(args.lessonId, context),
     },
-    mock: { policy: allowAll, ackMode: 'private', run: (_interaction, context) => showMockOptions(context) },
+    mock: {
+      policy: allowAll,
+      ackMode: 'private',
+      run: ({ args }, context) => showMockOptions(context, args.problemId),
+    },
     behavioral: {
       policy: allowAll,
       ackMode: 'private',
-      run: (_interaction, context) => showPlan(context, (plan) => buildBehavioralIntro(plan, context)),
+      run: (_interaction, context) => privateReply(...buildBehavioralIntro(context)),
     },
     zone: {
       policy: allowAll,
@@ -147,8 +157,12 @@ const showToday = (context: PlanContext) =>
     ...buildBrowserBlocks('plan', context),
   ]);
 
-const showMockOptions = (context: PlanContext) =>
-  showPlan(context, (plan) => buildMockOptions(plan, context));
+async function showMockOptions(context: PlanContext, problemId?: string): Promise<Reply> {
+  const plan = await loadStudyPlan(context.learner, context, context.now());
+  return privateReply(
+    ...(plan ? buildMockOptions(plan, context) : buildUnplannedMockIntro(problemId, context)),
+  );
+}
 
 const showGoal = (context: PlanContext) =>
   showPlan(context, (plan) => [

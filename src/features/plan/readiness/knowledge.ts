@@ -2,14 +2,11 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { meanBy, sumBy } from 'es-toolkit/math';
-import { crossFeatureActions } from '../../../bot/links.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { getQuestionKindHandler } from '../../../content/questions/index.ts';
-import { listExerciseMetadata } from '../../../grader/library.ts';
 import { getCurriculum, type Lesson } from '../../course/index.ts';
 import type { ReadinessArea, Review } from '../../practice/index.ts';
-import { planActions } from '../actions.ts';
 import type { PlanSources } from '../services.ts';
 import { READINESS_TARGETS } from './targets.ts';
 
@@ -41,13 +38,10 @@ export function measureKnowledge(
   const rightCount = sumBy(lessons, (one) => one.rightCount);
   return {
     name: 'Knowledge',
+    path: '/practice?kind=quiz',
     share: (1 - EXERCISE_WEIGHT) * lessonShare + EXERCISE_WEIGHT * exerciseShare,
     evidence: `${formatCountWithNoun(rightCount, 'question')} right, in ${lessons.filter((one) => one.rightCount > 0).length} of your level’s ${lessons.length} main lessons. ${passedIds.size} of ${exerciseTarget} exercises passed.`,
     basis: 'Counts answers that were right on the day’s first try, without a hint, and fades as you forget.',
-    nextStep: chooseNextStep(
-      lessons.find(({ needsMoreQuestions }) => needsMoreQuestions)?.lesson,
-      exerciseShare < 1 ? listExerciseMetadata().filter(({ id }) => !passedIds.has(id)) : [],
-    ),
   };
 }
 
@@ -77,11 +71,9 @@ function scoreLessons(
         sumBy(right, ({ question }) => recallByQuestion.get(question) ?? 0) -
         WRONG_ANSWER_PENALTY * wrong.length;
       return {
-        lesson,
         rightCount: right.length,
         // Dividing by the questions tried keeps a long run of guesses from adding up.
         share: Math.max(0, credit) / Math.max(target, tried.length),
-        needsMoreQuestions: tried.length < target && questions.some(({ id }) => !recallByQuestion.has(id)),
       };
     });
 }
@@ -101,28 +93,4 @@ function findLatestFirstTries(answers: readonly Review[]): Map<string, Review> {
     lastDays.set(answer.question, answer.day);
   }
   return firstTries;
-}
-
-function chooseNextStep(
-  lesson: Lesson | undefined,
-  openExercises: readonly { id: string; title: string; level: number }[],
-): ReadinessArea['nextStep'] {
-  if (lesson)
-    return {
-      label: `Quiz: ${lesson.title}`,
-      actionId: planActions.quiz.id({ lessonId: lesson.id }),
-      path: `/quiz?lesson=${lesson.id}`,
-    };
-  const [exercise] = openExercises.toSorted((a, b) => a.level - b.level);
-  if (exercise)
-    return {
-      label: `Exercise: ${exercise.title}`,
-      actionId: crossFeatureActions.exercise.open.id({ exerciseId: exercise.id }),
-      path: `/exercises/${exercise.id}`,
-    };
-  return {
-    label: 'Review what is due',
-    actionId: crossFeatureActions.review.start.id(),
-    path: '/quiz?mode=review',
-  };
 }

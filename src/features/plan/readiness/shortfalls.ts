@@ -56,7 +56,7 @@ export function listShortfalls(
       TARGET_INTERVIEW_COUNT,
       'mock interviews',
     ],
-    [principles.length, READINESS_TARGETS[level].principles, 'Leadership Principles'],
+    [principles.length, READINESS_TARGETS[level].principles, 'stories for different Leadership Principles'],
   ];
   return rows.flatMap(([count, target, noun]) =>
     count < target ? `${Math.floor(count)} of the ${target} ${noun}` : [],

@@ -1,9 +1,6 @@
 import type { Spec } from 'vega';
 import { compile, type TopLevelSpec } from 'vega-lite';
 import {
-  calendarPanel,
-  createTopicsPanel,
-  dueCardsPanel,
   groupRecallChartSpec,
   type LearnerGroupRecallView,
   type LearnerProgressView,
@@ -24,14 +21,6 @@ const specs: Readonly<Record<keyof ChartViews, TopLevelSpec>> = {
   progress: progressChartSpec,
   group: groupRecallChartSpec,
 };
-
-/** Maps the name of each chart in the web app to the view data that it renders. */
-export interface WebChartViews {
-  readonly topics: Pick<LearnerProgressView, 'topics'>;
-  readonly calendar: Pick<LearnerProgressView, 'days'>;
-  readonly due: Pick<LearnerProgressView, 'forecast'>;
-  readonly ranking: Pick<LeaderboardChartView, 'rows'>;
-}
 
 /**
  * Compiles each spec to Vega, on top of `defaults`. In a spec, `view` is the view data, each array in it is a data set
@@ -56,25 +45,6 @@ export const charts = compileCharts(specs, {
     subtitle: { expr: `fit(view.subtitle, ${CHART_CONTENT_WIDTH_PX}, 'muted')` },
   },
 });
-
-/** Numbers look the same as in the text around the charts. */
-const PAGE_NUMBER_FORMAT = { thousands: ',', percent: '%', decimal: '.', grouping: [3], currency: ['', ''] };
-
-/** The web app lays out the same panels itself, under headings of its own. */
-export const webCharts = compileCharts<keyof WebChartViews>(
-  {
-    topics: { ...createTopicsPanel('', 'width'), title: undefined, autosize: 'none' },
-    calendar: { ...calendarPanel, title: undefined },
-    due: { ...dueCardsPanel, title: undefined },
-    ranking: { ...leaderboardChartSpec, autosize: 'none' },
-  },
-  {
-    autosize: 'pad',
-    padding: 0,
-    background: 'transparent',
-    config: { locale: { number: PAGE_NUMBER_FORMAT } },
-  },
-);
 
 // Vega-Lite adds `toJSON` to every Set and no longer needs it here
 // (findings/vega-lite-keeps-discordjs-from-loading.sh).

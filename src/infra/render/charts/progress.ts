@@ -34,14 +34,12 @@ const CALENDAR_WEEKS = 17;
 const createHeading = (text: string) =>
   ({ text: { expr: text }, fontSize: 24, fontWeight: 600, frame: 'group', offset: 12 }) as const;
 
-/** Shows each topic with its note, its percentage and a bar of that length. A `width` of `'width'` fills the chart. */
-export const createTopicsPanel = (heading: string, width: number | 'width'): ChartPanel => ({
+/** Shows each topic with its note, its percentage and a bar of that length. */
+const createTopicsPanel = (heading: string, width: number): ChartPanel => ({
   title: createHeading(`'${heading}'`),
   data: { name: 'topics' },
-  ...createChartRowLayout(56, width === 'width' ? undefined : width),
+  ...createChartRowLayout(56, width),
   layer: [
-    // This lets a pointer select the whole row.
-    ...(width === 'width' ? [createBarLayer(56, 0, width, "'transparent'")] : []),
     createTextLayer(
       'plain',
       `fit(datum.name, ${width} - 84 - widest(view.topics, 'note', 'small'), 'plain')`,
@@ -77,7 +75,7 @@ export const createTopicsPanel = (heading: string, width: number | 'width'): Cha
  * A heat map with one column per week, starting on Monday. The shade changes at 1, 5, 10 and 20 answers a
  * day.
  */
-export const calendarPanel: ChartPanel = {
+const calendarPanel: ChartPanel = {
   title: createHeading(`'Answers in the last ${CALENDAR_WEEKS} weeks'`),
   data: { sequence: { start: 0, stop: CALENDAR_WEEKS * 7, as: 'ago' } },
   width: { step: 31 },
@@ -117,7 +115,7 @@ export const calendarPanel: ChartPanel = {
   ],
 };
 
-export const dueCardsPanel: ChartPanel = {
+const dueCardsPanel: ChartPanel = {
   title: createHeading(
     "(extent(view.forecast)[1] > 0 ? 'Due' : 'Nothing due') + ' in the next ' + length(view.forecast) + ' days'",
   ),

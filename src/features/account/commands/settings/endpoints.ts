@@ -7,7 +7,9 @@ import { DRAFT_LIMITS, isEditableInChat } from '../../../../lib/drafts.ts';
 import type { AccountApi } from '../../api.ts';
 import type { AccountServices } from '../../services.ts';
 import { createAssistantToken } from './assistant.ts';
+import { createLinkCode, mergeAccounts, previewLink } from './link.ts';
 
+const linkCodeInput = z.object({ code: z.string().max(20) });
 const name = z.string().min(1).max(250);
 const version = z.string().regex(/^[\w-]{1,40}$/);
 const point = { x: z.number(), y: z.number() };
@@ -19,6 +21,24 @@ const whiteboard = z.object({
 });
 
 export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
+  'settings/create-link-code': {
+    input: z.object({}),
+    policy: allowAll,
+    run: async (_input, context) => ({ code: await createLinkCode(context) }),
+  },
+  'settings/preview-link': {
+    input: linkCodeInput,
+    policy: allowAll,
+    run: ({ code }, context) => previewLink(code, context),
+  },
+  'settings/link': {
+    input: linkCodeInput,
+    policy: allowAll,
+    async run({ code }, context) {
+      await mergeAccounts(code, context);
+      return {};
+    },
+  },
   'settings/draft': {
     input: z.object({ name }),
     policy: allowAll,

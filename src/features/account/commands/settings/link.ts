@@ -8,6 +8,7 @@ import { buttons, type Form, footnote, privateReply, type Reply, text } from '..
 import { formatCommandForAllPlatforms, PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { loadCurrentStreak } from '../../../practice/index.ts';
 import { settingsActions } from '../../actions.ts';
+import type { LinkPreview } from '../../api.ts';
 import type { AccountContext } from '../../services.ts';
 import type { LinkCodeRejection } from '../../store/account-links.ts';
 
@@ -27,24 +28,27 @@ export const ACCOUNT_LINK_CODE_FORM: Form = {
   ],
 };
 
-export async function issueAccountLinkCode(context: AccountContext): Promise<Reply> {
+/** Returns a new code for the requester's account, such as `7KQ2-M9XA`. */
+export async function createLinkCode(context: AccountContext): Promise<string> {
   assertFullAccountAccess(context);
   const { store, learner, now } = context;
   for (;;) {
     const code = [...randomBytes(CODE_LENGTH)].map((byte) => ALPHABET[byte % 32]).join('');
-    if (!(await store.accountLinks.issueCode(learner.id, code, now() + LINK_CODE_TTL_MS, now()))) continue;
-    const formattedCode = `${code.slice(0, 4)}-${code.slice(4)}`;
-    return privateReply(
-      text(
-        `Your code is **${formattedCode}**. It can be used once and expires in 10 minutes. From your other account, run ${formatCommandForAllPlatforms('/settings')}, and press **Link account** and then **Enter a code**.`,
-      ),
-      footnote(
-        'Linking permanently merges the answers, flashcards, points and streaks of both accounts. Don’t share this code with anyone.',
-      ),
-      buttons({ action: settingsActions.code.id(), label: 'Enter a code' }),
-    );
+    if (await store.accountLinks.issueCode(learner.id, code, now() + LINK_CODE_TTL_MS, now()))
+      return `${code.slice(0, 4)}-${code.slice(4)}`;
   }
 }
+
+export const issueAccountLinkCode = async (context: AccountContext): Promise<Reply> =>
+  privateReply(
+    text(
+      `Your code is **${await createLinkCode(context)}**. It can be used once and expires in 10 minutes. From your other account, run ${formatCommandForAllPlatforms('/settings')}, and press **Link account** and then **Enter a code**.`,
+    ),
+    footnote(
+      'Linking permanently merges the answers, flashcards, points and streaks of both accounts. Don’t share this code with anyone.',
+    ),
+    buttons({ action: settingsActions.code.id(), label: 'Enter a code' }),
+  );
 
 const REJECTION_MESSAGES: Readonly<Record<LinkCodeRejection, string>> = {
   unknown:
@@ -53,8 +57,11 @@ const REJECTION_MESSAGES: Readonly<Record<LinkCodeRejection, string>> = {
   'too-many-guesses': 'You entered too many incorrect codes. Try again in an hour.',
 };
 
-/** The warning names the code's owner, because someone may have talked the user into entering it. */
-export async function askToConfirmLink(input: string, context: AccountContext): Promise<Reply> {
+/**
+ * Finds whose code was typed, so that the user can check it. Someone may have talked them into entering it.
+ * @throws UserError if the code is malformed, unknown or the requester's own, or after too many guesses.
+ */
+export async function previewLink(input: string, context: AccountContext): Promise<LinkPreview> {
   assertFullAccountAccess(context);
   const { store, learner, now } = context;
   const code = input.toUpperCase().replace(/[\s-]/g, '').replace(/O/g, '0').replace(/[IL]/g, '1');
@@ -68,9 +75,14 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
   if (!owner) throw new UserError(REJECTION_MESSAGES.unknown);
   const identities = await store.learners.listIdentities(ownerId);
   const platforms = new Set(identities.map(({ platform }) => PLATFORM_TRAITS[platform].name));
+  return { code, name: owner.name, platformNames: [...platforms] };
+}
+
+export async function askToConfirmLink(input: string, context: AccountContext): Promise<Reply> {
+  const { code, name, platformNames } = await previewLink(input, context);
   return privateReply(
     text(
-      `Link this account with **${escapeDisplayName(owner.name)}** (${[...platforms].join(', ')})? Their histories will be merged, and either account will be able to read, export and erase all of it. **This can’t be undone.**`,
+      `Link this account with **${escapeDisplayName(name)}** (${platformNames.join(', ')})? Their histories will be merged, and either account will be able to read, export and erase all of it. **This can’t be undone.**`,
     ),
     footnote('Continue only if you created this code yourself.'),
     buttons(
@@ -82,7 +94,8 @@ export async function askToConfirmLink(input: string, context: AccountContext): 
   );
 }
 
-export async function redeemAccountLinkCode(code: string, context: AccountContext): Promise<Reply> {
+/** Merges the requester's account with that of the code's owner, and returns the id of the merged learner. */
+export async function mergeAccounts(code: string, context: AccountContext): Promise<number> {
   assertFullAccountAccess(context);
   const { store, learner, learning, now } = context;
   const result = await store.accountLinks.redeemCode(
@@ -93,8 +106,14 @@ export async function redeemAccountLinkCode(code: string, context: AccountContex
     getLocalDate,
   );
   if (typeof result === 'string') throw new UserError(REJECTION_MESSAGES[result]);
-  const mergedLearner = (await store.learners.get(result)) ?? learner;
-  const answerCount = (await store.answers.listByLearner(result)).filter(
+  return result;
+}
+
+export async function redeemAccountLinkCode(code: string, context: AccountContext): Promise<Reply> {
+  const { store, learner, now } = context;
+  const mergedId = await mergeAccounts(code, context);
+  const mergedLearner = (await store.learners.get(mergedId)) ?? learner;
+  const answerCount = (await store.answers.listByLearner(mergedId)).filter(
     (r) => r.undoneAt === undefined,
   ).length;
   const { lengthDays } = await loadCurrentStreak(store, mergedLearner, now());

@@ -8,7 +8,7 @@ import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';
 import { getCurriculum, getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
 import { loadCourseProgress } from '../../load-progress.ts';
-import { getUnreadPages, recommendNextReading } from '../../progress.ts';
+import { getUnreadPages } from '../../progress.ts';
 import { MAX_QUESTION_LENGTH, selectOtherAnswers } from '../../search-answer.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
 import { describePlacement, openPlacementQuiz } from './placement.ts';
@@ -107,7 +107,6 @@ async function loadReadingProgress(context: CourseContext): Promise<ReadingProgr
     readSections: Object.fromEntries(
       progress.course.lessons.map((lesson) => [lesson.id, listReadSections(lesson)]),
     ),
-    next: recommendNextReading(progress),
   };
 }
 

@@ -12,18 +12,17 @@ import {
   text,
 } from '../../../../chat/index.ts';
 import type { QuestionTopic } from '../../../../content/questions/index.ts';
-import { countDaysUntil } from '../../../practice/index.ts';
+import { buildNextTaskBlocks, countDaysUntil } from '../../../practice/index.ts';
 import { askActions, learnActions } from '../../actions.ts';
 import type { Lesson } from '../../course.ts';
 import { loadCourseProgress } from '../../load-progress.ts';
 import {
   buildReadLessonActionId,
-  type CourseRecommendation,
   getLastOpenedLesson,
   getLastOpenedPage,
   getTopicProgress,
   getUnreadPages,
-  recommendNextCourseStep,
+  recommendPlacement,
 } from '../../progress.ts';
 import type { CourseContext } from '../../services.ts';
 import { describePlacement } from './placement.ts';
@@ -37,23 +36,19 @@ export const buildSelectMenuIfNotEmpty = (
 ): MessageBlock[] =>
   options.length === 0 ? [] : [{ kind: 'select', action, placeholder, options: options.slice(0, 25) }];
 
-const buildNextStepText = ({ label, reason }: CourseRecommendation): MessageBlock =>
-  text(`**Next: ${label}.** ${reason}`);
-const buildNextStepButton = ({ label, actionId }: CourseRecommendation): Button => ({
-  action: actionId,
-  label: fitButtonLabel(label, 'Take the next step'),
-  style: 'primary',
-});
+const countDaysToInterview = ({ learner, now }: CourseContext): number =>
+  learner.interviewDate === undefined ? 0 : countDaysUntil(learner, learner.interviewDate, now());
 const createPlanButton = (label: string): Button => ({ action: crossFeatureActions.plan.today.id(), label });
 
 export async function buildCourseHome(context: CourseContext): Promise<MessageBlock[]> {
   const { learner, chatEvent, now } = context;
   const progress = await loadCourseProgress(context);
   const { course, pageViews, cards, dueReviewCount } = progress;
-  const plannedTask = await context.planAdvisor.recommendNextTask(learner, now());
-  const step = plannedTask ?? recommendNextCourseStep(progress);
+  const placement = recommendPlacement(progress);
   const lastLesson = getLastOpenedLesson(progress);
+  const daysToInterview = countDaysToInterview(context);
   const shortcuts: Button[] = [
+    ...(placement ? [{ action: placement.actionId, label: placement.label }] : []),
     ...(lastLesson
       ? [
           {
@@ -65,10 +60,8 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
     ...(dueReviewCount > 0
       ? [{ action: crossFeatureActions.review.start.id(), label: `Review ${dueReviewCount} due` }]
       : []),
-    plannedTask ? createPlanButton('Today’s plan') : SET_UP_PLAN_BUTTON,
+    daysToInterview > 0 ? createPlanButton('Today’s plan') : SET_UP_PLAN_BUTTON,
   ];
-  const daysToInterview =
-    learner.interviewDate === undefined ? 0 : countDaysUntil(learner, learner.interviewDate, now());
   const rows = course.topics.map((topic) => {
     const topicProgress = getTopicProgress(topic, progress);
     const { read, lessons } = topicProgress;
@@ -81,8 +74,10 @@ export async function buildCourseHome(context: CourseContext): Promise<MessageBl
         ? `Your course: ${formatCountWithNoun(daysToInterview, 'day')} until your interview`
         : 'Your course',
     ),
-    buildNextStepText(step),
-    buttons(buildNextStepButton(step), ...shortcuts.filter(({ action }) => action !== step.actionId)),
+    ...buildNextTaskBlocks(
+      await context.planAdvisor.recommendNextTask(learner, now(), 'lessons'),
+      ...shortcuts,
+    ),
     text(rows.join('\n')),
     ...buildSelectMenuIfNotEmpty(
       learnActions.topic.id(),
@@ -162,17 +157,18 @@ export async function buildPlacementQuizResult(context: CourseContext): Promise<
       'One question per topic gives only a rough estimate. It gets more accurate as you answer more questions.',
     ),
   ];
-  if (await context.planAdvisor.recommendNextTask(context.learner, context.now()))
+  if (countDaysToInterview(context) > 0)
     return [
       ...results,
       text('Your plan is ready, and it gives more time to the topics that need work.'),
       buttons({ ...createPlanButton('See my plan'), style: 'primary' }),
     ];
-  const step = recommendNextCourseStep(progress);
   return [
     ...results,
-    buildNextStepText(step),
-    text('Do you have an interview coming up? Tell me when, and I’ll plan each day until then.'),
-    buttons(buildNextStepButton(step), SET_UP_PLAN_BUTTON, ALL_TOPICS_BUTTON),
+    ...buildNextTaskBlocks(
+      await context.planAdvisor.recommendNextTask(context.learner, context.now(), 'lessons'),
+      SET_UP_PLAN_BUTTON,
+      ALL_TOPICS_BUTTON,
+    ),
   ];
 }

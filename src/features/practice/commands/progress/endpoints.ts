@@ -1,11 +1,9 @@
-import { getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
 import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { getLearnerStudyDate } from '../../../../bot/learner-days.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import type { ProgressApi } from '../../api.ts';
-import { buildProgressChart } from '../../progress-view.ts';
 import type { PracticeServices } from '../../services.ts';
 
 export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/overview'>, PracticeServices>({
@@ -18,27 +16,18 @@ export const progressEndpoints = defineEndpoints<Pick<ProgressApi, 'progress/ove
         learning.getProgress(learner, getWorkspaceScope(channelRef), at),
         learning.getReviewLoad(learner, at),
       ]);
-      const { topics, days, forecast, weakest } = buildProgressChart(
-        progress,
-        workload,
-        getLearnerStudyDate(learner, at),
-      );
+      const today = getLearnerStudyDate(learner, at);
       return {
-        topics: progress.topics.map(({ topic, seenCount, questionCount }, i) => ({
-          ...getElementOrThrow(topics, i),
+        topics: progress.topics.map(({ topic, seenCount, questionCount }) => ({
           id: topic.id,
+          name: topic.title,
           seen: seenCount,
           total: questionCount,
         })),
         readiness: await readiness.measure(learner, progress.recallByQuestion),
-        solved: await readiness.loadSolves(learner),
-        bugs: await readiness.profileBugs(learner),
-        seen: progress.seenCount,
-        total: progress.questionCount,
         due: workload.dueTodayCount,
-        forecast,
-        days,
-        weakest,
+        hasWeakSpots: progress.weakestQuestions.length > 0,
+        hasPracticedToday: progress.dailyActivity.some(({ day }) => day === today),
         streak: { length: progress.streak.lengthDays, freezes: progress.streak.remainingFreezes },
         points: progress.points,
       };

@@ -32,6 +32,7 @@ import type { LearnerProgress } from '../../progress.ts';
 import {
   buildBugProfileBlocks,
   buildGroupProgressChart,
+  buildNextTaskBlocks,
   buildProgressChart,
   buildReadinessBlocks,
   describeForecastAccuracy,
@@ -103,29 +104,22 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
   const { learning, learner, workers, now } = context;
   const at = now();
   const progress = await learning.getProgress(learner, getWorkspaceScope(context.channelRef), at);
-  const readinessBlocks = buildReadinessBlocks(
-    await context.readiness.measure(learner, progress.recallByQuestion),
-    context.channelRef,
-  );
-  const { solves, summary } = await context.readiness.loadSolves(learner);
-  if (solves.length > 0) readinessBlocks.unshift(text(`**Solved:** ${summary}`));
-  readinessBlocks.push(
-    buttons(
+  const solved = await context.readiness.summarizeSolves(learner);
+  const readinessBlocks = [
+    ...(solved ? [text(`**Solved:** ${solved}`)] : []),
+    ...buildReadinessBlocks(await context.readiness.measure(learner, progress.recallByQuestion)),
+    ...buildNextTaskBlocks(
+      await context.planAdvisor.recommendNextTask(learner, at),
       createSubcommandButton('/progress bugs', 'Bugs I spot and write'),
       ...(context.channelRef.isDirect ? [] : [createSubcommandButton('/progress group', 'Group’s progress')]),
     ),
-  );
+  ];
   const workload = await learning.getReviewLoad(learner, at);
   if (progress.seenCount === 0 && workload.dueTodayCount === 0)
     return privateReply(
       ...readinessBlocks,
-      text(
-        `You haven’t answered any of the ${progress.questionCount} questions yet. After you answer one, it comes back for review just before you’re likely to forget it. You can track your progress here.`,
-      ),
-      buttons({ action: quizActions.start.id(), label: 'Start a quiz', style: 'primary' }),
-      footnote(
-        'Use `/plan` to plan for your interview and `/settings` to get a daily question. Use `/help` to see all commands.',
-      ),
+      text(`You haven’t answered any of the ${progress.questionCount} questions yet.`),
+      buttons({ action: quizActions.start.id(), label: 'Start a quiz' }),
     );
   const today = getLearnerStudyDate(learner, at);
   const view = buildProgressChart(progress, workload, today);
@@ -152,7 +146,6 @@ async function showOwnProgress(context: PracticeContext): Promise<Reply> {
     actions.push({
       action: reviewActions.start.id(),
       label: `Review ${workload.dueTodayCount} due`,
-      style: 'primary',
     });
   const drill = buildDrillActionId(weakestQuestions.map((w) => w.question.id));
   if (drill !== undefined) actions.push({ action: drill, label: 'Practice weak spots' });

@@ -1,11 +1,11 @@
 /** With `session` and `question`, `/placement` asks that question. Without them, it shows the results and leads to the plan. */
-import './dashboard.css';
+import './today.css';
 import { ArrowRight } from 'lucide-react';
 import { Link, useLocation, useSearchParams } from 'wouter';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { QuestionCard } from '../quiz/QuestionCard.tsx';
-import { dashboardApi } from './api.ts';
+import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 import { PlacementOffer } from './PlacementOffer.tsx';
 import { PlanPanel } from './PlanPanel.tsx';
@@ -32,14 +32,14 @@ export default function PlacementPage() {
 
 function PlacementResults() {
   const [, navigate] = useLocation();
-  const placementQuery = dashboardApi.useQuery('learn/placement', {}, ALWAYS_RELOAD);
-  const planQuery = dashboardApi.useQuery('plan/today', {});
+  const placementQuery = todayApi.useQuery('learn/placement', {}, ALWAYS_RELOAD);
+  const planQuery = todayApi.useQuery('plan/today', {});
   if (!placementQuery.data) return <PendingPage query={placementQuery} />;
   if (!planQuery.data) return <PendingPage query={planQuery} />;
 
   const { results, questionCount } = placementQuery.data;
   return (
-    <Page title="Placement quiz" className="dashboard narrow">
+    <Page title="Placement quiz" className="today">
       {questionCount > 0 && <PlacementOffer questionCount={questionCount} />}
       {results.length > 0 && (
         <Panel title="Your results">

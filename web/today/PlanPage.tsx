@@ -1,18 +1,18 @@
-import './dashboard.css';
+import './today.css';
 import { formatCountWithNoun } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { PlanDay, PlanOverview } from '../../src/features/plan/api.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
-import { dashboardApi } from './api.ts';
+import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 import { PlacementOffer } from './PlacementOffer.tsx';
 import { ChangePlanButton, PlanPanel, TaskList } from './PlanPanel.tsx';
 
 export default function PlanPage() {
-  const overviewQuery = dashboardApi.useQuery('plan/today', {});
-  const planQuery = dashboardApi.useQuery('plan/all', {}, ALWAYS_RELOAD);
-  const placement = dashboardApi.useQuery('learn/placement', {}, ALWAYS_RELOAD).data;
+  const overviewQuery = todayApi.useQuery('plan/today', {});
+  const planQuery = todayApi.useQuery('plan/all', {}, ALWAYS_RELOAD);
+  const placement = todayApi.useQuery('learn/placement', {}, ALWAYS_RELOAD).data;
   if (!overviewQuery.data) return <PendingPage query={overviewQuery} />;
   if (!planQuery.data) return <PendingPage query={planQuery} />;
 
@@ -27,15 +27,16 @@ export default function PlanPage() {
       title="Your study plan"
       description={overview.plan?.description}
       actions={overview.plan && <ChangePlanButton overview={overview} onSaved={showSaved} />}
-      className="dashboard narrow"
+      className="today"
     >
       {!overview.plan && <PlanPanel overview={overview} onSaved={showSaved} />}
-      {placement && placement.questionCount > 0 && <PlacementOffer questionCount={placement.questionCount} />}
+      {placement?.isRecommended && <PlacementOffer questionCount={placement.questionCount} />}
       {overview.plan?.note && <p className="callout info">{overview.plan.note}</p>}
       {weeks.map((days, i) => (
         <Week key={i} title={`Week ${i + 1} of ${weeks.length}`} days={days} />
       ))}
       {footnote && <p className="hint">{footnote}</p>}
+      {overview.reminder && <p className="hint">{overview.reminder}</p>}
     </Page>
   );
 }

@@ -1,4 +1,3 @@
-import { formatCountWithNoun } from '@quorum/util';
 import {
   BookOpen,
   CircleCheck,
@@ -16,7 +15,7 @@ import type { PlanDay, PlanOverview, PlanTask } from '../../src/features/plan/ap
 import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';
-import { dashboardApi } from './api.ts';
+import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 interface PlanProps {
@@ -39,57 +38,15 @@ const TASK_ICONS = {
   behavioral: MessagesSquare,
 };
 
+/** Offers a plan to someone who has none. */
 export function PlanPanel({ overview, onSaved }: PlanProps) {
-  const { plan, isInterviewToday } = overview;
-  if (!plan)
-    return (
-      <Panel title={isInterviewToday ? 'Your interview is today' : 'Plan for your interview'}>
-        <p className="hint">
-          {isInterviewToday
-            ? 'Clarify the requirements first, think out loud, and good luck! You can plan for another interview below.'
-            : 'Get a daily plan of lessons, designs, exercises and mock interviews. No date yet? Keep the suggested one.'}
-        </p>
-        <GoalForm overview={overview} onSaved={onSaved} />
-      </Panel>
-    );
-  const { daysLeft, completed, open, description, note } = plan;
   return (
-    <Panel
-      title="Today’s plan"
-      action={<span className="badge info">{formatCountWithNoun(daysLeft, 'day')} to go</span>}
-    >
-      {note && <p className="callout info">{note}</p>}
-      <TaskList completed={completed} open={open} isToday />
-      {open.length === 0 && (
-        <p>{completed.length > 0 ? 'You’re done for today.' : 'Nothing is planned for today.'}</p>
-      )}
-      <footer>
-        <p className="hint">{description}</p>
-        <div className="toolbar">
-          <Link className="button" href="/plan">
-            Whole plan
-          </Link>
-          <ChangePlanButton overview={overview} onSaved={onSaved} />
-        </div>
-      </footer>
-      <ReminderHelp reminder={overview.reminder} />
+    <Panel title="Plan for your interview">
+      <p className="hint">
+        Get a daily plan of designs, mock interviews and lessons. No date yet? Keep the suggested one.
+      </p>
+      <GoalForm overview={overview} onSaved={onSaved} />
     </Panel>
-  );
-}
-
-function ReminderHelp({ reminder }: Pick<PlanOverview, 'reminder'>) {
-  return (
-    <details className="hint">
-      <summary>Daily reminder: {reminder ? 'on' : 'off'}</summary>
-      <p>
-        {reminder ??
-          'The web app can’t send email or notifications, so a reminder set here waits in the chat until you open the app. One that you set on Discord or Slack, with a linked account, comes as a direct message.'}
-      </p>
-      <p>
-        In the chat, type <code>/settings remind=08:30</code> to set the time, or{' '}
-        <code>/settings rest=sat sun</code> for days without tasks or reminders.
-      </p>
-    </details>
   );
 }
 
@@ -116,7 +73,11 @@ export function ChangePlanButton({ overview, onSaved }: PlanProps) {
 }
 
 /** Lists a day's tasks. Today's first open task is marked as the one to start. */
-export function TaskList({ completed, open, isToday }: Omit<PlanDay, 'label'>) {
+export function TaskList({
+  completed,
+  open,
+  isToday,
+}: Pick<PlanDay, 'completed' | 'open'> & { readonly isToday?: boolean }) {
   return (
     <ul className="rows">
       {completed.map((task, i) => (
@@ -160,7 +121,7 @@ function GoalForm({ overview: { plan, goal, levels, hoursRange }, onSaved }: Pla
     const form = new FormData(event.currentTarget);
     // A form that has saved stays busy, because the plan that replaces it can take a moment to load.
     setIsSaving(true);
-    dashboardApi
+    todayApi
       .call('plan/save', {
         interviewDate: String(form.get('date')),
         level: Number(form.get('level')),

@@ -4,14 +4,14 @@ import { Link } from 'wouter';
 import { interviewApi } from '../interviews/api.ts';
 import { pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';
-import { dashboardApi } from './api.ts';
+import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 const POLL_INTERVAL_MS = 30_000;
 
 /** Leads back to the exam and the interviews that are under way. It renders nothing if there are none. */
 export function ResumeLinks() {
-  const exam = dashboardApi.useQuery('assess/exam', {}, pollEvery(POLL_INTERVAL_MS)).data?.running;
+  const exam = todayApi.useQuery('assess/exam', {}, pollEvery(POLL_INTERVAL_MS)).data?.running;
   const { data } = interviewApi.useQuery('mock/interviews', {}, pollEvery(POLL_INTERVAL_MS));
   const interviews = data?.ownInterviews.filter(({ status }) => status !== 'over') ?? [];
   if (!exam && interviews.length === 0) return null;

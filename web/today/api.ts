@@ -4,4 +4,4 @@ import type { PlanApi } from '../../src/features/plan/api.ts';
 import type { ProgressApi } from '../../src/features/practice/api.ts';
 import { createApiClient } from '../lib/api.ts';
 
-export const dashboardApi = createApiClient<PlanApi & ProgressApi & CourseApi & ExamApi>();
+export const todayApi = createApiClient<PlanApi & ProgressApi & CourseApi & ExamApi>();

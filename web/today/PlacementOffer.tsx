@@ -3,14 +3,14 @@ import { ArrowRight } from 'lucide-react';
 import { useState } from 'react';
 import { useLocation } from 'wouter';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
-import { dashboardApi } from './api.ts';
+import { todayApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
 export function PlacementOffer({ questionCount }: { readonly questionCount: number }) {
   const [, navigate] = useLocation();
   const [error, setError] = useState<unknown>();
   const start = () =>
-    dashboardApi
+    todayApi
       .call('learn/start-placement', {})
       .then(
         ({ item }) => navigate(item ? `/placement?session=${item.sessionId}&question=1` : '/placement'),

@@ -1,0 +1,83 @@
+/** Describes the plan for the web app. */
+
+import { stripMarkdown } from '@quorum/util';
+import { chunk } from 'es-toolkit/array';
+import { getLearnerStudyDate } from '../../bot/learner-days.ts';
+import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
+import { addDays, countDaysBetween } from '../../lib/time/index.ts';
+import { describeReminder } from '../daily/index.ts';
+import { LEVEL_NAMES } from '../interview/index.ts';
+import { countDaysUntil } from '../practice/index.ts';
+import type { PlanOverview, PlanTask, WholePlan } from './api.ts';
+import { DEFAULT_GOAL, HOURS_PER_WEEK } from './goal.ts';
+import { loadStudyPlan } from './plan.ts';
+import type { StudyTask } from './schedule.ts';
+import type { PlanContext, PlanSources } from './services.ts';
+import { describeChanges, describeGoal, describeTimeBudget, formatDay } from './views.ts';
+
+const SUGGESTED_PLAN_DAYS = 28;
+
+export async function loadPlanOverview(context: PlanContext): Promise<PlanOverview> {
+  const { learner } = context;
+  const now = context.now();
+  const plan = await loadStudyPlan(learner, context, now);
+  const reminder = await context.store.schedules.findByOwner(learner.id, 'reminder');
+  const { interviewDate, level, hoursPerWeek } = plan?.goal ?? {
+    ...DEFAULT_GOAL,
+    interviewDate: addDays(getLearnerStudyDate(learner, now), SUGGESTED_PLAN_DAYS),
+  };
+  return {
+    plan: plan && {
+      daysLeft: countDaysUntil(learner, interviewDate, now),
+      completed: plan.completedToday.map(describeTask),
+      open: plan.openToday.map(describeTask),
+      description: describeGoal(plan.goal),
+      note: describeChanges(plan).map(stripMarkdown).join(' ') || undefined,
+    },
+    isInterviewToday: learner.interviewDate === getLearnerStudyDate(learner, now),
+    reminder: reminder?.nextDueAt === undefined ? undefined : describeReminder(reminder, learner, now),
+    goal: { interviewDate, level, hoursPerWeek },
+    levels: INTERVIEW_LEVELS.map((one) => ({ level: one, name: LEVEL_NAMES[one] })),
+    hoursRange: HOURS_PER_WEEK,
+  };
+}
+
+export async function loadWholePlan(
+  context: PlanSources & Pick<PlanContext, 'learner' | 'now'>,
+): Promise<WholePlan> {
+  const plan = await loadStudyPlan(context.learner, context, context.now());
+  if (!plan) return { weeks: [] };
+  const { today, goal, completedTasks, completedToday, openToday } = plan;
+  const pastDays = Array.from({ length: countDaysBetween(goal.startedOn, today) }, (_, offset) => ({
+    day: addDays(goal.startedOn, offset),
+    tasks: [],
+  }));
+  const days = [...pastDays, ...plan.days].map(({ day, tasks }) => {
+    const isToday = day === today;
+    return {
+      label: formatDay(day),
+      isToday,
+      completed: (isToday ? completedToday : completedTasks.filter((task) => task.day === day)).map(
+        describeTask,
+      ),
+      open: (isToday ? openToday : tasks).map(describeTask),
+    };
+  });
+  return { weeks: chunk(days, 7), footnote: stripMarkdown(describeTimeBudget(plan)) };
+}
+
+export const describeTask = ({
+  kind,
+  title,
+  durationMinutes,
+  path,
+  note,
+  bookedAt,
+}: StudyTask): PlanTask => ({
+  kind,
+  title,
+  minutes: durationMinutes,
+  path,
+  note,
+  bookedAt,
+});

@@ -1,0 +1,96 @@
+import './today.css';
+import { formatCountWithNoun } from '@quorum/util';
+import { CalendarDays, Flame, Repeat, Trophy } from 'lucide-react';
+import { Link } from 'wouter';
+import type { PlanOverview } from '../../src/features/plan/api.ts';
+import type { ProgressOverview } from '../../src/features/practice/api.ts';
+import { NextTaskCard, useNextTask } from '../components/NextTask.tsx';
+import { Page, PendingPage } from '../components/Page.tsx';
+import { Shortcuts } from '../components/Shortcuts.tsx';
+import { ALWAYS_RELOAD } from '../lib/api.ts';
+import { todayApi } from './api.ts';
+import { Panel } from './Panel.tsx';
+import { TaskList } from './PlanPanel.tsx';
+import { ReadinessPanel } from './ReadinessPanel.tsx';
+import { ResumeLinks } from './ResumeLinks.tsx';
+
+export default function TodayPage() {
+  const progressQuery = todayApi.useQuery('progress/overview', {}, ALWAYS_RELOAD);
+  const planQuery = todayApi.useQuery('plan/today', {}, ALWAYS_RELOAD);
+  const nextQuery = useNextTask();
+  if (!progressQuery.data) return <PendingPage query={progressQuery} />;
+  if (!planQuery.data) return <PendingPage query={planQuery} />;
+  if (!nextQuery.data) return <PendingPage query={nextQuery} />;
+
+  const progress = progressQuery.data;
+  const { plan, isInterviewToday } = planQuery.data;
+  const { task } = nextQuery.data;
+  const laterTasks = plan?.open.slice(1) ?? [];
+  return (
+    <Page
+      title="Today"
+      description={describeDay(planQuery.data)}
+      actions={
+        <>
+          <LeaderboardLink />
+          <Link className="button" href="/plan">
+            <CalendarDays /> {plan ? 'Whole plan' : 'Make a study plan'}
+          </Link>
+        </>
+      }
+      className="today"
+    >
+      <ResumeLinks />
+      {plan?.note && <p className="callout info">{plan.note}</p>}
+      {task && !isInterviewToday && (
+        <NextTaskCard heading={plan?.open.length === 0 ? 'If you want to work ahead' : 'Next'} task={task} />
+      )}
+      {plan && plan.completed.length + laterTasks.length > 0 && (
+        <Panel title="Also today">
+          <TaskList completed={plan.completed} open={laterTasks} />
+        </Panel>
+      )}
+      <Habit {...progress} />
+      <Shortcuts />
+      <ReadinessPanel readiness={progress.readiness} />
+    </Page>
+  );
+}
+
+function describeDay({ plan, isInterviewToday }: PlanOverview): string | undefined {
+  if (isInterviewToday)
+    return 'Your interview is today. Clarify the requirements first, think out loud, and good luck!';
+  if (!plan) return undefined;
+  const rest = plan.completed.length > 0 ? ' You’re done for today.' : ' Nothing is planned for today.';
+  return `${formatCountWithNoun(plan.daysLeft, 'day')} until your interview.${plan.open.length === 0 ? rest : ''}`;
+}
+
+/** Renders nothing until someone else has earned points, because a ranking of one says nothing. */
+function LeaderboardLink() {
+  const { data } = todayApi.useQuery('leaderboard/rows', { period: 'all' });
+  if (!data?.rows.some(({ isViewer }) => !isViewer)) return null;
+  return (
+    <Link className="button" href="/leaderboard">
+      <Trophy /> Leaderboard
+    </Link>
+  );
+}
+
+function Habit({ due, streak, hasPracticedToday }: ProgressOverview) {
+  if (due === 0 && streak.length === 0) return null;
+  return (
+    <ul className="habit">
+      {streak.length > 0 && (
+        <li>
+          <Flame /> <strong>{streak.length}-day streak</strong>
+          {!hasPracticedToday && <span className="hint">Practice today to extend it.</span>}
+        </li>
+      )}
+      {due > 0 && (
+        <li>
+          <Repeat /> <Link href="/quiz?mode=review">Review {formatCountWithNoun(due, 'question')}</Link>
+        </li>
+      )}
+    </ul>
+  );
+}
