@@ -24,7 +24,7 @@ export async function benchmarkWebApp(): Promise<BenchmarkResult[]> {
   const browser = await launchBrowser();
   try {
     return await withSignedInPage(browser, async (page) => [
-      ...(await measureDashboardScripts(page)),
+      ...(await measureTodayScripts(page)),
       ...(await measureReadability(page)),
       ...(await measureDragging(page)),
       ...(await measureLessonFigures(page)),
@@ -63,17 +63,17 @@ async function measureMedianMs(page: Page, action: (i: number) => string): Promi
   return computeUpperMedian(times);
 }
 
-/** Counts every script that the dashboard of a new user loads, whether or not it is needed for the first paint. */
-async function measureDashboardScripts(page: Page): Promise<BenchmarkResult[]> {
+/** Counts every script that Today loads for a new user, whether or not it is needed for the first paint. */
+async function measureTodayScripts(page: Page): Promise<BenchmarkResult[]> {
   const scripts: Promise<Buffer>[] = [];
   page.on('response', (response) => response.url().endsWith('.js') && scripts.push(response.body()));
   await page.goto('/', { waitUntil: 'networkidle' });
-  await page.getByRole('link', { name: /Play a puzzle/ }).waitFor();
+  await page.getByRole('link', { name: /Solve a puzzle/ }).waitFor();
   page.removeAllListeners('response');
   const value = sumBy(await Promise.all(scripts), (script) => gzipSync(script).length) / 1000;
   return [
     {
-      name: 'gzipped JavaScript until the dashboard is usable',
+      name: 'gzipped JavaScript until Today is usable',
       value,
       unit: 'kB',
       target: '<= 200',

@@ -5,7 +5,7 @@ import { createGradingService } from '../../src/grader/index.ts';
 export const unusedServices = {
   planAdvisor: { recommendNextTask: async () => undefined, listOpenTasks: async () => undefined },
   readiness: {
-    loadSolves: async () => ({ solves: [], summary: '' }),
+    summarizeSolves: async () => '',
     profileBugs: async () => ({ rows: [], basis: '' }),
     measure: async () => ({ target: 'SDE II', areas: [], caveat: '' }),
   },

@@ -109,20 +109,6 @@ export const chooseCompletion = (page: Page, name: string | RegExp): Promise<voi
     .getByRole('option', { name })
     .click();
 
-/** Returns where the start page's offers lead, leaving out any that a phone shows only after scrolling. */
-export async function listOffersInView(page: Page): Promise<(string | null)[]> {
-  const offers = page.getByRole('list', { name: 'What to do next' });
-  for (const text of ['Play: ', 'Tutorial: ']) await offers.getByText(text).waitFor();
-  await page.setViewportSize(VIEWPORTS.phone);
-  const paths = [];
-  for (const link of await offers.getByRole('link').all()) {
-    const { y, height } = (await link.boundingBox())!;
-    if (y + height <= VIEWPORTS.phone.height) paths.push(await link.getAttribute('href'));
-  }
-  await page.setViewportSize(VIEWPORTS.desktop);
-  return paths;
-}
-
 const AXE_SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** Lists the page's violations of WCAG 2.2 A and AA that axe-core can detect. */

@@ -9,7 +9,7 @@ export function Shortcuts() {
     { Icon: ChartGantt, label: 'Run a simulation', href: '/simulate' },
     { Icon: Puzzle, label: 'Solve a puzzle', href: '/puzzles/next' },
     { Icon: Network, label: 'Get a design judged', href: '/practice?kind=problem' },
-    { Icon: Mic, label: 'Take a mock interview', href: hasServer ? '/interviews' : '/full-app' },
+    { Icon: Mic, label: 'Start an interview', href: hasServer ? '/interviews' : '/full-app' },
   ];
   return (
     <ul className="shortcuts-grid" aria-label="Shortcuts">

@@ -30,12 +30,12 @@ import { quizApi } from '../quiz/api.ts';
 export const PRACTICE_KINDS = {
   puzzle: { title: 'Puzzles', description: 'Find the bug in a short design, make it happen, and fix it.' },
   problem: {
-    title: 'Design problems',
+    title: 'Problems',
     description: 'Write a design, and the judge accepts it or shows you how it fails.',
   },
   quiz: { title: 'Quizzes', description: 'Each question comes back for review before you would forget it.' },
   exercise: {
-    title: 'Coding exercises',
+    title: 'Exercises',
     description: 'Write the code for one node, and watch it meet crashes, lost messages and partitions.',
   },
 };

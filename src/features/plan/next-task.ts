@@ -11,6 +11,9 @@ import { type StudyTask, sumMinutes, TIME_SHARES } from './schedule.ts';
 import type { PlanSources } from './services.ts';
 import { collectTasks } from './tasks.ts';
 
+/** Among kinds that are equally far behind, these go first, in this order. */
+const OPENING_KINDS: readonly StudyTask['kind'][] = ['design', 'mock', 'lesson', 'behavioral'];
+
 /**
  * Returns the first task that the plan has left, whether it is for today or a later day. Without one, it chooses from
  * the same tasks in the same proportions. It returns undefined only if `scope` has nothing left.
@@ -41,10 +44,11 @@ async function rankUnplannedTasks(learner: Learner, sources: PlanSources, now: n
     now,
   );
   const shares: Partial<Record<StudyTask['kind'], number>> = TIME_SHARES[level];
-  const getTurn = ({ kind, priority }: StudyTask) =>
-    priority === 'urgent'
-      ? -1
-      : (sumMinutes(completedTasks.filter((done) => done.kind === kind)) + 1) / (shares[kind] ?? 0);
+  const getTurn = ({ kind, priority }: StudyTask) => {
+    if (priority === 'urgent') return -1;
+    const share = shares[kind];
+    return share ? sumMinutes(completedTasks.filter((done) => done.kind === kind)) / share : Infinity;
+  };
 
   const isDone = (kind: StudyTask['kind'], id: string) =>
     completedTasks.some((done) => done.kind === kind && done.id === id);
@@ -67,6 +71,11 @@ async function rankUnplannedTasks(learner: Learner, sources: PlanSources, now: n
   };
   return sortBy(
     [...openTasks.filter(isWorthDoing), getBehavioralRound(Infinity, [])],
-    [getTurn, (task) => -Number(isStarted(task)), (task) => -countMisses(task)],
+    [
+      getTurn,
+      ({ kind, priority }) => (priority === 'urgent' ? 0 : -OPENING_KINDS.toReversed().indexOf(kind)),
+      (task) => -Number(isStarted(task)),
+      (task) => -countMisses(task),
+    ],
   );
 }

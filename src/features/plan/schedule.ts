@@ -45,7 +45,7 @@ export interface StudyTask {
   readonly note?: string;
   /**
    * - `urgent` tasks go before all others.
-   * - `essential` lessons and stories are needed in every interview, so they come sooner than their share allows.
+   * - `essential` lessons and stories are needed in every interview, so they come at twice the usual pace.
    * - `core` lessons come before any exercise beyond those that readiness asks for.
    * - `reserved` designs wait until the problem has been used in a dress rehearsal or one of the last mock interviews.
    * - `excluded` tasks are never assigned, but stay on a day's list once they are there.
@@ -102,16 +102,13 @@ export interface StudySchedule {
   readonly omittedTasks: readonly StudyTask[];
 }
 
-/** Most of the time goes to designs and mock interviews, because those are what the real interview asks for. */
-const COMMON_SHARES = { behavioral: 0.24, mock: 0.2, lesson: 0.18, repeat: 0.07, exercise: 0.02 };
-/** How the time is divided. Higher levels spend more of it on changed requirements. */
+const COMMON_SHARES = { behavioral: 0.26, mock: 0.19, lesson: 0.21, repeat: 0.07, exercise: 0.02 };
+/** How the time is divided. Most goes to designs and interviews, and higher levels spend more on changed requirements. */
 export const TIME_SHARES = {
-  3: { ...COMMON_SHARES, design: 0.26, 'follow-up': 0.03 },
-  4: { ...COMMON_SHARES, design: 0.22, 'follow-up': 0.07 },
-  5: { ...COMMON_SHARES, design: 0.19, 'follow-up': 0.1 },
+  3: { ...COMMON_SHARES, design: 0.22, 'follow-up': 0.03 },
+  4: { ...COMMON_SHARES, design: 0.18, 'follow-up': 0.07 },
+  5: { ...COMMON_SHARES, design: 0.15, 'follow-up': 0.1 },
 } as const;
-/** Essential tasks come at this multiple of the usual pace. */
-const ESSENTIAL_PACE = 2.5;
 /** In a plan with `minMinutes` for tasks, exercises get this share until there are as many as readiness asks for. */
 const NEEDED_EXERCISES = { share: 0.16, minMinutes: 40 * 60 };
 const MAX_PER_DAY = {
@@ -305,7 +302,7 @@ class Scheduler {
   }
 
   #getMinutesAfter = ({ kind, durationMinutes, priority }: StudyTask) =>
-    (this.#minutesByKind.get(kind) ?? 0) + durationMinutes / (priority === 'essential' ? ESSENTIAL_PACE : 1);
+    (this.#minutesByKind.get(kind) ?? 0) + durationMinutes / (priority === 'essential' ? 2 : 1);
 
   #assign(task: StudyTask, day: number): void {
     this.#record(task, day);

@@ -232,7 +232,9 @@ function trackLesson(lesson: Lesson, context: StudyTaskContext): TrackedTask {
     actionId: isRead
       ? planActions.quiz.id({ lessonId: lesson.id })
       : buildReadLessonActionId(lesson, unreadPages[0]),
-    path: isRead ? `/quiz?lesson=${lesson.id}` : `/learn/${lesson.id}`,
+    path: isRead
+      ? `/quiz?lesson=${lesson.id}`
+      : `/learn/${lesson.id}${readings.length > 0 ? `#${unreadPages[0]?.id}` : ''}`,
     completedAt,
   };
 }

@@ -19,7 +19,7 @@ import { breakOwnDesign } from '../../support/attack-journey.ts';
 import { interceptRequests, launchBrowser } from '../../support/browser.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
-import { auditView, listOffersInView, VIEWPORTS } from '../../support/workspace.ts';
+import { auditView, VIEWPORTS } from '../../support/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
 const site = path.join(folder, 'team/quorum');
@@ -90,7 +90,7 @@ async function submitTutorialDesign(page: Page, name: string): Promise<void> {
 describe('the static demo', () => {
   it('publishes only the public endpoints', () => {
     expect(readdirSync(site).sort().join(' ')).toBe(
-      '.nojekyll 404.html assets data full-app icon.svg index.html learn problems puzzles simulate',
+      '.nojekyll 404.html assets data full-app icon.svg index.html learn practice problems puzzles simulate',
     );
     const listData = (name: string) =>
       readdirSync(path.join(site, 'data', name))
@@ -119,12 +119,11 @@ describe('the static demo', () => {
   it('runs the course and the simulator below a path, without a failed request', async () => {
     const { page, problems } = await openBrowserPage();
     await page.goto('./');
-    expect((await listOffersInView(page)).join(' ')).toMatch(
-      /\/puzzles\/.*\/problems\/tutorial-1.*\/full-app$/,
-    );
-    await page.getByRole('link', { name: 'https://example.com/team/quorum' }).waitFor();
+    await page.getByRole('link', { name: 'Open in the simulator' }).waitFor();
     expect.soft(await auditView(page, 'demo')).toEqual([]);
-    await page.getByRole('link', { name: 'Start the course' }).click();
+    await page.getByRole('link', { name: 'Start an interview' }).click();
+    await page.getByRole('link', { name: 'https://example.com/team/quorum' }).waitFor();
+    await page.getByRole('link', { name: 'Learn', exact: true }).click();
     await page.getByRole('link', { name: 'Raft', exact: true }).waitFor();
     expect(await page.getByRole('searchbox').count()).toBe(0);
 
@@ -236,7 +235,7 @@ describe('the static demo', () => {
       '"recheck":{"verdict":"rejected"',
     );
     await page.goto('problems');
-    await page.getByRole('row', { name: /Solved\s+No longer passes/ }).waitFor();
+    await page.getByText('No longer passes').waitFor();
     expect(problems).toEqual([]);
     await page.context().close();
   });

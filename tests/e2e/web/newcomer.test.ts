@@ -23,6 +23,7 @@ describe('a newcomer', () => {
       page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name }).click();
     const audit = async (name: string) => expect.soft(await auditView(page, name)).toEqual([]);
 
+    await page.getByRole('link', { name: 'Make a study plan' }).click();
     await getButton('Take the placement quiz').waitFor();
     await audit('newcomer');
     await getButton('Take the placement quiz').press('Enter');
@@ -40,7 +41,8 @@ describe('a newcomer', () => {
     expect(await page.locator('.plan-days > li').count()).toBe(28);
     await audit('plan');
 
-    await openSection('Exam');
+    await openSection('Today');
+    await page.getByRole('link', { name: 'Exam and certificate' }).click();
     await page.getByText('Certificate progress: 0 of 6').waitFor();
     await audit('exam-rules');
     await getButton('Start exam').press('Enter');
@@ -75,9 +77,8 @@ describe('a newcomer', () => {
 
     await page.goto('/');
     await page.getByRole('link', { name: /^Interview: .* \d+:\d\d left Resume$/ }).waitFor();
-    await page.getByRole('heading', { name: 'Activity' }).waitFor();
-    await audit('dashboard-resume');
-    expect(await page.getByRole('heading', { name: 'Leaderboard' }).count()).toBe(0);
+    await audit('today-resume');
+    expect(await page.getByRole('link', { name: 'Leaderboard' }).count()).toBe(0);
     await page.getByRole('link', { name: /^Knowledge exam 5\d:\d\d left Resume$/ }).click();
     await page.getByRole('heading', { name: `Question ${number}` }).waitFor();
 

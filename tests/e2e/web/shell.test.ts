@@ -50,20 +50,20 @@ it('opens a shared link for a new visitor behind a proxy, and keeps the address 
   await page.getByText('That access token is incorrect.').waitFor();
   await page.getByLabel('Access token').fill(TOKEN);
   await page.keyboard.press('Enter');
-  await page.getByLabel('What should we call you?').fill('<b>Ana</b>');
-  expect(await auditView(page, 'sign-in')).toEqual([]);
-  await page.keyboard.press('Enter');
   await page.getByRole('heading', { level: 1, name: /Raft/ }).waitFor();
   expect(page.url()).toContain(`${proxy.url}/simulate/raft?preset=leader-crash`);
+  await page.goto(`${proxy.url}/learn/raft`);
+  await page.getByLabel('What should we call you?').fill('<b>Ana</b>');
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { level: 1, name: /Raft/ }).waitFor();
   expect(await page.locator('.top-bar b').count()).toBe(0);
 
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name: 'Exercises' }).click();
+  await page.getByRole('navigation', { name: 'Sections' }).getByRole('link', { name: 'Practice' }).click();
   await page.getByRole('button', { name: /^Change theme/ }).click();
   await page.getByRole('button', { name: /^Change theme/ }).click();
   await page.reload();
-  await page.getByRole('heading', { level: 1, name: /exercises/i }).waitFor();
-  expect(page.url()).toBe(`${proxy.url}/exercises`);
+  await page.getByRole('heading', { level: 1, name: 'Practice' }).waitFor();
+  expect(page.url()).toBe(`${proxy.url}/practice`);
   expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
   await page.goto(`${proxy.url}/#/general`);

@@ -364,6 +364,10 @@ describe('a guest session', () => {
     const handle = vi.spyOn(site.bot, 'handle');
     for (const line of ['/settings link', '/settings link 7KQ2-M9XA', '/privacy erase'])
       expect(await visitor.runCommand(line)).toContain('in Discord or Slack instead');
+    for (const name of ['create-link-code', 'preview-link', 'link'])
+      expect(JSON.stringify(await visitor.call(`settings/${name}`, { code: '7KQ2M9XA' }))).toContain(
+        'in Discord or Slack instead',
+      );
     expect(await visitor.runCommand('/settings browser')).not.toContain('quorum.test');
     expect(handle.mock.calls.map(([{ user }]) => user.isManager)).toEqual(Array(4).fill(undefined));
 

@@ -16,6 +16,7 @@ import { getCurriculum } from '../../../../src/features/course/course.ts';
 import { parseSimulateCommandLine } from '../../../../src/features/course/embedded-run.ts';
 import { collectLessonPassages } from '../../../../src/features/course/passages.ts';
 import { recognizeRequest } from '../../../../src/features/course/requests.ts';
+import { createStudyPlanAdvisor } from '../../../../src/features/plan/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
@@ -34,11 +35,12 @@ const createUser = (name: string, platform?: Platform) =>
 async function restart() {
   await core.services.store.close();
   const store = await openStore(databaseUrl);
-  const tools = {
+  const sources = {
     ...core.services,
     store,
     learning: createLearningService({ ...core.services.learning, store }),
   };
+  const tools = { ...sources, planAdvisor: createStudyPlanAdvisor(sources) };
   core = { ...core, services: tools, bot: withWelcomeMessage(createBot(core.commands, tools, log), store) };
 }
 
@@ -68,7 +70,7 @@ describe('course commands', () => {
       await ana.press('I don’t know');
       await ana.press(remaining > 0 ? 'Next' : 'See my results');
     }
-    expect(ana.replyText).toMatch(/Consensus: \*\*needs work[\s\S]*Next: Read .* You missed/);
+    expect(ana.replyText).toMatch(/Consensus: \*\*needs work[\s\S]*Next: Lesson: /);
     await ana.fill('Set up study plan', { interview: '2027-01-14', remind: '08:30' });
     expect(await ana.runCommand('/settings')).toContain('Daily reminder: **08:30');
     expect(await ana.runCommand('/learn')).toContain('10 days until your interview');
@@ -85,11 +87,11 @@ describe('course commands', () => {
     await ben.press('Next ▶');
     await restart();
     await ben.linkAccount(code!);
-    expect(await benOnDiscord.runCommand('/learn')).toContain('You left off at “Leader election”');
-    await benOnDiscord.press('Continue Raft');
+    expect(await benOnDiscord.runCommand('/learn')).toContain('Next: Lesson: Raft');
+    expect(await benOnDiscord.press('Resume reading')).toContain('Leader election');
     while (benOnDiscord.replyText.includes('[Next ▶]')) await benOnDiscord.press('Next ▶');
     expect(await benOnDiscord.press('Finish ▶')).toMatch(
-      /Next: Quiz on Raft[\s\S]*Consensus\*\* · 1\/\d lessons/,
+      /Next: Quiz: Raft[\s\S]*Consensus\*\* · 1\/\d lessons/,
     );
     await benOnDiscord.runCommand('/privacy export');
     expect(benOnDiscord.file('.json')).toContain('leader-election');
@@ -361,13 +363,12 @@ describe('course endpoints', () => {
   it('shares reading progress with chat, and only with its owner', async () => {
     const jo = createUser('Jo');
     await jo.runCommand('/learn raft');
-    const { readSections, next } = await call('Jo', 'learn/read', {
+    const { readSections } = await call('Jo', 'learn/read', {
       lessonId: 'raft',
       pageId: 'log-replication',
     });
     expect(readSections.raft).toEqual(['raft', 'log-replication']);
-    expect(next).toMatchObject({ lessonId: 'raft', pageId: 'log-replication' });
-    expect(await jo.runCommand('/learn')).toContain('You left off at “Log replication”');
+    expect(await jo.runCommand('/learn')).toContain('Next: Lesson: Raft');
     expect((await call('Kim', 'learn/progress', {})).readSections.raft).toEqual([]);
   });
 

@@ -324,7 +324,7 @@ it('a pass survives a later failure, and every reply says so', { tags: 'slow' },
 
   expect(await loadEarnings()).toEqual(earnings);
   expect(await kim.runCommand('/exercise status')).toContain('✓ **Leader election**: solved');
-  expect(JSON.stringify(await callEndpoint('Kim', 'plan/activity', {}))).toContain('"result":"Passed"');
+  expect(JSON.stringify(await callEndpoint('Kim', 'exercise/list', {}))).toContain('"verdict":"pass"');
 });
 
 it.each([

@@ -8,6 +8,7 @@ import { getQuestionKindHandler } from '../../../../src/content/questions/index.
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import { getPrinciples } from '../../../../src/features/interview/behavioral/question-bank.ts';
 import type { BehavioralRoundState } from '../../../../src/features/interview/index.ts';
+import type { PlanApi, PlanOverview } from '../../../../src/features/plan/api.ts';
 import {
   measureInterviewing,
   measureStories,
@@ -111,33 +112,49 @@ it('shows three designs and an exercise, each in its own area, with a step that 
   expect(await user.runCommand('/progress')).toMatch(
     /SDE II[\s\S]*Knowledge: 10%[\s\S]*Design: 38%[\s\S]*Interviewing: 0%[\s\S]*stories: 0%[\s\S]*coverage, not quality[\s\S]*not a prediction of passing/,
   );
-  for (const { action } of user.buttons.slice(0, 4)) {
-    await user.sendEvent({ kind: 'press', action });
-    expect(user.reply?.isRejection, user.replyText).toBeUndefined();
-  }
+  await user.sendEvent({ kind: 'press', action: user.buttons[0]!.action });
+  expect(user.reply?.isRejection, user.replyText).toBeUndefined();
   await answer(user, cachingIds, 'right');
   await user.runCommand('/progress');
   expect(encodeDiscordReply(user.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
 });
 
-it('lists every solve once, and suggests the tutorials before a problem', async () => {
+describe('the next task', () => {
+  const loadNext = async (user: TestUser, scope?: string) =>
+    (await user.callEndpoint<PlanApi['plan/next']['output']>('plan/next', { scope })).task!;
+
+  it('is the plan’s first task, on every page', async () => {
+    const user = await createUser();
+    const task = await loadNext(user);
+    expect((await user.callEndpoint<PlanOverview>('plan/today', {})).plan!.open[0]).toEqual(task);
+    for (const command of ['/plan', '/progress', '/learn'])
+      expect(await user.runCommand(command)).toContain(`Next: ${task.title}`);
+  });
+
+  it('is a puzzle for a newcomer without a plan, and later the kind that is furthest behind', async () => {
+    const user = new TestUser(() => ({ bot: core.bot, store }) as TestApp, `User ${++count}`);
+    expect(await loadNext(user)).toMatchObject({ path: '/puzzles/next' });
+    expect(await loadNext(user, 'lessons')).toMatchObject({ path: '/learn/interview-method' });
+    await saveAcceptedDesign(user, 'url-shortener');
+    const task = await loadNext(user);
+    expect(task).toMatchObject({ kind: 'mock', path: expect.not.stringContaining('url-shortener') });
+    expect(await user.runCommand('/progress')).toContain(`Next: ${task.title}`);
+    await user.sendEvent({ kind: 'press', action: user.buttons[0]!.action });
+    expect(user.buttons[0]!.action).toContain(task.path.replace(/.*=/, ''));
+  });
+
+  it('is the lesson behind a missed question, among lessons', async () => {
+    const user = new TestUser(() => ({ bot: core.bot, store }) as TestApp, `User ${++count}`);
+    await user.runCommand('/help');
+    await answer(user, cachingIds, 'skip');
+    expect(await loadNext(user, 'lessons')).toMatchObject({ path: '/learn/caching' });
+  });
+});
+
+it('counts every solve once', async () => {
   const user = await createUser('3', 'discord');
-  const load = async () => readiness.loadSolves(await user.learner());
-  for (const id of listTutorialIds()) {
-    expect((await load()).nextDesign).toMatchObject({ id, isTutorial: true });
-    await saveAcceptedDesign(user, id);
-  }
-  const { id } = (await load()).nextDesign!;
-  for (const followUp of [0, 0, 1]) {
-    now++;
-    await saveAcceptedDesign(user, id, followUp);
-  }
-  const { solves, nextDesign } = await load();
-  expect(solves.slice(0, 2).map(({ path }) => path)).toEqual([
-    `/problems/${id}?follow-up`,
-    `/problems/${id}`,
-  ]);
-  expect(nextDesign!.id).not.toBe(id);
+  for (const id of listTutorialIds()) await saveAcceptedDesign(user, id);
+  for (const followUp of [0, 0, 1]) await saveAcceptedDesign(user, 'payments', followUp);
   await answer(user, cachingIds, 'right');
   expect(await user.runCommand('/progress')).toMatch(
     /Solved:\*\* \d+ tutorials, 1 problem,? and 1 follow-up/,
@@ -201,11 +218,9 @@ describe('shortcuts', () => {
 
   it('give only half for interviews without recalled deep dives, and less below the level', () => {
     const recalled = { level: 4, isRecalled: true, assessor: 'candidate' } as const;
-    expect(measureInterviewing(4, Array(9).fill(4), [{ ...recalled, isRecalled: false }], []).share).toBe(
-      0.5,
-    );
-    expect(measureInterviewing(4, [4, 4, 4], Array(6).fill(recalled), []).share).toBe(1);
-    expect(measureInterviewing(5, [4, 4, 4], Array(6).fill(recalled), []).share).toBe(0.5);
+    expect(measureInterviewing(4, Array(9).fill(4), [{ ...recalled, isRecalled: false }]).share).toBe(0.5);
+    expect(measureInterviewing(4, [4, 4, 4], Array(6).fill(recalled)).share).toBe(1);
+    expect(measureInterviewing(5, [4, 4, 4], Array(6).fill(recalled)).share).toBe(0.5);
   });
 
   it('count neither filler nor one story for every principle', () => {

@@ -93,7 +93,7 @@ describe('the quiz API', () => {
   it('accepts only a self-grade, for no points, once a flashcard is turned over', async () => {
     await answer(await start({ level: LEVELS.number }), { type: 'skip' });
     now += DAY_MS;
-    expect(await call('progress/overview', {})).toMatchObject({ due: 1, forecast: { 0: 1 } });
+    expect(await call('progress/overview', {})).toMatchObject({ due: 1 });
     const item = await start({ mode: 'review' });
     expect((await answer(item, { type: 'reveal' })).solution).toBeDefined();
     expect((await answer(item, { type: 'text', text: '300' })).result).toBeUndefined();
@@ -141,14 +141,13 @@ describe('the quiz API', () => {
   });
 });
 
-describe('the dashboard API', () => {
+describe('the leaderboard API', () => {
   it('lists only the names and points of members who are not hidden [API-2]', async () => {
     for (const name of ['Ana', 'Bo'])
       await answer(await start({ level: LEVELS.choice }, name), choose('choice', 0), name);
     await site.store.learners.setHidden((await site.store.learners.find(createChatUser('Bo')))!.id, true);
     const { rows } = await call<{ rows: unknown }>('leaderboard/rows', { period: 'week' }, 'Eve');
     expect(rows).toEqual([{ rank: 1, name: 'Ana', points: 20 }]);
-    expect(await call('plan/activity', {}, 'Eve')).toMatchObject({ scores: [] });
   });
 
   it('validates a goal as chat does', async () => {

@@ -143,6 +143,10 @@ it.each(GOALS)(
     if (days >= 14 && totalHours >= 20) expect(ofKind('repeat')).not.toEqual([]);
     expect(sumMinutes(ofKind('repeat')), 'repeats').toBeLessThanOrEqual(0.15 * sumMinutes(tasks));
     if (totalHours < 16 || days < 7 || hours > 20) return;
+    const sumKinds = (kinds: RegExp) => sumMinutes(tasks.filter(({ kind }) => kinds.test(kind)));
+    expect(sumKinds(/puzzle|tutorial|design|follow-up|repeat|mock/), 'designs and mocks').toBeGreaterThan(
+      sumKinds(/behavioral|exercise|practice/),
+    );
     expect(sumMinutes(ofKind('behavioral')), 'stories').toBeGreaterThan(0.18 * sumMinutes(tasks));
     for (const name of [
       'Customer Obsession',
@@ -181,11 +185,10 @@ describe('a plan', () => {
       expect(listKind(input, 'mock')[0]!.index).toBeLessThan(3);
       expect(listKind(input, 'design')[0]!.index).toBeLessThan(hasSolved ? 3 : 4);
       expect(countPracticeDays(listTasks(input))).toBeGreaterThan(14);
-      expect(listKind(input, 'exercise')).toHaveLength(3);
       expect(findShortfalls(input)[0]).toMatch(
         new RegExp(`^${listKind(input, 'lesson').length} of the \\d+ main lessons`),
       );
-      expect(findShortfalls(input).join()).not.toMatch(/exercises|mock/);
+      expect(findShortfalls(input).join()).not.toMatch(/mock/);
     },
   );
 

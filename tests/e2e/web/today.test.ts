@@ -7,15 +7,8 @@ import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
 import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
-import { interceptRequests } from '../../support/browser.ts';
 import { createChatUser, DAY_MS } from '../../support/store.ts';
-import {
-  auditView,
-  listOffersInView,
-  startWorkspace,
-  VIEWPORTS,
-  type Workspace,
-} from '../../support/workspace.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
 
 const bank = await loadQuestionBank('questions');
 let workspace: Workspace;
@@ -58,20 +51,30 @@ async function seedAnswers(learner: Awaited<ReturnType<typeof findLearner>>, day
   }
 }
 
-describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
-  it('welcomes a new user, and creates a plan', async () => {
+describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
+  it('gives a new user one next task, and follows their plan once they have one', async () => {
     const page = await workspace.openPage('Ana', '/');
-    expect((await listOffersInView(page)).join(' ')).toMatch(
-      /^\/puzzles\/\S+ \/problems\/tutorial-1\S+ \/interviews$/,
-    );
-    expect(await page.locator('.chart').count()).toBe(0);
-    expect(await auditView(page, 'dashboard-new')).toEqual([]);
+    const start = page.getByRole('region', { name: 'Next task' }).getByRole('link');
+    expect(await start.getAttribute('href')).toBe('/puzzles/next');
+    expect(
+      await page.getByRole('navigation', { name: 'Sections' }).getByRole('link').allInnerTexts(),
+    ).toEqual(['Today', 'Practice', 'Interview', 'Learn', 'Chat']);
+    expect(await page.locator('main .primary').count()).toBe(1);
+    expect(await auditView(page, 'today-new')).toEqual([]);
+    await start.click();
+    await page.waitForURL(/\/puzzles\/(?!next)/);
+    await page.goBack();
+    await page.getByRole('link', { name: 'Make a study plan' }).click();
     await page.getByRole('button', { name: 'Create my plan' }).click();
-    await page.getByText('28 days to go').waitFor();
-    expect(await page.getByRole('link', { name: /Start$/ }).getAttribute('href')).toMatch(
-      /^\/(learn|problems)\/[\w-]+$/,
-    );
+    const planned = await page.getByRole('link', { name: /Start$/ }).getAttribute('href');
+    await page.getByRole('link', { name: 'Today', exact: true }).click();
+    await page.getByText('28 days until your interview.').waitFor();
+    await expect.poll(() => start.getAttribute('href')).toBe(planned);
+    await page.close();
+  });
 
+  it('lists every kind of practice, and redirects the old lists with their filters', async () => {
+    const page = await workspace.openPage('Pat', '/icon.svg');
     const verdict = { verdict: 'accepted' } as never;
     const solution = {
       problem: 'payments',
@@ -82,53 +85,37 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
       isAssisted: false,
     };
     await store.designSubmissions.save((await findLearner(page)).id, 'solution', solution);
-    await page.reload();
-    await page
-      .getByRole('region', { name: 'Solved' })
-      .getByRole('link', { name: /Payment/ })
-      .waitFor();
-    expect(await auditView(page, 'dashboard-solved')).toEqual([]);
+    const rows = page.getByRole('list', { name: 'Things to practice' }).getByRole('listitem');
+    await page.goto('/practice');
+    await rows.first().waitFor();
+    expect((await rows.allInnerTexts()).slice(0, 4).join()).toMatch(/puzzle.*Tutorial.*Quiz.*exercise/s);
+    expect(await auditView(page, 'practice')).toEqual([]);
+    await page.getByRole('searchbox').fill('no such thing xyz');
+    await page.getByText('Nothing matches.').waitFor();
+    for (const [old, kind] of Object.entries({ puzzles: 'puzzle', quiz: 'quiz', exercises: 'exercise' })) {
+      await page.goto(`/${old}`);
+      await page.waitForURL(`/practice?kind=${kind}`);
+    }
+    await page.goto('/problems?status=solved');
+    await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^Payment/)]);
     await page.close();
   });
 
-  it('shows weeks of activity, with or without Vega', async () => {
+  it('shows the streak, due reviews and readiness, and leads to the group’s leaderboard', async () => {
     const page = await workspace.openPage('Priya', '/icon.svg');
-    const learner = await findLearner(page);
-    await seedAnswers(learner, [24, 23, 20, 17, 16, 13, 12, 11, 6, 5, 4, 3, 2, 1, 0]);
+    await seedAnswers(await findLearner(page), [24, 23, 20, 17, 16, 13, 12, 11, 6, 5, 4, 3, 2, 1, 0]);
     for (const name of ['Marcus', '<b>A very long name indeed</b>'])
       await seedAnswers(await store.learners.getOrCreate(createChatUser(name), Date.now()), [
         name.length % 4,
         0,
       ]);
-    const attempt = {
-      learner: learner.id,
-      exercise: 'leader-election',
-      event: 'attempt',
-      at: Date.now() - DAY_MS,
-      language: 'javascript',
-    };
-    await store.exerciseAttempts.save({
-      ...attempt,
-      isGradedLocally: false,
-      verdict: 'pass',
-      passedStageIds: [],
-      violatedProperty: null,
-      passedRunCount: 9,
-      runCount: 9,
-      reviewQuestionIds: [],
-    });
 
     const scripts: Promise<Buffer>[] = [];
     const collectScript = (response: Response) =>
       response.url().endsWith('.js') && scripts.push(response.body());
     page.on('response', collectScript);
-    const stopBlocking = await interceptRequests(page, '**/draw-chart-*.js', (route) => route.abort());
     await page.goto('/');
-    await page.getByRole('button', { name: 'Create my plan' }).click();
-    await page.getByText('28 days to go').waitFor();
-    const recall = page.getByRole('region', { name: 'Recall by topic' });
-    await recall.scrollIntoViewIfNeeded();
-    await page.getByRole('rowheader', { name: bank.topics[0]!.title }).waitFor();
+    await page.getByText(/^\d+-day streak$/).waitFor();
     const gzippedBytes = (await Promise.all(scripts)).reduce(
       (sum, script) => sum + gzipSync(script).length,
       0,
@@ -137,30 +124,53 @@ describe('the dashboard and the quiz', { timeout: 120_000 }, () => {
     // Nothing awaits the bodies of later scripts, so one that is cut off by a navigation would be an unhandled rejection.
     page.off('response', collectScript);
 
-    stopBlocking();
-    await page.reload();
-    await recall.scrollIntoViewIfNeeded();
-    const topic = page.locator('.chart svg text', { hasText: bank.topics[0]!.title });
-    await topic.waitFor();
+    await page.getByRole('link', { name: /^Review \d+ questions$/ }).waitFor();
     const readiness = page.getByRole('region', { name: 'Readiness for SDE II' });
-    expect(await readiness.innerText()).toMatch(/not a prediction[\s\S]*1 of 2 exercises passed/);
-    expect(await readiness.getByRole('link').count()).toBe(4);
-    expect(await auditView(page, 'dashboard')).toEqual([]);
-    await page.getByLabel('Period').selectOption('all');
-    await page.getByRole('img', { name: 'Points by member' }).scrollIntoViewIfNeeded();
-    await page.locator('.chart svg text', { hasText: 'Marcus' }).waitFor();
-    expect(await auditView(page, 'dashboard-scores')).toEqual([]);
-    await topic.hover();
-    await page.getByText('Click to practice').waitFor();
-    await topic.click();
-    await page.waitForURL(new RegExp(`/quiz\\?topic=${bank.topics[0]!.id}&session=\\d+&question=1`));
+    await readiness.getByText('What counts').click();
+    expect(await readiness.innerText()).toMatch(/questions right[\s\S]*not a prediction/);
+    expect(await auditView(page, 'today')).toEqual([]);
+    await page.getByRole('link', { name: 'Leaderboard' }).click();
+    await page.getByRole('link', { name: 'All time' }).click();
+    await page.getByRole('rowheader', { name: 'Marcus' }).waitFor();
+    expect(await auditView(page, 'leaderboard')).toEqual([]);
     await page.close();
+  });
+
+  it('runs a simulation before a name is given, and needs a code to continue with an account', async () => {
+    const first = await workspace.openPage('Lou', '/');
+    await seedAnswers(await findLearner(first), [0]);
+    const second = await workspace.browser.newPage({ viewport: VIEWPORTS.desktop, reducedMotion: 'reduce' });
+    await second.goto(workspace.server.url);
+    const openRun = second.getByRole('link', { name: 'Open in the simulator' });
+    await openRun.waitFor();
+    expect(await auditView(second, 'welcome')).toEqual([]);
+    await openRun.click();
+    await second.getByRole('heading', { level: 1, name: /Raft/ }).waitFor();
+    await second.getByRole('link', { name: 'Join' }).click();
+    await second.getByLabel('What should we call you?').fill('Lou');
+    await second.keyboard.press('Enter');
+    await second.getByText('Lou already has an account here.').waitFor();
+    await second.getByText('Readiness for').waitFor();
+    expect(await second.getByText('1-day streak').count()).toBe(0);
+    expect(await auditView(second, 'link-accounts')).toEqual([]);
+
+    await first.getByRole('button', { name: 'Lou: your account' }).click();
+    for (const name of ['Link accounts', 'Get a code for this account'])
+      await first.getByRole('button', { name }).click();
+    const field = second.getByLabel('Code from your other account');
+    await field.fill('0000-0000');
+    await field.press('Enter');
+    await second.getByText('That code is invalid').waitFor();
+    await field.fill(await first.getByLabel('Enter this code').inputValue());
+    await field.press('Enter');
+    await second.getByRole('button', { name: 'Link accounts' }).click();
+    await second.getByText('1-day streak').waitFor();
+    await Promise.all([first.close(), second.close()]);
   });
 
   it('asks every kind of question, and resumes after a reload', async () => {
     const page = await workspace.openPage('Quinn', '/quiz');
     await page.getByRole('link', { name: 'Quick quiz' }).waitFor();
-    expect(await auditView(page, 'quiz-menu')).toEqual([]);
     const learner = await findLearner(page);
     const questions = ['choice', 'multi', 'order', 'number', 'text'].map(
       (kind) => bank.questions.find((question) => question.kind === kind)!,
