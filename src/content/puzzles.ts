@@ -1,33 +1,17 @@
 /** Loads the design review puzzles in `content/puzzles/`. `docs/contributing/puzzles.md` describes the files. */
 import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { type BugKind, PUZZLE_LEVELS, type Puzzle } from '@quorum/judge/puzzle-play';
-import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
-import { requireDefined } from '@quorum/util';
+import { CAUSE_KINDS, getBug } from '@quorum/judge/bugs';
+import { PUZZLE_LEVELS, type Puzzle } from '@quorum/judge/puzzle-play';
 import { once, sortBy } from 'es-toolkit';
 import * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
 import { readYamlFile } from './yaml.ts';
 
 const FOLDER = 'content/puzzles';
-const KINDS_FILE = 'kinds';
 const MAX_DESIGN_LINES = 12;
 
 const getPath = (name: string) => join(projectRoot, FOLDER, `${name}.yaml`);
-
-export const listBugKinds = once((): readonly BugKind[] =>
-  readYamlFile(
-    getPath(KINDS_FILE),
-    z.array(
-      z.strictObject({
-        id: z.string(),
-        name: z.string(),
-        lesson: z.string(),
-        mistake: z.enum(DESIGN_MISTAKES),
-      }),
-    ),
-  ),
-);
 
 const getPuzzleSchema = once(() => {
   const text = z.string().trim().min(1);
@@ -35,16 +19,10 @@ const getPuzzleSchema = once(() => {
     (one) => one.split('\n').length <= MAX_DESIGN_LINES,
     `at most ${MAX_DESIGN_LINES} lines`,
   );
-  const kinds = listBugKinds();
   return z.strictObject({
     title: text.max(40),
     level: z.enum(PUZZLE_LEVELS),
-    kind: z.enum(kinds.map(({ id }) => id)).transform((id) =>
-      requireDefined(
-        kinds.find((kind) => kind.id === id),
-        'a kind of bug',
-      ),
-    ),
+    kind: z.enum(CAUSE_KINDS).transform(getBug),
     story: text.max(260),
     problem: text,
     original: z.strictObject({ design, change: text.max(200) }).optional(),
@@ -61,15 +39,14 @@ const getPuzzleSchema = once(() => {
 /** @throws ContentFileError if the puzzle's file is malformed. */
 export const readPuzzle = (id: string): Puzzle => ({
   id,
-  ...readYamlFile(getPath(id), getPuzzleSchema(), listBugKinds()),
+  ...readYamlFile(getPath(id), getPuzzleSchema()),
 });
 
 /** Lists the IDs without reading the puzzles. */
 export const listPuzzleIds = once((): readonly string[] =>
   readdirSync(join(projectRoot, FOLDER))
     .filter((file) => file.endsWith('.yaml'))
-    .map((file) => basename(file, '.yaml'))
-    .filter((id) => id !== KINDS_FILE),
+    .map((file) => basename(file, '.yaml')),
 );
 
 /**

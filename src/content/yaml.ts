@@ -10,17 +10,12 @@ import { ContentFileError } from './body.ts';
 /**
  * Reads and validates a YAML file, or takes the result from the cache if the file is unchanged.
  *
- * @param schemaInputs Any other content from which the schema was built.
  * @throws ContentFileError with the line and path of the first invalid value.
  */
-export function readYamlFile<Schema extends z.ZodType>(
-  path: string,
-  schema: Schema,
-  schemaInputs?: unknown,
-): z.output<Schema> {
+export function readYamlFile<Schema extends z.ZodType>(path: string, schema: Schema): z.output<Schema> {
   const source = readFileSync(path, 'utf8');
   const file = relative(projectRoot, path);
-  return diskCache.getOrCompute(file, [source, schemaInputs], () => parseYamlContent(source, schema, file));
+  return diskCache.getOrCompute(file, source, () => parseYamlContent(source, schema, file));
 }
 
 /**

@@ -37,7 +37,7 @@ import { findQuestionFormatProblems } from './format.ts';
 import { findGlossaryProblems } from './glossary.ts';
 import { crossValidateGuesser } from './guesser.ts';
 import { findQuestionLedgerProblems, QUESTION_LEDGER_PATH, updateQuestionLedger } from './ledger.ts';
-import { findLessonProblems, findUnknownTopics } from './lessons.ts';
+import { findLessonProblems, findMissingBugSections, findUnknownTopics } from './lessons.ts';
 import { checkProblemCatalog } from './problems.ts';
 import { findQuestionProofProblems, hasSimulationProof, runQuestionProof } from './proofs.ts';
 import {
@@ -152,6 +152,7 @@ async function checkCourse(bank: QuestionBank, lessonIds?: readonly string[]) {
     problems: [
       ...findUnknownTopics(curriculum, context.scenarios, bank),
       ...lessons.flatMap((lesson) => findLessonProblems(lesson, context)),
+      ...findMissingBugSections(curriculum),
       ...(await findFigureProblems(figures)),
       ...entries.flatMap((entry) => findGlossaryProblems(entry, glossary, curriculum)),
     ],

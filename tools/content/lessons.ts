@@ -1,5 +1,6 @@
 /** Enforces the rules that `docs/contributing/lessons.md` explains to authors. */
 
+import { CAUSE_KINDS, getBug } from '@quorum/judge/bugs';
 import type { ScenarioRegistry } from '@quorum/sim';
 import { chooseRunsToCompare, resolveMarks, validateAndResolveRunConfig } from '@quorum/sim';
 import type { Command } from '../../src/bot/command.ts';
@@ -87,6 +88,15 @@ function findRunProblems({ runCommands, diagram }: LessonPage, context: Simulati
     }
   });
 }
+
+/** Finds the kinds of bug whose link leads to no page, as it does after a page is renamed. */
+export const findMissingBugSections = ({ lessons }: Pick<Curriculum, 'lessons'>): string[] =>
+  CAUSE_KINDS.map(getBug)
+    .filter(
+      ({ lesson, sectionTitle }) =>
+        !lessons.some(({ id, pages }) => id === lesson && pages.some(({ title }) => title === sectionTitle)),
+    )
+    .map(({ id, lesson, sectionTitle }) => `bug ${id}: lesson ${lesson} has no page "${sectionTitle}"`);
 
 /** Finds scenarios and lessons whose topic doesn't exist. Learners would see its id as a heading of its own. */
 export function findUnknownTopics(

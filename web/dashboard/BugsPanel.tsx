@@ -15,11 +15,10 @@ export function BugsPanel({ rows, basis }: BugProfile) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, lessonId, playedCount, spottedCount, missedKinds, writtenCount }) => (
+          {rows.map(({ name, lessonId, pageId, playedCount, spottedCount, writtenCount }) => (
             <tr key={name}>
               <th scope="row">
-                {lessonId ? <Link href={`/learn/${lessonId}`}>{name}</Link> : name}
-                {missedKinds.length > 0 && <p className="hint">Missed: {missedKinds.join(', ')}</p>}
+                <Link href={`/learn/${lessonId}#${pageId}`}>{name}</Link>
               </th>
               <td>{playedCount > 0 ? `${spottedCount} of ${playedCount}` : '–'}</td>
               <td>{writtenCount > 0 ? formatCountWithNoun(writtenCount, 'problem') : '–'}</td>

@@ -22,7 +22,7 @@ const endpoints: Partial<LocalEndpoints<PublishedApi>> = {
     const readIds = [...readSectionIds(lessonId), pageId];
     writeSectionIds(
       lessonId,
-      sections.flatMap(({ id, isAppendix }) => (!isAppendix && readIds.includes(id) ? id : [])),
+      sections.flatMap(({ id, isRequired }) => (isRequired && readIds.includes(id) ? id : [])),
     );
     return loadReadingProgress();
   },

@@ -1,4 +1,5 @@
 import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
+import { BugLink } from './BugLink.tsx';
 import './verdict.css';
 import {
   CAUSE_LABEL,
@@ -144,6 +145,7 @@ export function Finding({
             Requirement: <InlineCode text={requirement} />
           </p>
         )}
+        {!challenge && <BugLink verdict={verdict} />}
       </div>
       {challenge}
       {(nextSteps || canPlay) && (

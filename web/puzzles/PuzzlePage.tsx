@@ -99,7 +99,7 @@ function Ending({
         <Link className="button primary" href={hasNext ? `/puzzles/${nextId}` : '/puzzles'}>
           {hasNext ? 'Next puzzle' : 'All puzzles'} <ArrowRight />
         </Link>
-        <Link className="button" href={`/learn/${result.kind.lesson}`}>
+        <Link className="button" href={`/learn/${result.kind.lesson}#${result.kind.section}`}>
           <BookOpen /> Read the lesson
         </Link>
         <button type="button" onClick={onReplay}>

@@ -1,10 +1,19 @@
 /** Hints for the way in which a design failed. They come before the problem's own hints for the failed test. */
-import type { CauseKind, DesignMistake, TestName, Verdict } from './verdict.ts';
+import type { CauseKind } from './bugs.ts';
+import type { DesignMistake, TestName, Verdict } from './verdict.ts';
 
-/** Each list goes from a nudge to the usual remedies. */
-const HINTS: Readonly<
-  Record<CauseKind, readonly string[]> & Partial<Record<DesignMistake, readonly string[]>>
-> = {
+const UNCACHED_HINTS = [
+  'Many of these reads ask for the same thing. How old may the answer be?',
+  'Read through a `cache`. Only one in a CDN keeps the bytes from passing through your services.',
+];
+
+const UNDERSIZED_HINTS = [
+  'Compare what the component needs with what it has. Can you send it less work, or must it grow?',
+  'State a larger size on the component’s line, with room to spare. A `cache` reduces reads, a `batch` reduces writes, and a queue can absorb a spike.',
+];
+
+/** Each list goes from a nudge to the usual remedies. A cause that has none gets those of its broad class. */
+const HINTS: Readonly<Partial<Record<CauseKind | DesignMistake, readonly string[]>>> = {
   scan: [
     'A store finds rows quickly only by the first columns of a key or an index. Which columns does the marked statement look rows up by?',
     'Add `index (column)` to the table, with the column that the `where` compares, or start the key with that column.',
@@ -29,14 +38,10 @@ const HINTS: Readonly<
     'The store gets every read that misses the cache. How often is an entry read again before it expires or is evicted?',
     'Use the longest `ttl` that the requirements allow, give the cache enough memory, or size the store for the misses.',
   ],
-  'uncached-reads': [
-    'Many of these reads ask for the same thing. How old may the answer be?',
-    'Read through a `cache`. Only one in a CDN keeps the bytes from passing through your services.',
-  ],
-  undersized: [
-    'Compare what the component needs with what it has. Can you send it less work, or must it grow?',
-    'State a larger size on the component’s line, with room to spare. A `cache` reduces reads, a `batch` reduces writes, and a queue can absorb a spike.',
-  ],
+  'uncached-reads': UNCACHED_HINTS,
+  'origin-bandwidth': UNCACHED_HINTS,
+  undersized: UNDERSIZED_HINTS,
+  'overloaded-store': UNDERSIZED_HINTS,
   oversized: [
     'Servers cost the same whether or not they are busy. How much of each component is in use at the peak?',
     'Reduce the sizes of the marked component, but leave room for a spike and for the loss of a server.',
@@ -102,7 +107,7 @@ const HINTS: Readonly<
 
 /** Returns the topic of a rejection's hints, which is short enough for a button's id. */
 export const findHintTopic = ({ verdict, causeKind, mistake }: Verdict): string | undefined =>
-  verdict === 'rejected' ? (causeKind ?? mistake) : undefined;
+  verdict === 'rejected' && causeKind ? [causeKind, mistake].find((one) => one && one in HINTS) : undefined;
 
 /** Returns the hints for a topic as Markdown. An unknown topic has none. */
 export const listRejectionHints = (topic: string | undefined): readonly string[] =>

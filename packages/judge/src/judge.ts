@@ -12,6 +12,7 @@
  *   capacity/    Test 3: the peak load and the bill fit.
  *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
  *   verdict.ts   The result.
+ *   bugs.ts      The name of each cause of a rejection, and the lesson section that explains it.
  *   hints.ts     Hints for each way in which a design can fail.
  *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
  *   right-size.ts What a design costs at sizes that the judge chooses, by which designs are ranked.

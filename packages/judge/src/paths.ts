@@ -2,6 +2,7 @@
 
 import { DAY_MS, formatRoundedCount, joinWithAnd } from '@quorum/util';
 import { isEqual, uniq, uniqWith } from 'es-toolkit';
+import type { CauseKind } from './bugs.ts';
 import { getSize } from './catalog.ts';
 import {
   type CacheFeature,
@@ -66,10 +67,34 @@ import { listPageQueries } from './pages.ts';
 import type { Specification } from './problem/specification.ts';
 import type { TestFailure } from './verdict.ts';
 
-const reject = (headline: string, text: string, line?: number): TestFailure => ({
+const reject = (headline: string, text: string, line?: number, causeKind?: CauseKind): TestFailure => ({
   headline,
   counterexample: [{ text, line }],
+  causeKind,
 });
+
+/** Why a store refuses something. It has a kind only if a lesson explains that limit. */
+interface Reason {
+  readonly text: string;
+  readonly kind?: CauseKind;
+}
+
+/** The limits that follow from what kind of store it is, unlike the details of one product's query language. */
+const BASIC_FEATURES: readonly Feature[] = [
+  'index',
+  'unique constraint',
+  'sequence',
+  'partial update',
+  'write to several rows',
+  'sort outside the key',
+  'short TTL',
+  'transaction',
+  'transaction across partitions',
+  'query in a transaction',
+  'result of a transaction',
+  'isolation level',
+  'change stream',
+];
 
 function* findMissingWork(
   specification: Specification,
@@ -142,12 +167,14 @@ function* findUnfitCodes(
             `A \`${field}\` can have at most ${maxLength} characters.`,
             `\`${text}\` takes ${length} in base62.`,
             line,
+            'id-size',
           );
         if (isCode(id) && countCodes(length) < needed)
           yield reject(
             `The problem needs ${formatRoundedCount(needed)} different values of \`${field}\`.`,
             `\`${text}\` has only ${formatRoundedCount(countCodes(length))}.`,
             line,
+            'id-size',
           );
       }
   }
@@ -175,10 +202,13 @@ function* findIdsUsedAsTimes(design: FlowDesign, lineage: Lineage): Generator<Te
 function findRefusal<Used extends Feature>(
   store: Component,
   uses: Record<Used, boolean>,
-): string | undefined {
+): Reason | undefined {
   const refusals = getContract(store)?.refusals ?? {};
   const feature = (Object.keys(uses) as Used[]).find((one) => uses[one] && refusals[one]);
-  return feature && refusals[feature]?.text;
+  const text = feature && refusals[feature]?.text;
+  return text
+    ? { text, kind: BASIC_FEATURES.includes(feature) ? 'unsupported-access' : undefined }
+    : undefined;
 }
 
 const listConditions = (condition: Condition | undefined): Condition[] =>
@@ -284,7 +314,7 @@ function hasOtherWork(design: FlowDesign, { trigger, statements }: Flow, store: 
   return trigger.kind === 'operation' && statements.some(isWork);
 }
 
-function findUnsupportedTable(table: Table, store: Component): string | undefined {
+function findUnsupportedTable(table: Table, store: Component): Reason | undefined {
   const refusal = findRefusal<TableFeature>(store, {
     index: table.indexes.length > 0,
     'unique constraint': table.uniqueKeys.length > 0,
@@ -295,7 +325,10 @@ function findUnsupportedTable(table: Table, store: Component): string | undefine
     getSize(store, 'shards') > 1 &&
     table.uniqueKeys.some(({ columns }) => !partitionKey.every((column) => columns.includes(column)))
   )
-    return `Rows are sharded by \`${partitionKey.join(', ')}\`, and a shard can enforce a unique constraint only among its own rows.`;
+    return {
+      text: `Rows are sharded by \`${partitionKey.join(', ')}\`, and a shard can enforce a unique constraint only among its own rows.`,
+      kind: 'cross-shard',
+    };
   return undefined;
 }
 
@@ -304,11 +337,11 @@ function findUnsupportedAccess(
   flow: Flow,
   statement: TableStatement,
   store: Component,
-): string | undefined {
+): Reason | undefined {
   const { verb } = statement;
   if (findCache(design, statement.table)) {
     if (verb === 'select' && (statement.isForUpdate || statement.isOnReplica))
-      return 'A cache has no locks, and no replicas to choose from.';
+      return { text: 'A cache has no locks, and no replicas to choose from.' };
     return findRefusal<CacheFeature>(store, {
       invalidation: verb === 'delete',
       'work beside a hit': verb === 'select' && hasOtherWork(design, flow, store),
@@ -323,18 +356,22 @@ function findUnsupportedAccess(
     (needsCopies(store) || store.type === 'local') &&
     getSize(store, 'replicas') === 0
   )
-    return 'It has no replicas.';
+    return { text: 'It has no replicas.' };
   if (getSize(store, 'shards') > 1 && usesSequence(listExpressions(statement))) {
     const { partition } = findStatementPath(table, statement);
     if (!partition || partition.some(({ values }) => usesSequence(values)))
-      return `Each shard has its own sequence, so the statement must give the partition key, which decides the shard. To use one sequence for all shards, run \`select nextval() as id\` first.`;
+      return {
+        text: `Each shard has its own sequence, so the statement must give the partition key, which decides the shard. To use one sequence for all shards, run \`select nextval() as id\` first.`,
+      };
   }
   const needsEveryRow =
     verb === 'update' ||
     (verb === 'insert' && statement.exit) ||
     (verb === 'select' && statement.outputs.some(({ aggregate }) => aggregate && aggregate !== 'max'));
   if (table.newest && needsEveryRow)
-    return `\`${table.name}\` drops all but its newest rows, so it can serve as a list, but not for counting, updating or detecting duplicates.`;
+    return {
+      text: `\`${table.name}\` drops all but its newest rows, so it can serve as a list, but not for counting, updating or detecting duplicates.`,
+    };
   if (
     verb !== 'select' &&
     verb !== 'delete' &&
@@ -342,7 +379,9 @@ function findUnsupportedAccess(
     statement.outputs.length > 0 &&
     hasCounter(design, table.name)
   )
-    return `A write to \`${table.name}\` reaches only one of its pieces, so it cannot return the whole value.`;
+    return {
+      text: `A write to \`${table.name}\` reaches only one of its pieces, so it cannot return the whole value.`,
+    };
   return undefined;
 }
 
@@ -406,14 +445,17 @@ function findUnsupportedTransaction(
   design: FlowDesign,
   flow: Flow,
   transaction: StatementOf<'transaction'>,
-): string | undefined {
+): Reason | undefined {
   const { statements } = transaction;
   const outside = statements.find(
     (one: Statement) =>
       one.verb === 'call' || one.verb === 'send' || (isTableStatement(one) && findCache(design, one.table)),
   );
   if (outside)
-    return `\`${outside.text}\` happens outside the database, so it can neither commit nor roll back with the transaction.`;
+    return {
+      text: `\`${outside.text}\` happens outside the database, so it can neither commit nor roll back with the transaction.`,
+      kind: 'dual-write',
+    };
   const accesses = statements.filter(isTableStatement).filter(({ table }) => findStore(design, table));
   const [store, other] = uniq([
     ...accesses.map(({ table }) => findStore(design, table)),
@@ -421,11 +463,14 @@ function findUnsupportedTransaction(
   ]);
   if (!store) return undefined;
   if (other)
-    return `It uses both \`${store.name}\` and \`${other.name}\`, and a transaction stays in one store.`;
+    return {
+      text: `It uses both \`${store.name}\` and \`${other.name}\`, and a transaction stays in one store.`,
+      kind: 'dual-write',
+    };
   const refusal = findRefusal(store, recognizeTransaction(design, flow, transaction));
   if (refusal) return refusal;
   if (statements.some(({ verb }) => verb === 'wait') && !getContract(store)?.transactions?.isInteractive)
-    return `A transaction in \`${store.name}\` is one atomic step, so it cannot \`wait\`.`;
+    return { text: `A transaction in \`${store.name}\` is one atomic step, so it cannot \`wait\`.` };
   const choice = statements.find(
     (one) =>
       one.exit &&
@@ -433,9 +478,11 @@ function findUnsupportedTransaction(
       !listBranches(one).some(abandonsTransaction),
   );
   if (choice && getContract(store)?.transactions?.isCanceledByCondition)
-    return `A transaction in \`${store.name}\` is one request, which succeeds or fails as a whole, so it cannot choose its next step on line ${choice.line}. Return from that branch, or test \`found\` after the transaction.`;
+    return {
+      text: `A transaction in \`${store.name}\` is one request, which succeeds or fails as a whole, so it cannot choose its next step on line ${choice.line}. Return from that branch, or test \`found\` after the transaction.`,
+    };
   if (accesses.some((one) => one.verb === 'select' && one.isOnReplica))
-    return 'A transaction runs on the primary, so it cannot read from a replica.';
+    return { text: 'A transaction runs on the primary, so it cannot read from a replica.' };
   const partitions = accesses.map((one) =>
     findStatementPath(getTable(design, one.table), one).partition?.map(({ values }) => values),
   );
@@ -443,7 +490,10 @@ function findUnsupportedTransaction(
     getSize(store, 'shards') > 1 &&
     partitions.some((partition) => !partition || !isEqual(partition, partitions[0]))
   )
-    return `A row's shard in \`${store.name}\` follows from its partition key, which is the start of its key, and these statements do not all give the same value for that.`;
+    return {
+      text: `A row's shard in \`${store.name}\` follows from its partition key, which is the start of its key, and these statements do not all give the same value for that.`,
+      kind: 'cross-shard',
+    };
   return undefined;
 }
 
@@ -454,7 +504,12 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
     const store = getComponent(design, table.store);
     const reason = findUnsupportedTable(table, store);
     if (reason)
-      yield reject(`${describe(store)} cannot hold \`${table.name}\` as it is declared.`, reason, table.line);
+      yield reject(
+        `${describe(store)} cannot hold \`${table.name}\` as it is declared.`,
+        reason.text,
+        table.line,
+        reason.kind,
+      );
   }
   for (const { trigger, forEachRow, line } of design.flows) {
     if (forEachRow && getTable(design, forEachRow.table).newest)
@@ -465,7 +520,7 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
       );
     const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
     const reason = store && findRefusal(store, { 'change stream': true });
-    if (reason) yield reject(`${describe(store)} has no change stream.`, reason, line);
+    if (reason) yield reject(`${describe(store)} has no change stream.`, reason.text, line, reason.kind);
     const isRewritten = (one: Statement) =>
       trigger.kind === 'change' &&
       isTableStatement(one) &&
@@ -473,7 +528,8 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
       (one.verb === 'insert' ? typeof one.onConflict === 'object' : one.verb !== 'select');
     const orderReason =
       store && findRefusal(store, { 'order of changes': listStatements(design).some(isRewritten) });
-    if (orderReason) yield reject(`${describe(store)} doesn't report changes in order.`, orderReason, line);
+    if (orderReason)
+      yield reject(`${describe(store)} doesn't report changes in order.`, orderReason.text, line);
   }
   for (const flow of design.flows)
     for (const statement of flattenStatements(flow.statements)) {
@@ -481,14 +537,24 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
       const reason =
         isTableStatement(statement) && store && findUnsupportedAccess(design, flow, statement, store);
       if (reason)
-        yield reject(`${describe(store)} cannot run this \`${statement.verb}\`.`, reason, statement.line);
+        yield reject(
+          `${describe(store)} cannot run this \`${statement.verb}\`.`,
+          reason.text,
+          statement.line,
+          reason.kind,
+        );
       const transactionReason =
         statement.verb === 'transaction' &&
         listTransactionPaths(statement.statements)
           .map((path) => findUnsupportedTransaction(design, flow, { ...statement, statements: path }))
           .find(Boolean);
       if (transactionReason)
-        yield reject('No store can run this transaction.', transactionReason, statement.line);
+        yield reject(
+          'No store can run this transaction.',
+          transactionReason.text,
+          statement.line,
+          transactionReason.kind,
+        );
     }
 }
 

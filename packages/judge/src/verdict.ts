@@ -1,4 +1,5 @@
 /** What the judge answers. The field names appear in the JSON output and in stored submissions. */
+import type { CauseKind } from './bugs.ts';
 import type { NotationError } from './notation/syntax.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
@@ -11,48 +12,20 @@ export const JUDGE_VERSION = 5;
 export const TEST_NAMES = ['Paths', 'Races', 'Capacity', 'Load', 'Faults'] as const;
 export type TestName = (typeof TEST_NAMES)[number];
 
-/** The kinds of mistake for which the judge rejects a design. A lesson's front matter lists those that it explains. */
-export const DESIGN_MISTAKES = [
-  'data-model',
-  'race',
-  'repeated-request',
-  'repeated-message',
-  'partial-failure',
-  'lost-lease',
-  'stale-read',
-  'stale-cache',
-  'overload',
-  'sizing',
-  'lost-server',
-  'outage',
-  'cold-cache',
-] as const;
-export type DesignMistake = (typeof DESIGN_MISTAKES)[number];
-
-/** What is wrong with the line that a rejection by Capacity, Load or Faults marks. */
-export type CauseKind =
-  | 'scan'
-  | 'wide-read'
-  | 'hot-key'
-  | 'serial-work'
-  | 'fan-out'
-  | 'cache-misses'
-  | 'uncached-reads'
-  | 'undersized'
-  | 'oversized'
-  | 'costly-work'
-  | 'stored-data'
-  | 'large-item'
-  | 'large-partition'
-  | 'stated-limit'
-  | 'call-limit'
-  | 'shared-queue'
-  | 'slow-step'
-  | 'long-interval'
-  | 'retention'
-  | 'single-server'
-  | 'no-spare-server'
-  | 'blocking-call'
+/** The broad classes of a rejection, which the JSON output has. What a learner is told comes from `findBug` instead. */
+export type DesignMistake =
+  | 'data-model'
+  | 'race'
+  | 'repeated-request'
+  | 'repeated-message'
+  | 'partial-failure'
+  | 'lost-lease'
+  | 'stale-read'
+  | 'stale-cache'
+  | 'overload'
+  | 'sizing'
+  | 'lost-server'
+  | 'outage'
   | 'cold-cache';
 
 /**
@@ -73,9 +46,9 @@ export interface Verdict {
   readonly scenario?: string;
   /** The requirement that was broken, as the problem states it. */
   readonly requirement: string | null;
-  /** The kind of mistake behind a rejection, if the judge can tell. Older stored verdicts have none. */
+  /** The broad class of a rejection. In older stored verdicts, it is missing or a guess, so never show it. */
   readonly mistake?: DesignMistake;
-  /** Selects the hints for a rejection by Capacity, Load or Faults. Older stored verdicts have none. */
+  /** The cause of a rejection, if the judge identified it. Older stored verdicts have none for Paths and Races. */
   readonly causeKind?: CauseKind;
   /**
    * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement, without

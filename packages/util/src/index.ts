@@ -40,6 +40,7 @@ export {
   splitIntoLowercaseWords,
   splitNameAndLearnerId,
   stripMarkdown,
+  toSectionId,
   trimLoneSurrogate,
   truncate,
   truncateAtWord,

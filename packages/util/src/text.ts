@@ -33,6 +33,10 @@ export function computeEditDistance(a: string, b: string): number {
 
 export const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
+/** Returns the ID of a lesson's section, which is short enough for a button's ID. Reading progress is stored under it. */
+export const toSectionId = (title: string): string =>
+  (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32);
+
 /** Returns a text's words and numbers in lowercase, for comparing texts regardless of case and punctuation. */
 export const splitIntoLowercaseWords = (text: string): string[] =>
   text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];

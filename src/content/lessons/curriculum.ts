@@ -1,7 +1,6 @@
 /** The curriculum: all lessons in their recommended order, and the links between them. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { DESIGN_MISTAKES, type DesignMistake } from '@quorum/judge/verdict';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
@@ -22,8 +21,6 @@ export interface Lesson {
   /** True for the interview fundamentals in `content/lessons/`, which most candidates should read first. */
   readonly isFundamental?: true;
   readonly frequency: Frequency;
-  /** A design that is rejected for one of these adds the lesson to the study plan. */
-  readonly explains: readonly DesignMistake[];
   /** A lesson has at least one page. */
   readonly pages: readonly LessonPage[];
 }
@@ -131,10 +128,7 @@ export function loadCurriculum(sims: ScenarioRegistry, bank: QuestionBank): Curr
   };
 }
 
-const lessonHeaderSchema = z.strictObject({
-  frequency: frequencySchema,
-  explains: z.array(z.enum(DESIGN_MISTAKES, `a list of ${DESIGN_MISTAKES.join(', ')}`)).default([]),
-});
+const lessonHeaderSchema = z.strictObject({ frequency: frequencySchema });
 
 const fundamentalsHeaderSchema = lessonHeaderSchema.extend({
   topic: z.string('the id of a topic, such as storage'),
@@ -166,7 +160,7 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
 }
 
 /** Front matter is optional outside `content/lessons/`. */
-function readLesson(path: string, metadata: Omit<Lesson, 'pages' | 'frequency' | 'explains'>): Lesson[] {
+function readLesson(path: string, metadata: Omit<Lesson, 'pages' | 'frequency'>): Lesson[] {
   const file = join(projectRoot, path);
   if (!existsSync(file)) return [];
   const source = readFileSync(file, 'utf8');

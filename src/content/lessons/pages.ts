@@ -1,5 +1,6 @@
 /** Parses a lesson's Markdown into pages. `docs/contributing/lessons.md` describes the format. */
 
+import { toSectionId } from '@quorum/util';
 import * as z from 'zod';
 import { type AuthoredFigure, FIGURE_LINE, parseFigureLine } from '../figures.ts';
 import { adaptMarkdownForChat } from '../markdown.ts';
@@ -31,8 +32,10 @@ export interface LessonPage {
   readonly selfCheck?: z.output<typeof selfCheckSchema>;
   /** The diagram's command followed by those that the page mentions, such as `/simulate raft preset=partition`. */
   readonly runCommands: readonly string[];
-  /** An appendix lists sources or things to try. It is not searched, and it is not required reading. */
+  /** An appendix lists sources or things to try. It is not searched. */
   readonly isAppendix: boolean;
+  /** A lesson counts as read without its appendixes, and without the pitfalls that the judge's verdicts link to. */
+  readonly isRequired: boolean;
 }
 
 const diagramSchema = z.union([
@@ -75,8 +78,9 @@ function parsePage(section: string, file: string): LessonPage {
   const spec = diagramYaml === undefined ? undefined : parseYamlContent(diagramYaml, diagramSchema, location);
   const diagram = spec && 'run' in spec ? { command: `/simulate ${spec.run}`, marks: spec.marks } : undefined;
   const design = spec && 'design' in spec ? { text: spec.design.trim(), fault: spec.fault } : undefined;
+  const isAppendix = /^(Sources|Try it)$/.test(title);
   return {
-    id: (title.toLowerCase().match(/[a-z0-9]+/g) ?? []).join('-').slice(0, 32),
+    id: toSectionId(title),
     title,
     markdown,
     source: { beforeDiagram: textAbove, afterDiagram: rest[0] ?? '' },
@@ -87,7 +91,8 @@ function parsePage(section: string, file: string): LessonPage {
     selfCheck:
       selfCheckYaml === undefined ? undefined : parseYamlContent(selfCheckYaml, selfCheckSchema, location),
     runCommands: [...new Set([...(diagram ? [diagram.command] : []), ...extractSimulateCommands(markdown)])],
-    isAppendix: /^(Sources|Try it)$/.test(title),
+    isAppendix,
+    isRequired: !isAppendix && !title.startsWith('Pitfall: '),
   };
 }
 

@@ -40,7 +40,7 @@ const hasFigure = ({ diagram, design, figure }: LessonPage) => (diagram ?? desig
 const getRunFigureId = (page: LessonPage, runIndex: number) => `${page.id}_${runIndex}`;
 
 export function summarizeLesson({ id, title, scenario, pages }: Lesson): LessonSummary {
-  const requiredPages = pages.filter(({ isAppendix }) => !isAppendix);
+  const requiredPages = pages.filter(({ isRequired }) => isRequired);
   const wordCount = requiredPages.flatMap(({ markdown }) => markdown.split(' ')).length;
   const diagramCount = pages.filter(hasFigure).length;
   const [opening = ''] = getElementOrThrow(pages, 0).markdown.split('\n');
@@ -67,6 +67,7 @@ export function buildArticle(lesson: Lesson, context: CourseContext): LessonArti
       figureId: hasFigure(page) ? page.id : undefined,
       selfCheck: page.selfCheck,
       isAppendix: page.isAppendix,
+      isRequired: page.isRequired,
     })),
     terms: listTerms(lesson, context),
     runs: lesson.pages.flatMap((page) => listRuns(page, context)),

@@ -31,7 +31,7 @@ export interface CourseProgress {
 
 export const getUnreadPages = (lesson: Lesson, readings: readonly LessonPageView[]): LessonPage[] =>
   lesson.pages.filter(
-    (page) => !page.isAppendix && !readings.some((r) => r.lesson === lesson.id && r.page === page.id),
+    (page) => page.isRequired && !readings.some((r) => r.lesson === lesson.id && r.page === page.id),
   );
 
 /** Returns the page that was opened last, or the first page if there is none or it no longer exists. */

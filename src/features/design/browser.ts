@@ -1,5 +1,4 @@
 /** The wording and the rules that chat and the web app share for the judge. */
-import type { DesignMistake } from '@quorum/judge/verdict';
 import type { ProblemStatus } from './api.ts';
 
 export {
@@ -73,19 +72,3 @@ export const ORIGIN_LABELS = {
   translated: 'Translated from words',
   assistant: 'Sent by an assistant',
 } as const;
-
-export const MISTAKE_NAMES: Readonly<Record<DesignMistake, string>> = {
-  'data-model': 'Data model gaps',
-  race: 'Race conditions',
-  'repeated-request': 'Unsafe retries',
-  'repeated-message': 'Duplicate messages',
-  'partial-failure': 'Partial failures',
-  'lost-lease': 'Expired leases',
-  'stale-read': 'Stale reads',
-  'stale-cache': 'Stale caches',
-  overload: 'Overload',
-  sizing: 'Storage and cost',
-  'lost-server': 'Server failures',
-  outage: 'Outages',
-  'cold-cache': 'Cold caches',
-};

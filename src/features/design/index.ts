@@ -16,7 +16,7 @@
  */
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
-export { CORRECTION_PROMPT, MISTAKE_NAMES, ORIGIN_LABELS } from './browser.ts';
+export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export {
   createDesignRunConfig,
   getCachedDesign,

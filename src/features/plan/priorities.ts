@@ -1,6 +1,5 @@
 /** Ranks lessons and problems by what the content says about itself, so new content needs no entry here. */
 
-import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
 import { countBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../content/frequency.ts';
@@ -23,8 +22,6 @@ export interface RankedProblem {
 
 /** How many lessons are taken from the rubric of a problem that doesn't list its own. */
 const RUBRIC_LESSON_COUNT = 2;
-/** For verdicts that name no mistake. After any other test, the problem's own lesson is the best guide. */
-const TEST_MISTAKES: Partial<Record<string, DesignMistake>> = { Paths: 'data-model' };
 
 /** Returns the lesson that teaches what a rubric point links to. */
 export function findLessonForResource(
@@ -35,16 +32,6 @@ export function findLessonForResource(
   if (kind !== 'question') return course.get(id.replace(/\/.*/, ''));
   const question = bank.get(id);
   return question && course.findLessonForQuestion(question);
-}
-
-/** Returns the lesson behind a rejected design's mistake. */
-export function findLessonForVerdict(
-  { mistake, test }: Verdict,
-  { lessons }: RankedProblem,
-  course: Curriculum,
-): Lesson | undefined {
-  const kind = mistake ?? TEST_MISTAKES[test ?? ''];
-  return (kind && course.lessons.find(({ explains }) => explains.includes(kind))) ?? lessons[0];
 }
 
 async function listProblemLessons(

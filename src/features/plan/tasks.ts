@@ -1,4 +1,5 @@
 /** Works out which tasks are open and which are completed from the records that the other features keep. */
+import { findBug } from '@quorum/judge/bugs';
 import { uniqBy } from 'es-toolkit/array';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
@@ -18,7 +19,7 @@ import { findDeepDive, isCardLearningOrRelearning } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { createBehavioralRounds, trackBehavioralRounds } from './behavioral-tasks.ts';
 import type { StudyHistory, StudyTaskContext, TrackedTask } from './history.ts';
-import { findLessonForResource, findLessonForVerdict, rankProblems, rateLesson } from './priorities.ts';
+import { findLessonForResource, rankProblems, rateLesson } from './priorities.ts';
 import { trackProblems, trackPuzzles, trackTutorials } from './problem-tasks.ts';
 import {
   type CompletedStudyTask,
@@ -136,10 +137,11 @@ function listMistakes(context: StudyTaskContext) {
   const mistakes = uniqBy(rejections, ({ problem }) => problem).flatMap(
     ({ problem: problemId, verdict, at }) => {
       const ranked = context.problems.find(({ problem }) => problem.id === problemId);
-      const lesson = ranked && findLessonForVerdict(verdict, ranked, getCurriculum(context));
-      if (!lesson) return [];
-      const note = `It covers why your design for ${ranked.problem.title} failed the ${verdict.test} test.`;
-      return { lesson, problemId, at, note };
+      const bug = findBug(verdict);
+      const lesson = bug && getCurriculum(context).get(bug.lesson);
+      if (!ranked || !lesson) return [];
+      const note = `“${bug.sectionTitle}” explains the bug in your design for ${ranked.problem.title}.`;
+      return { lesson, pageId: bug.section, problemId, at, note };
     },
   );
   return uniqBy(mistakes, ({ lesson }) => lesson).slice(0, MAX_MISTAKE_LESSONS);
@@ -147,11 +149,16 @@ function listMistakes(context: StudyTaskContext) {
 
 /** The lesson comes next. If the learner had completed it before, and hasn't fixed the design, a quiz on it does. */
 function trackMistake(
-  { lesson, problemId, at, note }: ReturnType<typeof listMistakes>[number],
+  { lesson, pageId, problemId, at, note }: ReturnType<typeof listMistakes>[number],
   lessonTask: TrackedTask,
   history: StudyHistory,
 ): TrackedTask[] {
-  if ((lessonTask.completedAt ?? Infinity) > at) return [{ ...lessonTask, priority: 'urgent', note }];
+  if ((lessonTask.completedAt ?? Infinity) > at) {
+    const page = lesson.pages.find(({ id }) => id === pageId);
+    const isUnread = !history.pageViews.some((view) => view.lesson === lesson.id && view.page === pageId);
+    const link = { actionId: buildReadLessonActionId(lesson, page), path: `/learn/${lesson.id}#${pageId}` };
+    return [{ ...lessonTask, ...(isUnread && link), priority: 'urgent', note }];
+  }
   const isFixed = history.acceptedDesigns.some((design) => design.problem === problemId && design.at > at);
   const answers = history.answers.filter(
     (answer) => answer.topic === lesson.topic.id && answer.at > at && answer.mode !== 'review',

@@ -173,15 +173,15 @@ export interface Readiness {
 }
 
 export interface BugProfile {
-  /** One row for each of the judge's kinds of mistake that the learner has met, weakest first. */
+  /** One row for each kind of bug that the learner has met, weakest first. */
   readonly rows: readonly {
     readonly name: string;
-    readonly lessonId?: string;
+    /** The lesson, and its page that explains the bug. */
+    readonly lessonId: string;
+    readonly pageId: string;
     /** The number of puzzles whose first attempt is finished. */
     readonly playedCount: number;
     readonly spottedCount: number;
-    /** The standard names of the bugs in the puzzles that were missed. */
-    readonly missedKinds: readonly string[];
     /** The number of problems in which a design was rejected for it. */
     readonly writtenCount: number;
   }[];

@@ -1,10 +1,11 @@
 /** The review cards for kinds of bug. One is reviewed by playing a design review puzzle that the learner hasn't seen. */
 
-import type { BugKind, Puzzle } from '@quorum/judge/puzzle-play';
+import type { Bug } from '@quorum/judge/bugs';
+import type { Puzzle } from '@quorum/judge/puzzle-play';
 import { listPuzzles } from '../../content/puzzles.ts';
 import type { CardRepository } from './store/cards.ts';
 
-export const toBugCardId = ({ id }: BugKind) => `bug:${id}` as const;
+export const toBugCardId = ({ id }: Bug) => `bug:${id}` as const;
 
 export const isBugCardId = (id: string): boolean => id.startsWith('bug:');
 

@@ -40,11 +40,10 @@ export function buildReadinessBlocks(
 }
 
 export function buildBugProfileBlocks({ rows, basis }: BugProfile): MessageBlock[] {
-  const lines = rows.map(({ name, playedCount, spottedCount, missedKinds, writtenCount }) => {
+  const lines = rows.map(({ name, playedCount, spottedCount, writtenCount }) => {
     const facts = [
       playedCount > 0 && `Spotted ${spottedCount} of ${playedCount}.`,
       writtenCount > 0 && `Written in ${formatCountWithNoun(writtenCount, 'problem')}.`,
-      missedKinds.length > 0 && `Missed: ${missedKinds.join(', ')}.`,
     ];
     return `- **${name}:** ${facts.filter(Boolean).join(' ')}`;
   });

@@ -27,7 +27,7 @@ it.each([
   ['recommendations', '1-whole-catalog', 'wide-read', 'select candidates'],
   ['inventory', '1-one-hot-row', 'hot-key', 'update stock'],
   ['distributed-cache', '2-short-ttl', 'cache-misses', 'cache hot'],
-  ['rate-limiter', '2-one-node', 'undersized', 'memory: redis'],
+  ['rate-limiter', '2-one-node', 'overloaded-store', 'memory: redis'],
   ['metrics', '3-pay-per-point', 'costly-work', 'insert into samples'],
   ['notifications', '1-one-queue', 'shared-queue', 'on message in outgoing'],
   ['payments', '1-charge-before-replying', 'slow-step', 'call charge'],

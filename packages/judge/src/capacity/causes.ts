@@ -109,6 +109,7 @@ export function findOverloadCause(resource: Resource, part: Part): Cause {
     case 'call-limit':
       return blame(`${subject} takes the largest share of the calls that \`${owner}\` allows.`);
     case 'uncached-reads':
+    case 'origin-bandwidth':
       return (
         findCacheMisses(part) ??
         blame(
@@ -133,7 +134,12 @@ export function findOverloadCause(resource: Resource, part: Part): Cause {
       const excess = findExcessWork(part);
       if (excess) return { ...excess, facts: [...(excess.facts ?? []), ...sizes] };
       const reason = `\`${owner}\` is too small for its work, the largest part of which is ${subject}.`;
-      const cause = { ...blame(reason, sizes), line: component?.line ?? line };
+      const isStore = access !== undefined && access.store === component;
+      const cause: Cause = {
+        ...blame(reason, sizes),
+        kind: isStore ? 'overloaded-store' : kind,
+        line: component?.line ?? line,
+      };
       return step || resource.unit === 'cores' ? cause : traceToSlowestStep(cause, flow);
     }
   }

@@ -1,7 +1,8 @@
 /** How a rejection by Capacity, Load or Faults marks the line that is responsible. */
 import { truncateAtWord } from '@quorum/util';
 import { omit } from 'es-toolkit';
-import type { CauseKind, CounterexampleStep, TestFailure } from '../verdict.ts';
+import type { CauseKind } from '../bugs.ts';
+import type { CounterexampleStep, TestFailure } from '../verdict.ts';
 
 const MAX_QUOTE_LENGTH = 100;
 

@@ -62,6 +62,7 @@ export interface Resource {
     | 'stated-limit'
     | 'call-limit'
     | 'uncached-reads'
+    | 'origin-bandwidth'
     | 'large-item'
     | 'large-partition'
     | 'stored-data'
@@ -726,7 +727,7 @@ function listEgressResources({ flows }: Demand): Resource[] {
       return toPart({ flow, step }, (8 * perSecond * access.bytes) / GB, arithmetic, { perSecond, share });
     });
     return {
-      causeKind: 'uncached-reads' as const,
+      causeKind: 'origin-bandwidth' as const,
       name: `the Region's bandwidth for ${name}`,
       unit: 'Gbps',
       capacity: maxEgressGbps,

@@ -1,10 +1,11 @@
 /** The plain data of design review puzzles. */
 
 import { InvalidInputError } from '@quorum/util';
+import type { Bug } from '../bugs.ts';
 import type { Brief } from '../problem/brief.ts';
 import type { StoredRow } from '../races/stored-values.ts';
 import type { ReadbackSection } from '../readback/index.ts';
-import type { CounterexampleStep, DesignMistake, Verdict } from '../verdict.ts';
+import type { CounterexampleStep, Verdict } from '../verdict.ts';
 
 export const PUZZLE_LEVELS = ['easy', 'medium', 'hard'] as const;
 export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
@@ -15,16 +16,6 @@ export const MAX_ATTACK_MOVES = 40;
 /** An attack often ends before the player has chosen the step that does the damage. */
 export const AUTOPLAY_NOTE =
   'Nothing could save the design after that, so any remaining steps were played for you.';
-
-export interface BugKind {
-  readonly id: string;
-  /** The standard name, such as "Write skew". */
-  readonly name: string;
-  /** The ID of the lesson that explains it. */
-  readonly lesson: string;
-  /** The broader kind under which the judge files this bug in a learner's own design. */
-  readonly mistake: DesignMistake;
-}
 
 export interface PuzzleAnswer {
   /** The index of the requirement that `design` can break. */
@@ -41,7 +32,7 @@ export interface Puzzle {
   readonly title: string;
   readonly level: PuzzleLevel;
   readonly story: string;
-  readonly kind: BugKind;
+  readonly kind: Bug;
   /** The text of a problem with one `scenario`, in which the attack takes place. */
   readonly problem: string;
   /**

@@ -3,23 +3,25 @@
 import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { isEqual, partition, uniq } from 'es-toolkit';
 import { findCache, findStore, getTable } from '../notation/names.ts';
-import { type Cache, type Flow, findLease, isTableStatement, LEASES_TABLE } from '../notation/syntax.ts';
-import type { Fields, Rule, Scenario } from '../problem/specification.ts';
+import {
+  type Cache,
+  type Flow,
+  findLease,
+  flattenStatements,
+  isTableStatement,
+  LEASES_TABLE,
+} from '../notation/syntax.ts';
+import type { Fields, Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import { formatSpokenDuration } from '../spoken-duration.ts';
-import type {
-  CounterexampleStep,
-  DesignMistake,
-  SequenceEvent,
-  TestFailure,
-  VerdictWarning,
-} from '../verdict.ts';
+import type { CounterexampleStep, SequenceEvent, TestFailure, VerdictWarning } from '../verdict.ts';
 import { findCause, findRepeatedError, listDecisiveEvents } from './cause.ts';
+import { describeKind } from './cause-kinds.ts';
 import type { StoredData } from './layout.ts';
 import type { Machine } from './machine.ts';
 import type { Move } from './move.ts';
 import { getInstruction } from './program.ts';
-import { findRelevantEvents } from './relevance.ts';
+import { findRelevantEvents, type Relevance } from './relevance.ts';
 import type { Deadlock, Violation } from './search.ts';
 import { getLastState } from './sequential.ts';
 import type { Run } from './state.ts';
@@ -633,22 +635,33 @@ export function describeViolation(violation: Violation): TestFailure {
     return step ? { text: step.text, line: step.line, after } : [];
   });
   const summaries = narrator.summarizeDisturbances(disturbances);
+  const lateTimers = broken.rule.checked === 'at the end' ? describeLateTimers(violation) : [];
+  const isOnlyLate =
+    disturbances.length === 0 && (lateTimers.length > 0 || hasLateBatch(violation, relevance));
   return {
     headline: [scenario.title, ...summaries, broken.message].join(' '),
     scenario: scenario.title,
     requirement: broken.rule.requirement,
-    mistake: classifyViolation(broken.rule, moves, later),
+    ...describeKind(cause?.kind ?? (isOnlyLate ? 'long-interval' : undefined)),
     counterexample: [
       ...addRowChanges(steps).map((step, index) =>
         cause && index + 1 === getNumber(cause.at)
           ? { ...step, cause: cause.explain(...cause.cited.map(getNumber)) }
           : step,
       ),
-      ...(broken.rule.checked === 'at the end' ? describeLateTimers(violation) : []),
+      ...lateTimers,
     ],
     ...(foldedSteps.length > 0 && { foldedSteps }),
   };
 }
+
+/** Whether work that the rule depends on is collected for longer than the scenario's deadline. */
+const hasLateBatch = ({ machine, scenario }: Violation, { statements }: Relevance): boolean =>
+  machine.program.design.flows.some(
+    (flow) =>
+      (flow.batchSeconds ?? 0) > (scenario.withinSeconds ?? Infinity) &&
+      flattenStatements(flow.statements).some((one) => statements.has(one)),
+  );
 
 /** A tick that never came is not in the trace, although it may be all that went wrong. */
 function describeLateTimers({ machine, before, moves }: Violation): CounterexampleStep[] {
@@ -682,44 +695,9 @@ function describeEndlessWork(
     headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
     scenario: scenario.title,
     requirement: 'Background work finishes once the requests stop.',
+    ...describeKind(cause?.kind),
     counterexample: [...marked, { text: 'This goes on forever.' }],
   };
-}
-
-/**
- * The search tries runs without a fault first, so a fault in a counterexample is one that the violation needs. Returns
- * undefined if there is no general cause, because the design is then simply wrong for its problem.
- */
-function classifyViolation(
-  rule: Rule,
-  moves: readonly Move[],
-  later: readonly Move[],
-): DesignMistake | undefined {
-  const concurrent = moves.flatMap(({ events }) => events);
-  for (const event of concurrent) {
-    if (event.kind === 'duplicate' || event.kind === 'crash and retry') {
-      if (!event.run.request) return 'repeated-message';
-      // A crash that shows only once all work has finished left the request half done.
-      return event.kind === 'duplicate' || rule.checked === 'at every step'
-        ? 'repeated-request'
-        : 'partial-failure';
-    }
-    if (event.kind === 'crash' || event.kind.startsWith('time out')) return 'partial-failure';
-    if (event.kind === 'lose lease' || event.kind === 'rebalance') return 'lost-lease';
-    if (event.kind === 'instance crash') return 'lost-server';
-    if (event.kind === 'lose last write' || event.kind === 'lose all writes') return 'lost-server';
-  }
-  const statements = concurrent.filter((event) => event.kind === 'statement');
-  const writers = new Set(statements.filter(isWrite).flatMap(({ run }) => findClient(run) ?? []));
-  const turns = statements
-    .map(({ run }) => `${run.flow} ${findClient(run)}`)
-    .filter((turn, index, all) => turn !== all[index - 1]);
-  if (writers.size > 1 && new Set(turns).size < turns.length) return 'race';
-  const notes = [...concurrent, ...later.flatMap(({ events }) => events)].map(
-    (event) => event.kind === 'statement' && event.note,
-  );
-  if (notes.includes('stale')) return 'stale-read';
-  return notes.includes('cache hit') || notes.includes('outdated cache hit') ? 'stale-cache' : undefined;
 }
 
 /** Tells how transactions come to wait for each other, and ends with the statement at which each one is blocked. */

@@ -20,7 +20,10 @@ export interface Relevance {
   readonly observed: readonly TraceEvent[];
   /** The names of the calls that it asked about, whether or not they were made. */
   readonly callNames: ReadonlySet<string>;
-  /** The events that matter, in order. */
+  /** The statements that could affect them, whether or not they ran. */
+  readonly statements: ReadonlySet<Statement>;
+  readonly trace: readonly TraceEvent[];
+  /** The events of the trace that matter, in order. */
   readonly events: readonly TraceEvent[];
 }
 
@@ -113,7 +116,7 @@ function sliceDesign(program: Program, callNames: Iterable<string>, replyingFlow
 }
 
 /** Whether a later event read a row or a cache entry that an earlier one wrote. */
-function readsFrom(machine: Machine, reader: TraceEvent, writer: TraceEvent): boolean {
+export function readsFrom(machine: Machine, reader: TraceEvent, writer: TraceEvent): boolean {
   if (reader.index < writer.index || !('run' in reader.event)) return false;
   const stores: Part[] = [...machine.layout.tables.values(), machine.layout.cached];
   const written = listWrittenCells(writer).filter(({ part }) => stores.includes(part));
@@ -189,5 +192,5 @@ export function findRelevantEvents(
     if (origin && !origins.has(origin) && listKept().some((reader) => readsFrom(machine, reader, writer)))
       origins.add(origin);
   }
-  return { observed, callNames, events: listKept() };
+  return { observed, callNames, statements, trace, events: listKept() };
 }

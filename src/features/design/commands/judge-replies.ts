@@ -1,5 +1,6 @@
 /** The private replies of `/design submit` and its buttons. */
 
+import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
 import { createFollowUpStarter, LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
 import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
@@ -268,20 +269,28 @@ async function buildShownVerdictBlocks(
   // An assistant needs every step to explain the verdict, and its arguments can have line breaks.
   const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
   const isAbridged = !showsAllSteps && !isReadByModel && canAbridge(verdict);
+  const bug = findBug(verdict);
+  const details = [
+    ...(isAbridged
+      ? [{ action: attackActions.trace.id({ submissionId: submission.id }), label: 'Show all steps' }]
+      : []),
+    ...(bug
+      ? [
+          {
+            action: crossFeatureActions.learn.open.id({ lessonId: bug.lesson, pageId: bug.section }),
+            label: 'Lesson',
+          },
+        ]
+      : []),
+  ];
   return [
     ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
     ...(await buildVerdictBlocks(verdict, context, {
       designText: submission.text,
       decisiveSteps: isAbridged ? 'only' : 'first',
     })),
-    ...(isAbridged
-      ? [
-          buttons({
-            action: attackActions.trace.id({ submissionId: submission.id }),
-            label: 'Show all steps',
-          }),
-        ]
-      : []),
+    ...(bug ? [text(`**${bug.name}.** The lesson explains it under “${bug.sectionTitle}.”`)] : []),
+    ...(details.length > 0 ? [buttons(...details)] : []),
     ...(!isReadByModel && verdict.errors[0]?.message === LOST_LINE_BREAKS_MESSAGE
       ? [
           text(

@@ -3,6 +3,7 @@
  * interview each time, and rates nothing that wasn't asked.
  */
 
+import { findBug } from '@quorum/judge/bugs';
 import { joinWithOr, truncateAtWord } from '@quorum/util';
 import { sortBy, uniqBy } from 'es-toolkit';
 import {
@@ -14,7 +15,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
-import { buildJudgeText, type DesignSubmission, MISTAKE_NAMES } from '../../design/index.ts';
+import { buildJudgeText, type DesignSubmission } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import {
   describeExpectations,
@@ -155,11 +156,12 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     const name =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
     const subject = origin === 'translated' ? `${name}, as it was read back,` : name;
+    const bug = findBug(verdict);
     const untested =
       verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
     const line = {
       accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
-      rejected: `✗ ${subject} was rejected${verdict.mistake ? ` for **${MISTAKE_NAMES[verdict.mistake].toLowerCase()}**` : ''}. ${verdict.headline}`,
+      rejected: `✗ ${subject} was rejected${bug ? ` for this bug: **${bug.name}**` : ''}. ${verdict.headline}`,
       'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
     }[verdict.verdict];
     return isDisputed ? `${line} You disputed this.` : line;

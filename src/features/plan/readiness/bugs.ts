@@ -1,11 +1,9 @@
 /** Sets the bugs that a learner spots in puzzles beside those that the judge finds in their own designs. */
 
-import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
-import { orderBy, partition, uniq } from 'es-toolkit/array';
+import { CAUSE_KINDS, findBug, getBug } from '@quorum/judge/bugs';
+import { orderBy, uniq } from 'es-toolkit/array';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { findPuzzle } from '../../../content/puzzles.ts';
-import { getCurriculum } from '../../course/index.ts';
-import { MISTAKE_NAMES } from '../../design/index.ts';
 import type { BugProfile } from '../../practice/index.ts';
 import type { PlanSources } from '../services.ts';
 
@@ -23,20 +21,21 @@ export async function profileBugs(learnerId: number, sources: PlanSources): Prom
   });
   // The catalog has no tutorials, in which a rejection is part of the lesson.
   const rejections = submissions.filter(({ problem }) => getProblemCatalog().find(problem));
-  const rows = DESIGN_MISTAKES.map((mistake) => {
-    const played = attempts.filter(({ kind }) => kind.mistake === mistake);
-    const [spotted, missed] = partition(played, ({ isSpotted }) => isSpotted);
-    return {
-      name: MISTAKE_NAMES[mistake],
-      lessonId: getCurriculum(sources).lessons.find(({ explains }) => explains.includes(mistake))?.id,
-      playedCount: played.length,
-      spottedCount: spotted.length,
-      missedKinds: uniq(missed.map(({ kind }) => kind.name)),
-      writtenCount: uniq(
-        rejections.filter(({ verdict }) => verdict.mistake === mistake).map(({ problem }) => problem),
-      ).length,
-    };
-  }).filter(({ playedCount, writtenCount }) => playedCount + writtenCount > 0);
+  const rows = CAUSE_KINDS.map(getBug)
+    .map(({ id, name, lesson, section }) => {
+      const played = attempts.filter(({ kind }) => kind.id === id);
+      return {
+        name,
+        lessonId: lesson,
+        pageId: section,
+        playedCount: played.length,
+        spottedCount: played.filter(({ isSpotted }) => isSpotted).length,
+        writtenCount: uniq(
+          rejections.filter(({ verdict }) => findBug(verdict)?.id === id).map(({ problem }) => problem),
+        ).length,
+      };
+    })
+    .filter(({ playedCount, writtenCount }) => playedCount + writtenCount > 0);
   return {
     rows: orderBy(rows, [(row) => row.writtenCount + row.playedCount - row.spottedCount], ['desc']),
     basis:

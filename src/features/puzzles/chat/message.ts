@@ -203,7 +203,13 @@ function presentEnd({ view, score, credit, isReplay, wording, toAction, context 
     picker: [],
     controls: [
       { action: puzzleActions.review.id({ wording }), label: 'Next puzzle', style: 'primary' },
-      { action: crossFeatureActions.learn.open.id({ lessonId: result.kind.lesson }), label: 'Lesson' },
+      {
+        action: crossFeatureActions.learn.open.id({
+          lessonId: result.kind.lesson,
+          pageId: result.kind.section,
+        }),
+        label: 'Lesson',
+      },
       ...(isDirect || !canSender('share-in-channel', context)
         ? []
         : [{ action: shareAction, label: 'Share in channel' }]),

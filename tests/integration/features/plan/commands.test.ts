@@ -1,3 +1,4 @@
+import { findBug } from '@quorum/judge/bugs';
 import { PuzzleGame } from '@quorum/judge/puzzle';
 import type { Puzzle, PuzzleAction } from '@quorum/judge/puzzle-play';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -288,14 +289,13 @@ describe('following a plan', () => {
       0,
       1,
     )) as [DesignSubmission];
-    const lesson = getCurriculum(core.services).lessons.find(({ explains }) =>
-      explains.includes(verdict.mistake!),
-    )!;
+    const bug = findBug(verdict)!;
+    const lesson = getCurriculum(core.services).get(bug.lesson)!;
     await user.runCommand('/quiz consensus level=1 from=bank');
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     expect((await loadPlan(user)).openToday.filter(({ kind }) => kind !== 'review')).toEqual(openToday);
     expect(await user.runCommand('/plan')).toContain(
-      `${lesson.title}* is planned for Tue, Jan 5. It covers why your design for Payment`,
+      `${lesson.title}* is planned for Tue, Jan 5. “${bug.sectionTitle}” explains the bug in your design for Payment`,
     );
 
     // Someone who has already done the lesson gets a quiz on it instead.
@@ -499,14 +499,14 @@ describe('design review puzzles', () => {
     await submitListedDesign(spotter, 'tutorial-2-conditions', 'rejected');
     expect(await spotter.runCommand('/progress bugs')).toContain('nothing to show');
     await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
-    expect(await spotter.runCommand('/progress bugs')).toContain('**Race conditions:** Spotted 1 of 1.\n');
+    expect(await spotter.runCommand('/progress bugs')).toContain('**Check-then-act:** Spotted 1 of 1.\n');
     expect(await spotter.runCommand('/progress')).toContain('**Solved:** 1 puzzle');
 
     await giveUp(writer, puzzle);
     expect(await writer.runCommand('/progress')).not.toContain('Solved:');
     for (let i = 0; i < 2; i++) await writer.runCommand(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
     expect(await writer.runCommand('/progress bugs')).toContain(
-      `Spotted 0 of 1. Missed: ${puzzle.kind.name}.\n- **Partial failures:** Written in 1 problem.`,
+      '**Check-then-act:** Spotted 0 of 1.\n- **Dual write:** Written in 1 problem.',
     );
   });
 });

@@ -1,7 +1,5 @@
 /** Checks the plans that the real content gives a new learner against the rules that a coach would apply. */
 
-import { judgeDesign } from '@quorum/judge';
-import { DESIGN_MISTAKES } from '@quorum/judge/verdict';
 import { takeWhile } from 'es-toolkit/array';
 import { range } from 'es-toolkit/math';
 import { describe, expect, it } from 'vitest';
@@ -14,7 +12,7 @@ import {
 import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { StudyHistory } from '../../../../src/features/plan/history.ts';
-import { findLessonForVerdict, rankProblems } from '../../../../src/features/plan/priorities.ts';
+import { rankProblems } from '../../../../src/features/plan/priorities.ts';
 import { listShortfalls } from '../../../../src/features/plan/readiness/shortfalls.ts';
 import {
   buildSchedule,
@@ -327,27 +325,6 @@ describe('a plan', () => {
 });
 
 describe('the content', () => {
-  it('explains each kind of mistake in one lesson', () => {
-    expect(course.lessons.flatMap(({ explains }) => explains).sort()).toEqual([...DESIGN_MISTAKES].sort());
-  });
-
-  it.each([
-    ['url-shortener', 'Check that the code is free', 'isolation'],
-    ['url-shortener', 'Count each click', 'sharding'],
-    ['url-shortener', 'Cache links for a day', 'caching'],
-    ['payments', 'An idempotency key that the server generates', 'timeout-retry'],
-    ['payments', 'Save the purchase, then send', 'saga'],
-    ['chat', 'Alert the members before replying', 'real-time-delivery'],
-  ])('explains the %s design “%s” with %s', async (id, title, lessonId) => {
-    const { specification, designs } = (await loadJudgedProblem(id))!;
-    const verdict = judgeDesign(
-      specification,
-      designs.find((design) => design.title.startsWith(title))!.text,
-    );
-    const [ranked] = await rankProblems(4, [getProblemCatalog().find(id)!], course, content.learning.bank);
-    expect(findLessonForVerdict(verdict, ranked!, course)?.id).toBe(lessonId);
-  });
-
   it('lists only lessons that exist, and takes them from the rubric for a problem that lists none', async () => {
     const { problems, find } = getProblemCatalog();
     for (const { id, lessons = [] } of problems)

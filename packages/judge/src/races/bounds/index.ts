@@ -14,12 +14,14 @@
 
 import { formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
+import type { CauseKind } from '../../bugs.ts';
 import type { Lineage } from '../../lineage.ts';
 import type { Statement } from '../../notation/syntax.ts';
 import { READER } from '../../problem/history.ts';
 import type { Scenario } from '../../problem/specification.ts';
 import { formatSpokenDuration } from '../../spoken-duration.ts';
 import type { CounterexampleStep, TestFailure } from '../../verdict.ts';
+import { describeKind } from '../cause-kinds.ts';
 import { describeViolation } from '../counterexample.ts';
 import { compileProgram, type Program } from '../program.ts';
 import { searchForViolation, type Violation } from '../search.ts';
@@ -46,7 +48,16 @@ interface Variant extends Search {
   readonly parts?: readonly Variant[];
   /** A violation counts only if these searches find none. Otherwise, it is the change that is to blame. */
   readonly controls?: readonly Search[];
+  /**
+   * A variant that changes the design has it, because the original has passed: the cause is then the number or the order
+   * that was changed, whatever pattern the trace shows.
+   */
+  readonly classify?: (violation: Violation) => CauseKind | undefined;
 }
+
+/** If a count runs out only because background work is delivered again, it counts the attempts at that work. */
+const hasRedelivery = ({ moves }: Violation): boolean =>
+  moves.some(({ events }) => events.some((event) => event.kind === 'crash and retry' && !event.run.request));
 
 function createScaledVariant(original: Program, bounds: readonly RowBound[]): Variant {
   const { specification, design } = original;
@@ -65,6 +76,7 @@ function createScaledVariant(original: Program, bounds: readonly RowBound[]): Va
       text: `The scenario has only a few rows, so the judge scaled ${quote(bound)} down to ${SCALED_ROWS}. The problem allows more than ${formatCountWithNoun(bound.rows, 'row')} of \`${bound.table}\` here, and with that many, the same happens to the design as it is written.`,
       line: bound.line,
     })),
+    classify: () => undefined,
     parts: bounds.length > 1 ? bounds.map((bound) => createScaledVariant(original, [bound])) : [],
   };
 }
@@ -80,6 +92,7 @@ function createReversedVariant(original: Program, queries: readonly Statement[])
       text: 'This query has no `order by`, so the store may return its rows in any order.',
       line,
     })),
+    classify: () => undefined,
     parts: queries.length > 1 ? queries.map((query) => createReversedVariant(original, [query])) : [],
   };
 }
@@ -107,6 +120,7 @@ function* listThresholdVariants(
       },
     ],
     controls: [raised],
+    classify: (violation) => (isCount && hasRedelivery(violation) ? 'attempt-limit' : undefined),
   });
   if (excess > 0) yield createVariant(excess);
   if (!canGoLower) return;
@@ -180,6 +194,7 @@ export function searchVariants(
       return (
         findFailure(variant.parts ?? []) ?? {
           ...failure,
+          ...(variant.classify && describeKind(variant.classify(violation))),
           headline: `${failure.headline} ${variant.change}`.trim(),
           counterexample: [
             ...failure.counterexample,
