@@ -9,7 +9,6 @@ import {
   type InterviewLevel,
   LEADERSHIP_PRINCIPLES,
 } from '../../../../src/content/problems/index.ts';
-import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { StudyHistory } from '../../../../src/features/plan/history.ts';
 import { rankProblems } from '../../../../src/features/plan/priorities.ts';
