@@ -16,8 +16,8 @@ it.each([
   {
     name: 'early-job',
     requirement: 'Every accepted email is delivered.',
-    statement: 'select recipient from emails',
-    cause: 'never reaches `call deliver`',
+    statement: 'send to',
+    cause: 'before this run has written to `emails`',
   },
   {
     name: 'stale-refill',
@@ -28,8 +28,8 @@ it.each([
   {
     name: 'skipped-event',
     requirement: 'The subscriber gets every event.',
-    statement: 'call deliver',
-    cause: 'missed the uncommitted write',
+    statement: 'insert into',
+    cause: 'has read one with a higher `seq`',
   },
   {
     name: 'lost-webhook',

@@ -94,7 +94,7 @@ it('checks the text without submitting it, names the first bug, and marks the re
   expect(await enterDesign(REJECTED)).toMatch(/Rejected by the \w+ test/);
   expect(await writeInThread(ana, `Here is my fix.\n\`\`\`\n${ACCEPTED}\`\`\``)).toMatch(/Accepted/);
   expect((await loadOwnInterview(ana)).state.topic).toBe('design');
-  expect(await openDebrief()).toMatch(/rejected for this bug: \*\*Dual write.*last design was accepted/s);
+  expect(await openDebrief()).toMatch(/earlier design was rejected.*last design was accepted/s);
   expect(await site.store.designSubmissions.listProgress((await ana.learner()).id)).toMatchObject([
     { problem: PROBLEM_ID, status: 'solved' },
   ]);
@@ -123,7 +123,7 @@ it('puts a bug first in the debrief, even if the interview ends before its trace
   await startAtDesign();
   await writeInThread(ana, 'Not sure.');
   await handIn(REJECTED);
-  expect(await openDebrief()).toMatch(/rejected for.*Practice next:\W*Repair/s);
+  expect(await openDebrief()).toMatch(/was rejected.*Practice next:\W*Repair/s);
 });
 
 /** Handles the last event again, as if the process had died before it stored the reply. */

@@ -178,7 +178,7 @@ it.skipIf(process.env.TEST_ENGINE === 'postgres')(
     expect(await press(ben, 'mock:verdict:2')).toContain('Rejected by');
     await press(ben, 'mock:end:2');
     expect(await ben.press('Score candidate')).toContain('You are scoring');
-    expect(await ana.press('My debrief')).toContain('rejected for');
+    expect(await ana.press('My debrief')).toContain('Your design was rejected. Two fans');
     expect(JSON.stringify(await site.store.interviews.getTranscript(2))).toContain('How many seats');
   },
 );
