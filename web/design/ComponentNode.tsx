@@ -64,9 +64,10 @@ function StressReadout({ name, stress }: { readonly name: string; readonly stres
 export function ComponentNode({ data: { component }, isConnectable }: NodeProps<ComponentNodeType>) {
   const Icon = KIND_ICONS[component.kind];
   const { name, definition, activity, stress } = component;
+  // Without `nokey`, Shift starts a selection rectangle on the box, and the slightest movement then selects nothing.
   return (
     <div
-      className={`component ${stress ? `stressed ${chooseTone(stress)}` : ''} ${activity ? 'active' : ''}`}
+      className={`component nokey ${stress ? `stressed ${chooseTone(stress)}` : ''} ${activity ? 'active' : ''}`}
       title={`${name}: ${definition}`}
     >
       <Handle

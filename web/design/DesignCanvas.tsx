@@ -87,6 +87,8 @@ function CallEdge({ data, label, markerStart, markerEnd }: EdgeProps<CallEdgeTyp
 
 const NODE_TYPES = { component: ComponentNode, note: NoteNode };
 const EDGE_TYPES = { call: CallEdge };
+/** A hand moves a little during a click. */
+const CLICK_TOLERANCE_PX = 3;
 const MULTIPLE_SELECTION_KEYS = ['Shift', 'Control', 'Meta'];
 /**
  * At the readable zoom, text of 13 px appears at 11 px. The view of boxes that the user has arranged goes below it only
@@ -503,6 +505,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
           nodesConnectable={onEdit !== undefined}
           zoomOnDoubleClick={false}
           selectNodesOnDrag={false}
+          nodeDragThreshold={CLICK_TOLERANCE_PX}
           connectOnClick={false}
           deleteKeyCode={null}
           multiSelectionKeyCode={MULTIPLE_SELECTION_KEYS}

@@ -30,7 +30,7 @@ export function measureNote(note: WhiteboardNote): MeasuredNote {
 export const NoteEditorContext = createContext({ onInput(_text: string) {}, onFinish() {} });
 
 export function NoteNode({ data: { text, isEditing } }: NodeProps<NoteNodeType>) {
-  return isEditing ? <NoteEditor text={text} /> : <p className="note">{text}</p>;
+  return isEditing ? <NoteEditor text={text} /> : <p className="note nokey">{text}</p>;
 }
 
 function NoteEditor({ text }: { readonly text: string }) {

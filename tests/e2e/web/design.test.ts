@@ -354,7 +354,15 @@ it('works as a whiteboard from the keyboard, and exports markup as text', async 
   await keyboard.press('Control+z');
   await expect.poll(() => readPosition(page, 'api')).toBe(original);
 
-  await findNode(page, 'db').click({ modifiers: ['Shift'] });
+  // The pointer moves by a pixel while the button is down, which must still count as a click.
+  await findNode(page, 'db').hover();
+  const box = (await findNode(page, 'db').boundingBox())!;
+  await keyboard.down('Shift');
+  await page.mouse.down();
+  await page.mouse.move(box.x + box.width / 2 + 1, box.y + box.height / 2);
+  await page.mouse.up();
+  await keyboard.up('Shift');
+  await findNode(page, 'db').and(page.locator('.selected')).waitFor();
   await keyboard.press('Control+c');
   await keyboard.press('Control+v');
   await pollText(page).toContain('db2: postgres, 8 vCPUs');
