@@ -67,7 +67,7 @@ try {
   const submit = () => page.getByRole('button', { name: 'Submit', exact: true }).click();
   const editor = page.getByRole('textbox', { name: 'Design text' });
 
-  await page.evaluate(`localStorage.setItem('split/judge/column', '${EDITOR_HEIGHT_PERCENT}')`);
+  await page.evaluate(`localStorage.setItem('split/judge/column/text', '${EDITOR_HEIGHT_PERCENT}')`);
   await page.getByRole('button', { name: 'Text', exact: true }).click();
   await editor.press('ControlOrMeta+a');
   await page.keyboard.press('Backspace');
@@ -78,7 +78,6 @@ try {
   await capture(3000);
 
   await submit();
-  await page.getByRole('button', { name: 'Show the steps' }).click();
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
   await page.waitForFunction('[...document.images].every((image) => image.complete)');
   await setCaption('2. Rejected. The judge finds an order of events in which two fans get the seat.');

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
 
 /** Submits a design with a race on the second tutorial's page, and finds the race, in the app or in the demo. */
 export async function breakOwnDesign(page: Page): Promise<void> {
@@ -13,12 +12,11 @@ export async function breakOwnDesign(page: Page): Promise<void> {
   );
   await click('Submit');
   await click('Try to break it yourself');
-  expect(await page.getByText('This is where it goes wrong.').count()).toBe(0);
   await click(/^A: read/);
   await page.getByText('1 move', { exact: true }).waitFor();
   await click(/^B: read/);
   await page.getByText('You broke it.').waitFor();
-  // The button that shows the steps has the focus, and then passes it on.
+  // The button that returns to the verdict has the focus, and then passes it on.
   await page.keyboard.press('Enter');
-  await page.locator(':focus').getByText('This is where it goes wrong.').waitFor();
+  await page.locator(':focus').getByText('Try to break it yourself').waitFor();
 }

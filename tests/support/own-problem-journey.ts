@@ -25,6 +25,7 @@ const WRONG_DESIGN = RIGHT_DESIGN.replace('key (seat)', 'key (seat, order_id)');
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page: Page, name: string) => page.getByRole('link', { name, exact: true }).click();
+const openTab = (page: Page, name: string) => page.getByRole('tab', { name, exact: true }).click();
 const waitForHeading = (page: Page, name: string) =>
   page.getByRole('heading', { name, exact: true }).waitFor();
 
@@ -62,7 +63,7 @@ export async function writeAndProveProblem(page: Page, { isAudited }: { isAudite
   await writeText(page, 'Design text', RIGHT_DESIGN);
   await click(page, 'Submit');
   await waitForHeading(page, 'Accepted');
-  await page.getByText('Proven', { exact: true }).waitFor();
+  await page.getByText('Proven', { exact: true }).waitFor({ state: 'attached' });
   expect(await page.getByText(/^(Solved|Not started|Answer)$/).count()).toBe(0);
 
   await click(page, 'Deep check');
@@ -79,6 +80,7 @@ export async function writeAndProveProblem(page: Page, { isAudited }: { isAudite
 /** Continues from `writeAndProveProblem`: changes the problem, opens a file and a template, and deletes the last. */
 export async function reviseProblem(page: Page): Promise<void> {
   const revised = PROBLEM.replace('100/s', '200/s');
+  await openTab(page, 'Problem');
   await follow(page, 'Edit the problem');
   await writeText(page, 'Problem text', revised);
   await page.getByRole('tab', { name: 'Reference' }).click();
@@ -108,6 +110,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   expect.soft(await auditView(page, 'own-problems')).toEqual([]);
 
   await follow(page, 'Seat holds Unproven');
+  await openTab(page, 'Verdict');
   await page.getByText('The problem has changed since this verdict.').waitFor();
   expect(await page.getByRole('button', { name: 'Deep check' }).count()).toBe(0);
 }

@@ -42,6 +42,7 @@ export function ImportButton(props: Omit<ImportDialogProps, 'received' | 'onClos
     <>
       <button
         type="button"
+        className="ghost"
         title="Import an Excalidraw, draw.io or Mermaid drawing"
         onClick={() => setOpening({})}
       >

@@ -6,8 +6,8 @@ import { type Brief, NOTATION_HELP, readFlowDesign } from '@quorum/judge/notatio
 import { formatVerdictTitle } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { Send } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useEffect, useMemo, useRef, useState } from 'react';
-import { flushSync } from 'react-dom';
+import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
+import { createPortal, flushSync } from 'react-dom';
 import type { JudgeTarget } from '../../src/features/design/api.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
@@ -18,6 +18,7 @@ import { DesignTextEditor } from '../design/DesignTextEditor.tsx';
 import { HelpTopics } from '../design/HelpTopics.tsx';
 import { ImportButton } from '../import/ImportButton.tsx';
 import { useElementSize } from '../lib/element-size.ts';
+import { useIsWideScreen } from '../lib/media-query.ts';
 import { useStoredText } from '../lib/storage.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { BriefSummary } from './BriefSections.tsx';
@@ -30,12 +31,16 @@ import { useBuilder } from './useBuilder.tsx';
 import { type EditorBinding, TestOverview, VerdictView, type VerdictViewProps } from './VerdictView.tsx';
 
 const CounterexamplePlayer = lazy(() => import('./CounterexamplePlayer.tsx'));
+const RejectionDialog = lazy(() => import('./RejectionDialog.tsx'));
 const StressView = lazy(() => import('./StressView.tsx'));
 const ReadbackView = lazy(() => import('./ReadbackView.tsx'));
 const FlowDiagram = lazy(() => import('./FlowDiagram.tsx'));
 
 /** From this width in pixels, the panels are beside the editor instead of below it. */
 const SIDE_BY_SIDE_MIN_WIDTH = 1100;
+
+/** The editor's share of the workspace, by what it has to leave room for. */
+const EDITOR_PERCENT = { text: 52, menus: 42, verdict: 32, stress: 26 };
 
 type PanelId = 'verdict' | 'requirements' | 'diagram' | 'readback' | 'stress' | 'help';
 
@@ -61,9 +66,14 @@ interface JudgeWorkspaceProps {
    */
   onSubmit?(): Promise<void>;
   readonly judged?: JudgedDesign;
+  /**
+   * A pane of the page that shows the verdict, so that the editor and the diagram stay in view beside it. Without it,
+   * the verdict is one of the workspace's panels. Nothing is shown while `element` is null.
+   */
+  readonly verdictPane?: { readonly element: HTMLElement | null; show(): void };
   /** The problem on which the design can be stress-tested. An interview or an exam leaves it out. */
   readonly stressTarget?: JudgeTarget;
-  /** The panel to show first. The default is the verdict if there is one. */
+  /** The panel to show first. The default is the verdict if there is one, or else the diagram. */
   readonly initialPanelId?: PanelId;
   /** The content of the toolbar, before Submit. */
   readonly toolbar: ReactNode;
@@ -80,6 +90,7 @@ export function JudgeWorkspace({
   whiteboard,
   onSubmit,
   judged,
+  verdictPane,
   stressTarget,
   initialPanelId,
   toolbar,
@@ -94,11 +105,13 @@ export function JudgeWorkspace({
   const reading = useMemo(() => readFlowDesign(brief, text), [brief, text]);
   const { errors } = reading;
   const builder = useBuilder(brief, reading.design, text, reading.usesSql ? undefined : onChange);
-  const [mode = 'menus', setMode] = useStoredText('judge/editor');
+  const defaultMode = useIsWideScreen() ? 'text' : 'menus';
+  const [mode = defaultMode, setMode] = useStoredText('judge/editor');
   const showsMenus = mode === 'menus' && onChange;
   const flowLine = showsMenus ? builder.flow?.line : undefined;
   const focus = useMemo(() => (flowLine === undefined ? undefined : { flowLine }), [flowLine]);
   const [playedVerdict, setPlayedVerdict] = useState<Verdict>();
+  const [isExpanded, setIsExpanded] = useState(false);
 
   function editAsText(line: number) {
     // The editor can take the focus only once it is visible.
@@ -106,18 +119,29 @@ export function JudgeWorkspace({
     goToLine(editor.current, line);
   }
 
-  // A highlight belongs to one verdict.
   const judgedText = judged?.text ?? '';
-  useEffect(() => highlightLine(editor.current, judgedText, undefined), [judgedText]);
+  function showLine(line: number | undefined) {
+    highlightLine(editor.current, judgedText, line);
+    if (judgedText === text) builder.highlightLine(line);
+  }
+  // A verdict starts with the line of its cause highlighted. A new editor gets its extensions only after this effect.
+  const causeLine = judged?.verdict.counterexample.find(({ cause }) => cause)?.line;
+  const showCause = useEffectEvent(showLine);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: Another design can have its cause on the same line.
+  useEffect(() => {
+    const frame = requestAnimationFrame(() => showCause(causeLine));
+    return () => cancelAnimationFrame(frame);
+  }, [judgedText, causeLine]);
 
   async function submit() {
     if (!onSubmit || isJudging) return;
-    setPanelId('verdict');
     if (errors[0]) {
       setFailure({ text, error: 'Nothing was submitted. Fix the marked mistakes first.' });
       const { line } = errors[0];
       return showsMenus ? builder.highlightLine(line) : goToLine(editor.current, line);
     }
+    if (verdictPane) verdictPane.show();
+    else setPanelId('verdict');
     setFailure(undefined);
     setIsJudging(true);
     await onSubmit().catch((error) => setFailure({ text, error }));
@@ -126,10 +150,7 @@ export function JudgeWorkspace({
 
   const binding: EditorBinding = {
     hasLineNumbers: !showsMenus,
-    onHighlightLine(line) {
-      highlightLine(editor.current, judgedText, line);
-      if (judgedText === text) builder.highlightLine(line);
-    },
+    onHighlightLine: showLine,
     onPlay: setPlayedVerdict,
   };
   const verdictPanel = isJudging ? (
@@ -139,7 +160,6 @@ export function JudgeWorkspace({
     </div>
   ) : (
     <>
-      {failure?.text === text && <ErrorMessage error={failure.error} />}
       {judged?.isForEarlierProblem && (
         <p className="callout warning">
           The problem has changed since this verdict. Submit the design again.
@@ -149,7 +169,7 @@ export function JudgeWorkspace({
         <p className="callout hint">The design has changed since this verdict.</p>
       )}
       {judged ? (
-        <VerdictView {...judged} {...binding} key={judged.text}>
+        <VerdictView {...judged} {...binding} onExpand={() => setIsExpanded(true)} key={judged.text}>
           {judged.checks && <FurtherChecks {...judged.checks} {...binding} />}
         </VerdictView>
       ) : (
@@ -157,11 +177,11 @@ export function JudgeWorkspace({
       )}
     </>
   );
-  const selectedId =
-    panelId ?? (judged ? 'verdict' : showsMenus ? 'diagram' : showsBrief ? 'requirements' : 'verdict');
-  const panels: { id: PanelId; label: string; content: ReactNode }[] = [
-    { id: 'verdict', label: 'Verdict', content: verdictPanel },
-  ];
+  const wantedId = panelId ?? (judged ? 'verdict' : 'diagram');
+  const selectedId = verdictPane && wantedId === 'verdict' ? 'diagram' : wantedId;
+  const panels: { id: PanelId; label: string; content: ReactNode }[] = verdictPane
+    ? []
+    : [{ id: 'verdict', label: 'Verdict', content: verdictPanel }];
   if (showsBrief)
     panels.push({
       id: 'requirements',
@@ -217,7 +237,9 @@ export function JudgeWorkspace({
   panels.push({ id: 'help', label: 'Notation', content: <HelpTopics topics={NOTATION_HELP} /> });
 
   const direction = width >= SIDE_BY_SIDE_MIN_WIDTH ? 'row' : 'column';
-  const isDiagramShown = selectedId === 'diagram' || selectedId === 'stress';
+  const layout =
+    selectedId === 'stress' || selectedId === 'verdict' ? selectedId : showsMenus ? 'menus' : 'text';
+  const isSolved = judged?.verdict.verdict === 'accepted' && judgedText === text;
   return (
     <div ref={container} className={`judge-workspace ${direction}`}>
       <div className="toolbar">
@@ -243,7 +265,7 @@ export function JudgeWorkspace({
         {onChange && (
           <button
             type="button"
-            className="primary"
+            className={isSolved ? undefined : 'primary'}
             title="Ctrl+Enter or ⌘+Enter"
             disabled={!onSubmit}
             aria-busy={isJudging}
@@ -254,7 +276,21 @@ export function JudgeWorkspace({
         )}
       </div>
       {children}
+      {failure?.text === text && <ErrorMessage error={failure.error} />}
+      {verdictPane?.element && createPortal(verdictPanel, verdictPane.element)}
       {builder.dialog}
+      {isExpanded && judged && (
+        <Suspense>
+          <RejectionDialog
+            brief={brief}
+            text={judged.text}
+            verdict={judged.verdict}
+            diagram={judged.diagram}
+            onPlay={setPlayedVerdict}
+            onClose={() => setIsExpanded(false)}
+          />
+        </Suspense>
+      )}
       {playedVerdict && judged && (
         <Suspense>
           <CounterexamplePlayer
@@ -270,18 +306,10 @@ export function JudgeWorkspace({
       </p>
       <div className="panes">
         <SplitPanes
-          layoutName={`judge/${direction}${selectedId === 'stress' ? '/stress' : showsMenus ? '/menus' : isDiagramShown ? '/diagram' : ''}`}
+          layoutName={`judge/${direction}/${layout}`}
           label="Editor size"
           direction={direction}
-          defaultFirstPanePercent={
-            showsMenus && selectedId !== 'stress'
-              ? 42
-              : isDiagramShown
-                ? 26
-                : judged || panelId || direction === 'row'
-                  ? 46
-                  : 62
-          }
+          defaultFirstPanePercent={EDITOR_PERCENT[layout]}
           firstPane={
             <>
               {showsMenus && reading.usesSql && (

@@ -3,21 +3,35 @@ import './verdict.css';
 import {
   CAUSE_LABEL,
   describeBounds,
+  describeCapacity,
   describeFoldedSteps,
   describeUtilization,
-  formatHeadroom,
+  formatStepText,
   formatUtilization,
   formatVerdictTitle,
+  hasHeadroom,
+  listKeySteps,
   shouldShowCost,
   shouldShowScope,
 } from '@quorum/judge/report';
 import { formatBill } from '@quorum/judge/rounding';
 import { type ComponentUsage, TEST_NAMES, type TestName, type Verdict } from '@quorum/judge/verdict';
 import { capitalize, joinWithAnd } from '@quorum/util';
-import { Check, CircleCheck, CircleHelp, CircleX, Minus, Play, X } from 'lucide-react';
+import {
+  Check,
+  CircleCheck,
+  CircleHelp,
+  CircleX,
+  Maximize2,
+  Minus,
+  Play,
+  TriangleAlert,
+  X,
+} from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import type { DesignSubmission, SubmissionDetails } from '../../src/features/design/api.ts';
 import { Dialog } from '../components/Dialog.tsx';
+import { IconButton } from '../components/IconButton.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 
 export const VERDICT_STYLES = {
@@ -38,10 +52,10 @@ export interface VerdictViewProps {
   readonly verdict: Verdict;
   readonly origin?: DesignSubmission['origin'];
   readonly diagram?: SubmissionDetails['diagram'];
-  /** What the user can do next, which appears below the headline. */
+  /** The design as it was judged. With it, the cause quotes its line. */
+  readonly text?: string;
+  /** What the user can do next. */
   readonly nextSteps?: ReactNode;
-  /** Stands in for the counterexample, while the user may still want to find it. */
-  readonly challenge?: ReactNode;
   /** The button that disputes the verdict. */
   readonly dispute?: ReactNode;
 }
@@ -56,31 +70,35 @@ export interface EditorBinding {
   onPlay?(verdict: Verdict): void;
 }
 
-export function VerdictView({
-  verdict,
-  diagram,
-  nextSteps,
-  challenge,
-  dispute,
-  origin,
-  hasLineNumbers,
-  onHighlightLine,
-  onPlay,
-  children,
-}: VerdictViewProps & EditorBinding & { readonly children?: ReactNode }) {
-  const { errors, headroom, notJudged, judgeVersion } = verdict;
+interface VerdictPanelProps extends VerdictViewProps, EditorBinding {
+  /** Called to show a rejection on the whole page. */
+  onExpand(): void;
+  readonly children?: ReactNode;
+}
+
+export function VerdictView({ dispute, origin, onExpand, children, ...finding }: VerdictPanelProps) {
+  const { verdict, nextSteps, hasLineNumbers, onHighlightLine } = finding;
+  const { errors, headline, counterexample, judgeVersion } = verdict;
   const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
-  const showsLimits = verdict.verdict !== 'rejected' && errors.length === 0;
+  const isAccepted = verdict.verdict === 'accepted';
   return (
-    <div className="verdict stack">
+    <div className={`verdict stack ${verdict.verdict}`}>
       <header className={tone}>
         <h2>
           <Icon /> {formatVerdictTitle(verdict)}
         </h2>
-        <TestResults verdict={verdict} />
+        {counterexample.length > 0 && (
+          <IconButton icon={Maximize2} label="Show on the whole page" onClick={onExpand} />
+        )}
+        {isAccepted && (
+          <p>
+            <InlineCode text={headline} />
+          </p>
+        )}
       </header>
-      <Finding {...{ verdict, diagram, nextSteps, challenge, hasLineNumbers, onHighlightLine, onPlay }} />
-      {children}
+      {!isAccepted && <Finding {...finding} />}
+      {verdict.verdict !== 'rejected' && <Figures verdict={verdict} />}
+      {isAccepted && nextSteps && <div className="toolbar">{nextSteps}</div>}
       {verdict.warnings?.map((warning) => (
         <div key={warning.headline} className="stack">
           <p>
@@ -89,82 +107,143 @@ export function VerdictView({
           <Steps steps={warning.trace} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
         </div>
       ))}
-      {shouldShowCost(verdict) && <Cost verdict={verdict} />}
-      {showsLimits && headroom && (
-        <p>
-          <strong>Headroom:</strong> <InlineCode text={formatHeadroom(headroom)} />.
-        </p>
+      {!isAccepted && shouldShowCost(verdict) && <Cost verdict={verdict} />}
+      {errors.length === 0 && (
+        <details className="scope">
+          <summary>What was tested</summary>
+          <div className="stack">
+            <TestResults verdict={verdict} />
+            <Scope verdict={verdict} />
+            {isAccepted && <Cost verdict={verdict} />}
+            <p className="hint">Judge version {judgeVersion}</p>
+          </div>
+        </details>
       )}
-      {shouldShowScope(verdict) && (
-        <p>
-          <strong>Not tested:</strong> <InlineCode text={joinWithAnd(notJudged)} />.
-        </p>
-      )}
+      {children}
       <footer className="toolbar">
-        <span className="hint">
-          Judge version {judgeVersion}
-          {origin && ` · ${ORIGIN_LABELS[origin]}`}
-        </span>
         {errors.length === 0 && dispute}
+        {origin && <span className="hint">{ORIGIN_LABELS[origin]}</span>}
       </footer>
     </div>
   );
 }
 
-/** A verdict's headline and counterexample, without its title. */
+/** What a design that fits the load costs, and how much more it could carry. */
+function Figures({ verdict: { verdict, monthlyCost, headroom } }: { readonly verdict: Verdict }) {
+  return (
+    <>
+      {verdict === 'accepted' && monthlyCost !== null && (
+        <p>
+          <strong>Cost:</strong> {formatBill(monthlyCost)} per month.
+        </p>
+      )}
+      {headroom &&
+        (hasHeadroom(headroom) ? (
+          <p>
+            <strong>Headroom:</strong> <InlineCode text={describeCapacity(headroom)} />.
+          </p>
+        ) : (
+          <div className="callout warning">
+            <TriangleAlert />
+            <p>
+              <strong>No headroom.</strong> It carries <InlineCode text={describeCapacity(headroom)} />.
+            </p>
+          </div>
+        ))}
+    </>
+  );
+}
+
+function Scope({ verdict }: { readonly verdict: Verdict }) {
+  const bounds = describeBounds(verdict);
+  return (
+    <>
+      {bounds && (
+        <p>
+          <InlineCode text={bounds} />
+        </p>
+      )}
+      {shouldShowScope(verdict) && (
+        <p>
+          <strong>Not tested:</strong> <InlineCode text={joinWithAnd(verdict.notJudged)} />.
+        </p>
+      )}
+    </>
+  );
+}
+
+/** A verdict's headline, its cause and the steps that lead there, without its title. */
 export function Finding({
   verdict,
+  text,
   diagram,
   nextSteps,
-  challenge,
   hasLineNumbers,
   onHighlightLine,
   onPlay,
 }: Omit<VerdictViewProps, 'dispute'> & EditorBinding) {
   const { headline, requirement, counterexample, errors } = verdict;
-  const steps = [...errors.map(({ line, message }) => ({ line, text: message })), ...counterexample];
-  const canPlay = !challenge && onPlay && counterexample.some(({ event, line }) => event ?? line);
-  const bounds = describeBounds(verdict);
+  const [showsAll, setShowsAll] = useState(false);
+  const keySteps = listKeySteps(verdict);
+  const steps = [
+    ...errors.map(({ line, message }) => ({ line, text: message })),
+    ...(showsAll ? counterexample : keySteps),
+  ];
+  const hasMoreSteps = keySteps.length < counterexample.length;
+  const { cause, line } = counterexample.find((step) => step.cause) ?? {};
+  const source = line && text?.split('\n')[line - 1]?.trim();
+  const canPlay = onPlay && counterexample.some((step) => step.event ?? step.line);
   return (
     <>
-      <div>
-        <p className="headline">
-          {/* The headline names the fault, which would give the challenge away. */}
-          <InlineCode
-            text={challenge ? `${verdict.scenario} Some order of events breaks a requirement.` : headline}
-          />
-        </p>
-        {bounds && (
-          <p>
-            <InlineCode text={bounds} />
-          </p>
-        )}
-        {requirement && (
-          <p className="requirement">
-            Requirement: <InlineCode text={requirement} />
-          </p>
-        )}
-      </div>
-      {challenge}
-      {(nextSteps || canPlay) && (
-        <div className="toolbar">
-          {canPlay && (
-            <button type="button" onClick={() => onPlay(verdict)}>
-              <Play /> Play on the diagram
+      <p className="headline">
+        <InlineCode text={headline} />
+      </p>
+      {cause && (
+        <div className="cause summary">
+          <strong>{CAUSE_LABEL}</strong>
+          {line !== undefined && (
+            <button type="button" title="Show it in the design" onClick={() => onHighlightLine(line)}>
+              <span className="line">Line {line}</span> {source && <code>{source}</code>}
             </button>
           )}
-          {nextSteps}
+          <p>
+            <InlineCode text={cause} />
+          </p>
         </div>
       )}
-      {!challenge && steps.length > 0 && (
-        <div className="counterexample">
-          <div>
-            <Steps steps={steps} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
-            <FoldedSteps verdict={verdict} />
+      <div className="counterexample">
+        <div className="stack">
+          {steps.length > 0 && (
+            <Steps
+              key={String(showsAll)}
+              steps={steps}
+              isCauseShown={false}
+              hasLineNumbers={hasLineNumbers}
+              onHighlightLine={onHighlightLine}
+            />
+          )}
+          {(showsAll || !hasMoreSteps) && <FoldedSteps verdict={verdict} />}
+          {requirement && (
+            <p className="requirement">
+              Requirement: <InlineCode text={requirement} />
+            </p>
+          )}
+          <div className="toolbar">
+            {canPlay && (
+              <button type="button" onClick={() => onPlay(verdict)}>
+                <Play /> Play on the diagram
+              </button>
+            )}
+            {hasMoreSteps && (
+              <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
+                {showsAll ? 'Show fewer steps' : `Show all ${counterexample.length} steps`}
+              </button>
+            )}
+            {nextSteps}
           </div>
-          {diagram && <SequenceDiagram {...diagram} />}
         </div>
-      )}
+        {diagram && <SequenceDiagram {...diagram} />}
+      </div>
     </>
   );
 }
@@ -182,9 +261,6 @@ export function TestOverview() {
           </div>
         ))}
       </dl>
-      <p className="hint">
-        Build a design with Menus, or type it as Text. The Notation tab is the reference.
-      </p>
     </div>
   );
 }
@@ -215,10 +291,19 @@ function TestResults({ verdict: { verdict, test, passedTests } }: { readonly ver
 
 interface StepsProps extends Omit<EditorBinding, 'onPlay'> {
   readonly label?: string;
-  readonly steps: Verdict['counterexample'];
+  /** A step without a `number` is numbered by its place. */
+  readonly steps: readonly (Verdict['counterexample'][number] & { readonly number?: number })[];
+  /** If false, the step at which things went wrong is marked, but not explained. */
+  readonly isCauseShown?: boolean;
 }
 
-export function Steps({ label = 'Steps', steps, hasLineNumbers, onHighlightLine }: StepsProps) {
+export function Steps({
+  label = 'Steps',
+  steps,
+  isCauseShown = true,
+  hasLineNumbers,
+  onHighlightLine,
+}: StepsProps) {
   const [chosenIndex, setChosenIndex] = useState<number>();
   const choose = (index: number | undefined) => {
     setChosenIndex(index);
@@ -226,18 +311,18 @@ export function Steps({ label = 'Steps', steps, hasLineNumbers, onHighlightLine 
   };
   return (
     <ol className="steps" aria-label={label}>
-      {steps.map(({ text, line, event, cause }, i) => {
+      {steps.map(({ text, line, event, cause, number }, i) => {
         const content = (
           <>
-            <span className="number">{i + 1}</span>
+            <span className="number">{number ?? i + 1}</span>
             <span className="text">
-              <InlineCode text={text} />
-              {cause && <Cause text={cause} />}
+              <InlineCode text={formatStepText(text)} />
+              {cause && isCauseShown && <Cause text={cause} />}
             </span>
           </>
         );
         return (
-          <li key={i} data-kind={event?.kind}>
+          <li key={i} data-kind={event?.kind} className={cause && 'marked'}>
             {line === undefined ? (
               <div>{content}</div>
             ) : (
@@ -275,7 +360,7 @@ function FoldedSteps({ verdict }: { readonly verdict: Verdict }) {
         {verdict.foldedSteps.map(({ text, after }, i) => (
           <li key={i}>
             <span className="hint">{after === 0 ? 'Before step 1' : `After step ${after}`}:</span>{' '}
-            <InlineCode text={text} />
+            <InlineCode text={formatStepText(text)} />
           </li>
         ))}
       </ul>

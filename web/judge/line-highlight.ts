@@ -6,6 +6,9 @@ import { Decoration, EditorView } from '@codemirror/view';
 const setHighlight = StateEffect.define<number | undefined>();
 const highlightMark = Decoration.line({ class: 'cm-highlightedLine' });
 
+/** This much of the text around a highlighted line comes into view with it. */
+const CONTEXT_PX = 80;
+
 export const lineHighlight: Extension = [
   StateField.define({
     create: () => Decoration.none,
@@ -42,7 +45,7 @@ export function highlightLine(view: EditorView | null, judgedText: string, line:
   view.dispatch({
     effects: [
       setHighlight.of(position),
-      ...(position === undefined ? [] : [EditorView.scrollIntoView(position)]),
+      ...(position === undefined ? [] : [EditorView.scrollIntoView(position, { yMargin: CONTEXT_PX })]),
     ],
   });
 }

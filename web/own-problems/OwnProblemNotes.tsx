@@ -1,7 +1,7 @@
 import { Pencil } from 'lucide-react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
-import { OWN_PROBLEM_EXPLANATION, UNPROVEN_EXPLANATION } from '../../src/features/design/browser.ts';
+import { UNPROVEN_EXPLANATION } from '../../src/features/design/browser.ts';
 import { OwnProblemBadge } from '../problems/Badges.tsx';
 import { getEditorPath } from './paths.ts';
 import { useProblemDraft } from './useProblemDraft.ts';
@@ -20,9 +20,7 @@ export function OwnProblemNotes({ problem, own }: Required<Pick<JudgedProblemDet
           You have edited this problem. The judge uses your edits once you save them.
         </p>
       )}
-      <p className="hint">
-        {!own.isProven && UNPROVEN_EXPLANATION} {OWN_PROBLEM_EXPLANATION}
-      </p>
+      {!own.isProven && <p className="hint">{UNPROVEN_EXPLANATION}</p>}
     </>
   );
 }

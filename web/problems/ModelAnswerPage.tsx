@@ -56,7 +56,6 @@ function Article({ problem, answer }: ArticleProps) {
   const element = useRef<HTMLElement>(null);
   const [currentId] = useVisibleSections(element);
   useDocumentTitle(`${problem.title}: model answer`);
-  const hasJudgedOptions = answer.sections.some(({ pages }) => pages.some(({ designPath }) => designPath));
   const sections = answer.sections.map(({ title }) => ({ id: toSectionId(title), title }));
   return (
     <div className="lesson model-answer">
@@ -69,12 +68,6 @@ function Article({ problem, answer }: ArticleProps) {
           </p>
           <h1>{problem.title}</h1>
           <Prose markdown={problem.prompt} />
-          {hasJudgedOptions && (
-            <p className="hint">
-              The boxed options are real designs, reduced to the part that the judge can test. It runs each
-              one under races, load and failures, and the verdict is its result.
-            </p>
-          )}
         </header>
         <Sections problem={problem} answer={answer} />
         <Link className="button primary" href={`/problems/${problem.id}`}>

@@ -38,6 +38,7 @@ import { useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer } from './Answer.tsx';
 import { AttackOffer } from './AttackOffer.tsx';
+import { StatusBadge } from './Badges.tsx';
 import { DescribeDesignButton } from './DescribeDesignButton.tsx';
 import { Hints } from './Hints.tsx';
 import { ShareDesignButton } from './ShareDesignButton.tsx';
@@ -82,12 +83,15 @@ export function ProblemWorkspace({
   const [params, setParams] = useSearchParams();
   const isFromMemory = params.has('from-memory') && followUp === 0;
   const part = followUp > 0 ? 'follow-up' : isFromMemory ? 'from-memory' : undefined;
+  // A link from a model answer or a shared design's page brings a design along.
+  const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
+  const [defaultTab] = useState(opened?.verdict ? 'verdict' : 'problem');
   const selectTab = (tab: string) =>
     setParams(
       {
         ...(params.has('id') && { id: judged.problem }),
         ...(part && { [part]: params.get(part) ?? '' }),
-        ...(tab !== 'problem' && { tab }),
+        ...(tab !== defaultTab && { tab }),
       },
       { replace: true },
     );
@@ -101,11 +105,8 @@ export function ProblemWorkspace({
     (isDraftFinished ? undefined : draft.text) ??
     latest?.text ??
     (originalSolution ? createFollowUpStarter(brief, originalSolution) : starter);
-  // A link from a model answer or a shared design's page brings a design along.
-  const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
-  // Only a new rejection holds its steps back. Whoever returns to one has come to read them.
-  const [challengedId, setChallengedId] = useState<number>();
+  const [verdictElement, setVerdictElement] = useState<HTMLElement | null>(null);
   const shown = opened ? submissions.find(({ id }) => id === opened.submissionId) : latest;
   const diagram = useSequenceDiagram(
     shown && { id: shown.id, verdict: getShownVerdict(shown) },
@@ -123,12 +124,12 @@ export function ProblemWorkspace({
   }
   async function showResult(result: SubmissionDetails) {
     setLatestResult(result);
-    if (result.submission.verdict.scenario) setChallengedId(result.submission.id);
     await update({ ...judged, status: result.status, submissions: [result.submission, ...submissions] });
   }
   function open(design: OpenedDesign) {
     setOpened(design);
-    if (!isWide) selectTab('design');
+    if (design.submissionId !== undefined) selectTab('verdict');
+    else if (!isWide) selectTab('design');
   }
   const openSubmission = (submission: DesignSubmission) =>
     open({
@@ -147,14 +148,6 @@ export function ProblemWorkspace({
     origin: shown.origin,
     verdict: getShownVerdict(shown),
     diagram,
-    challenge: !opened && shown.id === challengedId && (
-      <AttackOffer
-        key={shown.id}
-        brief={brief}
-        submission={shown}
-        onShowSteps={() => setChallengedId(undefined)}
-      />
-    ),
     isForEarlierProblem: !isCurrent(shown),
     checks:
       isCurrent(shown) && getShownVerdict(shown).verdict === 'accepted'
@@ -170,16 +163,22 @@ export function ProblemWorkspace({
       !own && (
         <>
           <NextSteps judged={judged} nextTutorial={nextTutorial} onShowAnswer={() => selectTab('answer')} />
-          {latestResult?.submission.id === shown.id && latestResult.reward && (
-            <strong className="reward">{latestResult.reward}</strong>
-          )}
+          {judged.status === 'solved-with-help' && <StatusBadge status={judged.status} />}
         </>
       )
     ) : (
-      !own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />
+      <>
+        {/* Preparing the game takes a search, so only a new rejection offers it. */}
+        {!opened && shown.id === latestResult?.submission.id && shown.verdict.scenario && (
+          <AttackOffer key={shown.id} brief={brief} submission={shown} />
+        )}
+        {!own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />}
+      </>
     ),
     dispute: hasServer && !own && <DisputeButton submission={shown} onDisputed={() => update()} />,
   };
+  const getVerdictPane = (isShown: boolean) =>
+    isWide ? { element: isShown ? verdictElement : null, show: () => selectTab('verdict') } : undefined;
   const design = (
     <>
       {/* The draft's editor stays mounted, so that it keeps its undo history. */}
@@ -192,6 +191,7 @@ export function ProblemWorkspace({
           onSubmit={submit}
           stressTarget={target}
           judged={opened ? undefined : judgedDesign}
+          verdictPane={getVerdictPane(!opened)}
           toolbar={
             <>
               <span className="hint">
@@ -222,7 +222,7 @@ export function ProblemWorkspace({
             text={opened.text}
             stressTarget={target}
             judged={opened.verdict ? { ...opened, verdict: opened.verdict } : judgedDesign}
-            initialPanelId={shown || opened.verdict ? 'verdict' : 'diagram'}
+            verdictPane={getVerdictPane(true)}
             toolbar={
               <OpenedDesignToolbar
                 title={opened.title}
@@ -249,14 +249,16 @@ export function ProblemWorkspace({
       </div>
     </div>
   );
-  const requestedTab = params.get('tab');
+  const requestedTab = params.get('tab') ?? defaultTab;
   const tabs = [
     {
       id: 'problem',
       label: 'Problem',
       content: <Statement judged={judged} problem={problem} notice={notice} />,
     },
-    ...(isWide ? [] : [{ id: 'design', label: 'Design', content: design }]),
+    isWide
+      ? { id: 'verdict', label: 'Verdict', content: <div ref={setVerdictElement} className="verdict-pane" /> }
+      : { id: 'design', label: 'Design', content: design },
     {
       id: 'hints',
       label: 'Hints',
@@ -275,7 +277,9 @@ export function ProblemWorkspace({
       content: <Answer judged={judged} isVisible={requestedTab === 'answer'} onOpenDesign={open} />,
     },
   ].filter(({ id }) => !own || (id === 'hints' ? judged.hintCount > 0 : id !== 'answer'));
-  const selectedId = tabs.find(({ id }) => id === requestedTab)?.id ?? 'problem';
+  // On a phone, the verdict is below the editor.
+  const wantedId = requestedTab === 'verdict' && !isWide ? 'design' : requestedTab;
+  const selectedId = tabs.find(({ id }) => id === wantedId)?.id ?? 'problem';
   const mainPane = <Tabs label="Problem" tabs={tabs} selectedId={selectedId} onSelect={selectTab} />;
   return (
     <div className="problem-page">
@@ -284,7 +288,7 @@ export function ProblemWorkspace({
           layoutName={judged.isTutorial ? 'tutorial' : 'problem'}
           label="Width of the left pane"
           direction="row"
-          defaultFirstPanePercent={judged.isTutorial ? 48 : 34}
+          defaultFirstPanePercent={judged.isTutorial ? 48 : 37}
           firstPane={mainPane}
           secondPane={<section aria-label="Design">{design}</section>}
         />
@@ -314,7 +318,7 @@ function NextSteps({ judged, nextTutorial, onShowAnswer }: NextStepsProps) {
       <Link href={next.href} className="button primary">
         {next.label} <ArrowRight />
       </Link>
-      <button type="button" onClick={onShowAnswer}>
+      <button type="button" className="ghost" onClick={onShowAnswer}>
         See accepted designs
       </button>
     </>

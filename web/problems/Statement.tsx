@@ -1,4 +1,4 @@
-import { ArrowLeft, BookOpen, Code, Lock, Mic } from 'lucide-react';
+import { ArrowLeft, BookOpen, Code, Mic } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { JudgedProblemDetails } from '../../src/features/design/api.ts';
@@ -49,7 +49,7 @@ export function Statement({ problem, judged, notice }: StatementProps) {
           <div className="toolbar">
             {problem ? <ProblemDifficulty problem={problem} /> : <span className="badge">Tutorial</span>}
             {problem && <span className="badge">{problem.levelName}</span>}
-            {judged && <StatusBadge status={judged.status} />}
+            {judged && judged.status !== 'not-started' && <StatusBadge status={judged.status} />}
           </div>
         )}
       </header>
@@ -105,25 +105,19 @@ function Requirements({ judged }: { readonly judged: JudgedProblemDetails }) {
       >
         {deepDives && <BriefSection {...deepDives} />}
       </BriefSummary>
-      {followUps.length > (followUp > 0 ? 1 : 0) && (
-        <section className="card stack">
+      {followUps.length > (followUp > 0 ? 1 : 0) && (followUp > 0 || own || isSolved(status)) && (
+        <section className="stack">
           <h2>{followUps.length > 1 ? 'Follow-ups' : 'Follow-up'}</h2>
-          {followUp === 0 && !own && !isSolved(status) ? (
-            <p className="locked hint">
-              <Lock /> Solve this problem to unlock a changed requirement.
-            </p>
-          ) : (
-            followUps.map((one) => (
-              <div key={one.name} className="toolbar">
-                <Link href={getWorkspacePath({ problem, followUp: one.followUp })} className="button">
-                  {followUps.length > 1
-                    ? `Open ${formatFollowUp(one.followUp)}: ${one.name.replaceAll('-', ' ')}`
-                    : 'Open the follow-up'}
-                </Link>
-                {!own && <StatusBadge status={one.status} />}
-              </div>
-            ))
-          )}
+          {followUps.map((one) => (
+            <div key={one.name} className="toolbar">
+              <Link href={getWorkspacePath({ problem, followUp: one.followUp })} className="button">
+                {followUps.length > 1
+                  ? `Open ${formatFollowUp(one.followUp)}: ${one.name.replaceAll('-', ' ')}`
+                  : 'Open the follow-up'}
+              </Link>
+              {!own && <StatusBadge status={one.status} />}
+            </div>
+          ))}
         </section>
       )}
     </>
@@ -155,30 +149,23 @@ function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
   const hasServer = useHasServer();
   return (
     <>
-      <section className="card stack">
-        <p>In an interview, you have to ask for the requirements, make estimates and defend your design.</p>
-        {hasServer ? (
-          <div className="toolbar">
-            <Link
-              className="button"
-              href={
-                activeInterviewId === undefined
-                  ? `/interviews?problem=${id}`
-                  : `/interviews/${activeInterviewId}`
-              }
-            >
-              <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
-            </Link>
-          </div>
-        ) : (
-          <p>
-            Mock interviews need <FullAppLink />.
-          </p>
-        )}
-      </section>
+      {hasServer && (
+        <div className="toolbar">
+          <Link
+            className="button"
+            href={
+              activeInterviewId === undefined
+                ? `/interviews?problem=${id}`
+                : `/interviews/${activeInterviewId}`
+            }
+          >
+            <Mic /> {activeInterviewId === undefined ? 'Start a mock interview' : 'Resume your interview'}
+          </Link>
+        </div>
+      )}
       {lessons.length > 0 && (
-        <section className="stack">
-          <h2>Related lessons</h2>
+        <details className="related-lessons">
+          <summary>Related lessons</summary>
           <ul className="icon-list">
             {lessons.map((lesson) => (
               <li key={lesson.id}>
@@ -186,7 +173,7 @@ function FurtherPractice({ problem }: { readonly problem: ProblemDetails }) {
               </li>
             ))}
           </ul>
-        </section>
+        </details>
       )}
     </>
   );

@@ -40,7 +40,6 @@ export default {
   peakToAverage: 1,
   faults: [],
   monthlyBudget: 0,
-  hasPlainStarter: true,
   notJudged: ['load', 'cost'],
   hints: ['A table has one row for each value of its key. Which field is different for every note?'],
 } satisfies Specification;

@@ -42,7 +42,6 @@ export default {
   peakToAverage: 1,
   faults: [],
   monthlyBudget: 0,
-  hasPlainStarter: true,
   notJudged: ['load', 'cost'],
   hints: ['A table never has two rows with the same key, so only one of two inserts can succeed.'],
 } satisfies Specification;

@@ -72,7 +72,6 @@ export default {
   peakToAverage: 1,
   faults: [],
   monthlyBudget: 5000,
-  hasPlainStarter: true,
   notJudged: ['withdrawals'],
   hints: [
     'An insert with the key `deposit_id` fails the second time, and its `else` can simply return `ok`.',

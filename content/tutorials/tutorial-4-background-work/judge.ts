@@ -50,7 +50,6 @@ export default {
   peakToAverage: 2,
   faults: [],
   monthlyBudget: 3000,
-  hasPlainStarter: true,
   notJudged: ['storing the account'],
   hints: [
     'The call is too slow for the request, so make it from a queue.',

@@ -54,7 +54,6 @@ export default {
   peakToAverage: 2,
   faults: [],
   monthlyBudget: 15_000,
-  hasPlainStarter: true,
   notJudged: ['failures'],
   hints: [
     'No database may take all the lookups, so `look_up` has to select from a cache. Then size each store for what reaches it.',

@@ -67,7 +67,6 @@ export default {
   peakToAverage: 2,
   faults: [],
   monthlyBudget: 5000,
-  hasPlainStarter: true,
   notJudged: ['failures'],
   hints: [
     'The two reads know different fields. The key can serve one of them, and the other needs an index.',

@@ -27,11 +27,19 @@ const MAX_QUOTE_LENGTH = 140;
 /** A counterexample of this many steps is read faster than a summary and the whole. */
 const MAX_UNABRIDGED_STEPS = 7;
 
+/** The catalog's figures are approximate, so a design below this multiple of the peak has nothing to spare. */
+const MIN_HEADROOM_FACTOR = 1.1;
+
+/** Matches the step that tells how an `if` turned out. It is recognized by its text, which stored verdicts have too. */
+const BRANCH_STEP_PATTERN = /^In (.+?), (`.+`) is (true|false)\.$/;
+
 export interface VerdictTextOptions {
   /** The text that was judged. With it, each mistake quotes its line. */
   readonly designText?: string;
   /** Whether a long race has its decisive steps before the whole list, or in place of it. By default it has only the list. */
   readonly decisiveSteps?: 'first' | 'only';
+  /** Whether to leave out an accepted design's search bounds, scope and components, which the caller offers on request. */
+  readonly omitsScope?: boolean;
 }
 
 export interface VerdictText {
@@ -49,12 +57,37 @@ export const canAbridge = ({ counterexample: steps }: Verdict): boolean =>
   steps.some(({ cause, isDecisive }) => cause && isDecisive) &&
   steps.some(({ isDecisive }) => !isDecisive);
 
-/** The steps keep their numbers, which a chat client would change in a numbered list. */
-function formatDecisiveSteps(steps: readonly CounterexampleStep[]): string {
-  const items = steps.flatMap((step, index) =>
-    step.isDecisive ? `- **Step ${index + 1}:** ${describeStep(step)}` : [],
+/** Returns a step's sentence. A condition becomes the branch that was taken, so nobody has to read "`not found` is false". */
+export const formatStepText = (text: string): string =>
+  text.replace(
+    BRANCH_STEP_PATTERN,
+    (_, actor, condition, result) =>
+      `${actor} ${result === 'true' ? 'takes' : 'skips'} the branch ${condition}.`,
   );
-  return [`**Decisive steps** (${items.length} of ${steps.length})`, ...items].join('\n');
+
+/** A step with its place in the whole counterexample, counting from 1. */
+type NumberedStep = CounterexampleStep & { readonly number: number };
+
+/**
+ * Lists the steps to read first: the decisive ones of a long race, or else all. The test of a condition is left out, because
+ * the next step shows its result, unless the cause is there or refers to it.
+ */
+export function listKeySteps(verdict: Verdict): NumberedStep[] {
+  const isAbridged = canAbridge(verdict);
+  const cited: readonly string[] =
+    verdict.counterexample.find(({ cause }) => cause)?.cause?.match(/\d+/g) ?? [];
+  return verdict.counterexample.flatMap((step, index) => {
+    const number = index + 1;
+    if (isAbridged && !step.isDecisive) return [];
+    const isSkipped = BRANCH_STEP_PATTERN.test(step.text) && !step.cause && !cited.includes(String(number));
+    return isSkipped ? [] : { ...step, number };
+  });
+}
+
+/** The steps keep their numbers, which a chat client would change in a numbered list. */
+function formatDecisiveSteps(verdict: Verdict): string {
+  const items = listKeySteps(verdict).map((step) => `- **Step ${step.number}:** ${describeStep(step)}`);
+  return [`**Decisive steps** (${items.length} of ${verdict.counterexample.length})`, ...items].join('\n');
 }
 
 /** The topics that were left out qualify a result: that the design is accepted, or that its sizes fit. */
@@ -63,7 +96,7 @@ export const shouldShowScope = ({ verdict, headroom, notJudged }: Verdict): bool
 
 export function describeVerdict(
   verdict: Verdict,
-  { designText, decisiveSteps }: VerdictTextOptions = {},
+  { designText, decisiveSteps, omitsScope }: VerdictTextOptions = {},
 ): VerdictText {
   const { headline, requirement, counterexample, errors, components, headroom, notJudged, passedTests } =
     verdict;
@@ -71,11 +104,12 @@ export function describeVerdict(
   if (errors.length > 0) return { title, paragraphs: [headline, formatNotationErrors(errors, designText)] };
   const lead = canAbridge(verdict) && decisiveSteps;
   const isRejected = verdict.verdict === 'rejected';
+  const isBrief = omitsScope && verdict.verdict === 'accepted';
   const paragraphs = [
     headline,
-    describeBounds(verdict),
+    !isBrief && describeBounds(verdict),
     requirement && `**Requirement:** ${requirement}`,
-    lead && formatDecisiveSteps(counterexample),
+    lead && formatDecisiveSteps(verdict),
     lead === 'first' && '**All steps**',
     lead !== 'only' && counterexample.map(formatStep).join('\n'),
     lead !== 'only' && describeFoldedSteps(verdict),
@@ -84,9 +118,11 @@ export function describeVerdict(
       warning.trace.map(formatStep).join('\n'),
     ]),
     shouldShowCost(verdict) &&
-      [formatCost(verdict), ...components.map(formatComponent)].filter(Boolean).join('\n'),
-    !isRejected && headroom && `**Headroom:** ${formatHeadroom(headroom)}.`,
-    shouldShowScope(verdict) && `**Not tested:** ${joinWithAnd(notJudged)}.`,
+      [formatCost(verdict, !isBrief), ...(isBrief ? [] : components.map(formatComponent))]
+        .filter(Boolean)
+        .join('\n'),
+    !isRejected && headroom && formatHeadroom(headroom),
+    !isBrief && shouldShowScope(verdict) && `**Not tested:** ${joinWithAnd(notJudged)}.`,
   ];
   return {
     title,
@@ -105,7 +141,8 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
           verdict.verdict === 'not-judged' && headline,
           monthlyCost !== null &&
             `It costs about ${formatBill(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
-          headroom && `It has room for ${formatHeadroom(headroom)}.`,
+          headroom &&
+            `It has ${hasHeadroom(headroom) ? 'room for' : 'no headroom. It carries'} ${describeCapacity(headroom)}.`,
         ];
   return { title: formatVerdictTitle(verdict), reason: details.filter(Boolean).join(' ') };
 }
@@ -168,7 +205,7 @@ export function formatNotationErrors(errors: readonly NotationError[], designTex
 export const CAUSE_LABEL = 'This is where it goes wrong.';
 
 const describeStep = ({ text, line, cause }: CounterexampleStep): string =>
-  `${text}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+  `${formatStepText(text)}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
 
 /** Returns an item of a numbered Markdown list. */
 export const formatStep = (step: CounterexampleStep, index: number): string =>
@@ -179,9 +216,9 @@ export const describeFoldedSteps = ({ foldedSteps }: Verdict): string | undefine
   foldedSteps &&
   `Not shown: ${formatCountWithNoun(foldedSteps.length, 'step')} that ${foldedSteps.length === 1 ? 'doesn’t' : 'don’t'} affect the result.`;
 
-const formatCost = ({ monthlyCost }: Verdict) =>
+const formatCost = ({ monthlyCost }: Verdict, hasComponents: boolean) =>
   monthlyCost !== null &&
-  `**Cost:** ${formatBill(monthlyCost)} per month, without traffic to users. Rates and utilization are at the peak.`;
+  `**Cost:** ${formatBill(monthlyCost)} per month, without traffic to users.${hasComponents ? ' Rates and utilization are at the peak.' : ''}`;
 
 /** Returns `62%` or `1,200%`. An overload never rounds down to 100%, and neither does anything less round up to it. */
 export function formatUtilization(utilization: number): string {
@@ -211,7 +248,18 @@ function formatComponent(component: ComponentUsage): string {
   return `- \`${name}\` (${description}): ${formatBill(monthlyCost)}${load}`;
 }
 
-export function formatHeadroom(headroom: NonNullable<Verdict['headroom']>): string {
+type Headroom = NonNullable<Verdict['headroom']>;
+
+export const hasHeadroom = ({ factor }: Headroom): boolean => factor >= MIN_HEADROOM_FACTOR;
+
+const formatHeadroom = (headroom: Headroom): string =>
+  hasHeadroom(headroom)
+    ? `**Headroom:** ${describeCapacity(headroom)}.`
+    : `**Warning: No headroom.** It carries ${describeCapacity(headroom)}.`;
+
+/** Says how much load a design can carry, as a phrase such as "about 2 times the peak load, limited by `db`". */
+export function describeCapacity(headroom: Headroom): string {
+  if (!hasHeadroom(headroom)) return `the peak load and no more, limited by ${headroom.limitedBy}`;
   // The catalog's figures are approximate, so more digits would claim too much.
   const factor = Number(headroom.factor.toPrecision(2)).toLocaleString('en-US');
   const services = (headroom.growingServices ?? []).map((name) => `\`${name}\``);

@@ -51,7 +51,7 @@ export const judgeActions = {
 /** `explain` shows a submission in plain English. */
 export const readbackActions = defineActions('design', { explain: z.object({ submissionId: integerArg }) });
 
-/** `attack` opens Try to break it yourself, `move` continues it, and `steps` shows the judge's own counterexample. */
+/** `attack` opens Try to break it yourself, `move` continues it, `steps` shows the verdict, and `trace` shows all of it. */
 export const attackActions = defineActions('design', {
   attack: z.object({ submissionId: integerArg }),
   /** The moves are one byte each, in base64url. A select supplies one more as its value. */

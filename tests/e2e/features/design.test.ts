@@ -122,10 +122,6 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
       expect((await user.getOpenForm())?.title).toBe('Submit a design');
       await user.submit(...form);
       last = await readReply('Edit design');
-      if (last.buttons.includes('Show the steps')) {
-        await user.press(last, 'Show the steps');
-        last = await readReply('Edit design');
-      }
       return last;
     };
   }
@@ -137,7 +133,7 @@ describe.each(['Discord', 'Slack'])('the judge on %s', (platform) => {
     expect(race.text).toMatch(/Rejected by the Races test.*Requirement:.*crash.*where it goes wrong/s);
     expect(race.images.map(({ alt }) => alt)).toEqual([expect.stringContaining('Sequence diagram')]);
     const accepted = await submit({}, { file: createUpload('payments.txt', RIGHT_DESIGN) });
-    expect(accepted.text).toMatch(/Accepted.*per month.*Headroom.*Not tested.*Solved/s);
+    expect(accepted.text).toMatch(/Accepted.*per month.*Headroom.*Solved/s);
     expect(accepted.buttons).toEqual(expect.arrayContaining(['Follow-up', 'Accepted designs']));
   });
 

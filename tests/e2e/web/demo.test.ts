@@ -112,7 +112,7 @@ describe('the static demo', () => {
     await page.goto(`problems/shared#${await encodeDesignLink({ problem, followUp: 0, text })}`);
     for (const name of ['Open and judge it', 'Edit a copy', 'Replace my draft', 'Submit'])
       await page.getByRole('button', { name }).click();
-    await page.getByText('Solved with help', { exact: true }).first().waitFor();
+    await page.getByText('Solved with help', { exact: true }).filter({ visible: true }).waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -251,13 +251,13 @@ describe('the static demo', () => {
 
     await submitTutorialDesign(page, 'rejected/1-check-then-write');
     await waitForText('Rejected by the Races test');
-    await page.getByRole('button', { name: 'Show the steps' }).click();
     await waitForText('This is where it goes wrong.');
     await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
     expect(await page.getByRole('button', { name: /Dispute/ }).count()).toBe(0);
 
     await submitTutorialDesign(page, 'accepted/1-insert-decides');
     await waitForText('The design meets every requirement');
+    await page.getByText('What was tested').click();
     await waitForText('The Races test searched');
     await page.getByRole('tab', { name: 'In English' }).click();
     await waitForText('When a person asks for a username');

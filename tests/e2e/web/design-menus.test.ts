@@ -66,7 +66,7 @@ describe('designing with menus', () => {
   async function openProblem(name: string, problem: string) {
     // On a phone, this address shows the design instead of the problem's statement.
     const page = await workspace.openPage(name, `/problems/${problem}?tab=design`);
-    await page.getByRole('region', { name: 'Design menus' }).waitFor();
+    await page.getByRole('button', { name: 'Menus', exact: true }).click();
     return { page, user: new MouseUser(page) };
   }
 
@@ -157,7 +157,6 @@ describe('designing with menus', () => {
     await user.submit('Rejected by the Races test');
 
     // Watching is optional, so it doesn't count.
-    await page.getByRole('button', { name: 'Show the steps' }).click();
     await page.getByRole('button', { name: 'Play on the diagram' }).click();
     const player = page.getByRole('dialog', { name: 'Counterexample' });
     const values = player.getByRole('region', { name: 'Stored values' });
@@ -240,6 +239,7 @@ describe('designing with menus', () => {
       viewport: VIEWPORTS.phone,
     });
     const user = new MouseUser(page);
+    await page.getByRole('region', { name: 'Design menus' }).waitFor();
     await user.click('Text');
     await page.getByRole('textbox', { name: 'Design text' }).press('ControlOrMeta+a');
     await page.keyboard.press('Backspace');
@@ -255,7 +255,7 @@ describe('designing with menus', () => {
     await user.click('Close');
 
     await user.submit('Rejected by the Races test');
-    await page.getByRole('button', { name: 'Show the steps' }).click();
+    await user.click(/^Show all \d+ steps$/);
     await page.getByText('Not shown: 7 steps').click();
     await page.locator('.folded-steps').getByText('insert into counts').waitFor();
     expect(await auditViewOn('phone', page, 'folded-steps')).toEqual([]);

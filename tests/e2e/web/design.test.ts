@@ -8,7 +8,7 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
-import { DEADLOCKING_WALLET_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
 import {
@@ -53,14 +53,9 @@ on buy:
   insert into payments (:purchase_id) on conflict do nothing
   return ok`;
 
-async function showTextAndDiagram(page: Page): Promise<void> {
-  await click(page, 'Text');
-  await page.getByRole('tab', { name: 'Diagram' }).click();
-}
-
 async function openProblem(name: string, options?: BrowserContextOptions): Promise<Page> {
   const page = await workspace.openPage(name, PROBLEM_PATH, options);
-  await showTextAndDiagram(page);
+  await findEditor(page).waitFor();
   return page;
 }
 
@@ -125,6 +120,26 @@ it('takes a user’s own problem from an empty editor to its audit', async () =>
   await page.context().close();
 });
 
+it('opens a rejection on its cause and line, beside the editor and the diagram', async () => {
+  const page = await openProblem('Ray');
+  await writeText(page, LOST_CHARGE_DESIGN.trim());
+  await click(page, 'Submit');
+  const cause = page.locator('.cause');
+  const { y, height } = (await cause.boundingBox())!;
+  expect(y + height).toBeLessThan(VIEWPORTS.desktop.height);
+  const source = await cause
+    .getByRole('button', { name: /^Line \d+/ })
+    .locator('code')
+    .innerText();
+  expect(await page.locator('.cm-highlightedLine').textContent()).toContain(source);
+  await findNode(page, 'db').waitFor();
+
+  await click(page, 'Show on the whole page');
+  expect(await page.getByRole('dialog').locator('[aria-current=true]').innerText()).toContain(source);
+  expect(await auditViewOn('desktop', page, 'rejection-whole-page')).toEqual([]);
+  await page.context().close();
+});
+
 it('stress-tests the design in the editor', async () => {
   const page = await openProblem('Sam');
   await page.getByRole('tab', { name: 'Stress test' }).click();
@@ -168,7 +183,6 @@ it('keeps a box where it was dragged, across an edit and a reload', async () => 
   await findNode(page, 'emails').waitFor();
   expect(await readPosition(page, 'db')).toBe(dragged);
   await page.reload();
-  await showTextAndDiagram(page);
   expect(await readPosition(page, 'db')).toBe(dragged);
   await page.context().close();
 });
@@ -292,10 +306,9 @@ it('shows how a solution from an earlier judge fails, until another design passe
   expect(await auditView(page, 'problem-no-longer-passing')).toEqual([]);
 
   await click(page, 'Back to my draft');
-  await click(page, 'Text');
   await writeText(page, RIGHT_DESIGN);
   await click(page, /^Submit/);
-  await page.getByRole('button', { name: 'See how it fails' }).waitFor({ state: 'detached' });
+  await page.getByText('See how it fails').waitFor({ state: 'detached' });
   await page.context().close();
 });
 
@@ -453,6 +466,7 @@ it('shows the bounds and the deadlock of an accepted design on a phone', async (
   await page.keyboard.press('Backspace');
   await page.keyboard.insertText(DEADLOCKING_WALLET_DESIGN);
   await click(page, 'Submit');
+  await page.getByText('What was tested').click();
   await page.getByText('The Races test searched').waitFor();
   await click(page, /for B\) is blocked at/);
   expect(await auditViewOn('phone', page, 'deadlock')).toEqual([]);

@@ -84,7 +84,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await waitForText(page, 'Start with the tutorials');
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
-  await page.getByRole('region', { name: 'Design menus' }).waitFor();
+  await getEditor(page).waitFor();
   expect(await auditView(page, 'tutorial')).toEqual([]);
   await page.goBack();
 
@@ -126,8 +126,8 @@ it('solves a problem from its starter through two rejections, and keeps the text
 
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
   await page.keyboard.press('ControlOrMeta+Enter');
-  await page.getByRole('button', { name: 'Show the steps' }).click();
   await page.getByRole('img', { name: /^Sequence diagram/ }).waitFor();
+  await page.getByText('What was tested').click();
   expect(await page.getByRole('list', { name: 'Tests' }).getByRole('listitem').allTextContents()).toEqual([
     'Paths: passed',
     'Races: failed',
@@ -144,8 +144,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await openTab(page, 'Hints');
   await page.getByRole('button', { name: /^Show hint 1/ }).click();
   await page.getByRole('button', { name: /^Show hint 2/ }).waitFor();
-  // A phone shows one tab at a time, and the audit should see the verdict.
-  await page.evaluate(`history.replaceState(null, '', location.pathname + '?tab=design')`);
+  await openTab(page, 'Verdict');
   expect(await auditView(page, 'problem-rejected')).toEqual([]);
   await getButton(page, 'Dispute this verdict').click();
   await getButton(page, 'Send dispute').click();
@@ -154,6 +153,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await replaceDesign(page, readListedDesign('accepted/1-outbox'));
   await getButton(page, 'Submit').click();
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
+  await page.getByText('What was tested').click();
   expect(await getPanel(page, 'Verdict').innerText()).toMatch(/Cost: \$.*Headroom: .*Not tested: /s);
   expect(await auditView(page, 'problem-accepted')).toEqual([]);
 
@@ -207,6 +207,7 @@ it('solves a tutorial with help, starts over, and goes on to the next one', asyn
   await getButton(page, 'Start over').click();
   await getButton(page, 'Replace my design').click();
   await expect.poll(() => getEditor(page).innerText()).toBe(starter);
+  await openTab(page, 'Verdict');
   await page.getByRole('link', { name: /^Next: / }).click();
   await page.waitForURL('**/problems/tutorial-2-conditions');
   await expect.poll(() => getEditor(page).innerText()).not.toBe(starter);
@@ -282,9 +283,10 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await checkboxes.or(getButton(page, 'None of these')).count()).toBe(0);
 
   await say(page, 'What is the syntax?');
-  await waitForText(page, 'Design notation: Overview');
+  await waitForText(page, 'Design notation: Summary');
   await getDiagramNode(page, 'Never charge twice').waitFor();
   await getButton(page, 'Text').click();
+  await openTab(page, 'Requirements');
   await getPanel(page, 'Requirements').getByRole('heading', { name: 'Operations' }).waitFor();
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
   await getButton(page, 'Submit').click();

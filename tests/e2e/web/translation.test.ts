@@ -38,7 +38,7 @@ it.each(['desktop', 'phone'] as const)(
     expect(await auditViewOn(device, page, 'translation-readback')).toEqual([]);
     await click('Confirm');
     await page.getByText('Translated from words', { exact: true }).waitFor();
-    await page.locator('.opened').getByText('Rejected by the Races test').first().waitFor();
+    await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
     expect(await auditViewOn(device, page, 'translation-verdict')).toEqual([]);
     expect(workspace.pageErrors).toEqual([]);
   },

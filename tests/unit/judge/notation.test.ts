@@ -121,10 +121,25 @@ it.each([
   expect(listCompletions(brief, text, text.length).options.map((option) => option.label)).toContain(label);
 });
 
+it.each([
+  ['kinesis', { type: 'stream', size: { kinesis: 1 } }],
+  ['Kinesis, 4 shards', { type: 'stream', size: { kinesis: 1, partitions: 4 } }],
+  ['cloudfront', { type: 'cdn' }],
+])('reads the product in `events: %s`', (definition, component) => {
+  expect(parseFlowDesign(`events: ${definition}`)).toMatchObject({
+    errors: [],
+    design: { components: [component] },
+  });
+});
+
+it('says what to write for a product that the catalog lacks', () => {
+  expect(readFlowDesign(brief, 'jobs: RabbitMQ').errors[0]?.message).toContain('Write `queue`');
+});
+
 describe('help', () => {
   it('has topics that fit in a chat message, and examples that parse', () => {
     expect(NOTATION_HELP.filter(({ markdown }) => markdown.length > 1800)).toEqual([]);
-    for (const { markdown } of NOTATION_HELP.slice(0, 2))
+    for (const { markdown } of NOTATION_HELP.slice(1, 3))
       expect(parseFlowDesign(markdown.split('```')[1]!).errors).toEqual([]);
   });
 

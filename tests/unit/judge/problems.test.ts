@@ -110,6 +110,13 @@ describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
     }
   });
 
+  it('has a starter that promises a plain `ok` only where no listed design returns a value', () => {
+    const starter = createStarter(createBrief(specification));
+    for (const { text } of designs.filter(({ folder }) => folder === 'accepted'))
+      for (const [flow, name] of text.matchAll(/^on (\w+)[:,].*(?:\n .*)*/gm))
+        if (/\breturn :/.test(flow)) expect(starter).not.toMatch(new RegExp(`on ${name}:\n.*Returns ok`));
+  });
+
   it('rejects the starter and a generic design', () => {
     expect(judgeDesign(specification, createStarter(createBrief(specification)))).toMatchObject({
       verdict: 'rejected',
@@ -119,6 +126,11 @@ describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
       verdict: 'rejected',
     });
   });
+});
+
+it('shows in a stub what its operation returns', () => {
+  const { specification } = problems.find(({ id }) => id === 'amazon-locker')!;
+  expect(createStarter(createBrief(specification))).toMatch(/on deposit:\n.*Returns the :door.*full/);
 });
 
 it('names a timer that is too slow for a deadline', () => {

@@ -7,6 +7,19 @@ const topic = (title: string, ...paragraphs: string[]) => ({ title, markdown: pa
 
 /** Each topic fits in one chat message. */
 export const NOTATION_HELP: readonly { readonly title: string; readonly markdown: string }[] = [
+  // This is how to spell whatever is not SQL. It is the same for every problem, so it gives away no design.
+  topic(
+    'Summary',
+    'Write plain SQL, one table at a time, without joins, subqueries, `WITH` or `GROUP BY`. A selected column becomes a `:name`.',
+    [
+      '- **Stores:** `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`.',
+      '- **Tables:** `CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, with `split 8 ways` to spread a hot key, or with `starts with (:field, column = :other)` to load existing data.',
+      '- **Caches:** `cache c of t in mem, ttl 1 min` fills itself as you `SELECT` from `c`. `SELECT … on replica` reads a replica.',
+      '- **Branches:** `else return …` after a statement stops on no row, a taken key or a refusal. Indent below `if :n > 0:`, `else:` and `for each row in (SELECT …):`.',
+      '- **Background flows:** `on change in t:`, `every 1 s:`, and `on message in q:` after `send to q [after 5 s]`, which passes every `:name`.',
+      '- **Flow options** go before the colon, after a comma: `for each row in t where …`, `batch 1 s`, `at most 100/s`.',
+    ].join('\n'),
+  ),
   topic(
     'Overview',
     'A design has components, tables with their keys, and a flow for each operation. A flow is a list of SQL-like statements, which can branch and return early. This one lets a user like a photo once, and counts the likes:',
@@ -43,7 +56,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       'events: stream, 16 partitions, key (account)',
       'shop: service, 6 instances',
     ),
-    '- Sizes are per shard. A table can also name a type directly, as in `in dynamodb`.\n- Redis can lose recent writes in a failover, even with a replica. PostgreSQL can lose its last commit if it has replicas and no `standby`. The catalog has the contract of each store.\n- A queue needs no line. Messages arrive at least once, in any order. With a `key`, a queue or stream delivers the messages that have the same value in order, one at a time.\n- A stream is Kafka, unless you add `kinesis`. A flow handles one record of each partition at a time, so a slow one needs more partitions, a `batch` or `N at a time`. Each flow on a stream is a consumer group of its own, which gets every record.\n- Operations run in the service `api` and other flows in `worker`. The judge sizes both unless you do.',
+    '- Sizes are per shard. A table can also name a type directly, as in `in dynamodb`.\n- Redis can lose recent writes in a failover, even with a replica. PostgreSQL can lose its last commit if it has replicas and no `standby`. The catalog has the contract of each store.\n- A queue needs no line. Messages arrive at least once, in any order. With a `key`, a queue or stream delivers the messages that have the same value in order, one at a time.\n- A stream is Kafka, unless you add `kinesis` or write that as its type. A flow handles one record of each partition at a time, so a slow one needs more partitions, a `batch` or `N at a time`. Each flow on a stream is a consumer group of its own, which gets every record.\n- Operations run in the service `api` and other flows in `worker`. The judge sizes both unless you do.',
   ),
   topic(
     'Tables',

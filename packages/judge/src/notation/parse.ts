@@ -53,10 +53,13 @@ function readSize(reader: TokenReader, type: ComponentType): ComponentSize {
     key,
     ...SIZE_UNITS[key],
   }));
-  const option = options.find(({ singular, plural }) =>
+  const option = options.find(({ key, singular, plural }) =>
     count === undefined
       ? !plural && reader.accept(singular)
-      : plural && reader.accept(word === singular.toLowerCase() ? word : plural.toLowerCase()),
+      : plural &&
+        // Kinesis calls a partition a shard.
+        ((key === 'partitions' && reader.acceptSql('shards', 'shard')) ||
+          reader.accept(word === singular.toLowerCase() ? word : plural.toLowerCase())),
   );
   if (!option) {
     const sizes = options.map(({ singular, plural }) => (plural ? `\`N ${plural}\`` : `\`${singular}\``));
@@ -74,20 +77,43 @@ function readSize(reader: TokenReader, type: ComponentType): ComponentSize {
 }
 
 /** Other names for the products that the catalog prices. */
-const PRODUCT_TYPES = new Map<string, ComponentType>([
-  ['postgresql', 'postgres'],
-  ['kafka', 'stream'],
-  ['sqs', 'queue'],
+const PRODUCTS = new Map<string, { readonly type: ComponentType; readonly size?: ComponentSize }>([
+  ['postgresql', { type: 'postgres' }],
+  ['rds', { type: 'postgres' }],
+  ['elasticache', { type: 'redis' }],
+  ['cloudfront', { type: 'cdn' }],
+  ['kafka', { type: 'stream' }],
+  ['msk', { type: 'stream' }],
+  ['kinesis', { type: 'stream', size: { kinesis: 1 } }],
+  ['sqs', { type: 'queue' }],
 ]);
+
+/** Products that the catalog lacks. They differ in their guarantees or prices, so none is silently read as another. */
+const SIMILAR_PRODUCTS: Readonly<Partial<Record<ComponentType, readonly string[]>>> = {
+  postgres: ['mysql', 'mariadb', 'aurora'],
+  dynamodb: ['mongodb', 'documentdb'],
+  redis: ['memcached', 'valkey'],
+  cassandra: ['scylladb', 'keyspaces', 'hbase', 'bigtable'],
+  opensearch: ['elasticsearch', 'solr'],
+  queue: ['rabbitmq', 'activemq'],
+  stream: ['sns', 'pulsar', 'redpanda'],
+};
+
+function failUnknownType(reader: TokenReader): never {
+  const word = reader.peek()?.value ?? '';
+  const similar = COMPONENT_TYPES.find((type) => SIMILAR_PRODUCTS[type]?.includes(word));
+  return reader.failUnexpected(
+    [],
+    similar && `The catalog has no \`${word}\`. Write \`${similar}\`, which is the closest type.`,
+  );
+}
 
 function readComponent(reader: TokenReader): Component {
   const name = reader.readWord('a new name');
   reader.expect(':');
-  const type =
-    PRODUCT_TYPES.get(reader.acceptSql(...PRODUCT_TYPES.keys()) ?? '') ??
-    reader.acceptOneOf(COMPONENT_TYPES) ??
-    reader.failUnexpected();
-  const size: Draft<ComponentSize> = {};
+  const product = PRODUCTS.get(reader.acceptSql(...PRODUCTS.keys()) ?? '');
+  const type = product?.type ?? reader.acceptOneOf(COMPONENT_TYPES) ?? failUnknownType(reader);
+  const size: Draft<ComponentSize> = { ...product?.size };
   let key: string[] | undefined;
   let hasStandby = false;
   while (reader.accept(',')) {

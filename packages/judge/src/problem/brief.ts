@@ -43,7 +43,6 @@ export interface Brief {
   readonly load: readonly string[];
   /** How the average load relates to the peak, as a sentence. It is absent if they are the same. */
   readonly averageLoad?: string;
-  readonly hasPlainStarter?: boolean;
   readonly notJudged: readonly string[];
   /** For a follow-up, the brief of the problem that it changes. */
   readonly original?: Brief;
@@ -58,7 +57,7 @@ const listRules = (
 
 export function createBrief(specification: Specification): Brief {
   const { simplifications, operations, calls = {}, data = {}, fields, traffic, notJudged } = specification;
-  const { maxDatabaseReadsPerSecond, peakToAverage, hasPlainStarter } = specification;
+  const { maxDatabaseReadsPerSecond, peakToAverage } = specification;
   const rules = uniqBy(listRules(specification), (rule) => rule.requirement);
   const listRequirements = (holds: string) =>
     rules.filter((rule) => rule.holds === holds).map((rule) => rule.requirement);
@@ -92,7 +91,6 @@ export function createBrief(specification: Specification): Brief {
       peakToAverage > 1 && {
         averageLoad: `The peak is ${round(peakToAverage, 1)} times the average. Long-term storage and per-request charges follow the average.`,
       }),
-    ...(hasPlainStarter && { hasPlainStarter }),
     notJudged,
     ...(specification.original && { original: createBrief(specification.original) }),
   };
@@ -379,28 +377,12 @@ export function describeDeepDives({ deepDives, followUps = [] }: Specification):
   return items && { title: 'Which deep dives are judged', items };
 }
 
-/** How to spell whatever is not SQL. It is the same for every problem, so it gives away no design. */
-const STARTER_LEGEND = [
-  'Write plain SQL, one table at a time: no joins, subqueries, WITH or GROUP BY. A selected column becomes a :name.',
-  'Stores and all their settings: `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`.',
-  '`CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, or with `split 8 ways`, which spreads a hot key over slots for you.',
-  '`cache c of t in mem, ttl 1 min` fills itself as you SELECT from c. `SELECT … on replica` reads a replica.',
-  '`else return …` after a statement stops on no row, a taken key or a refusal. Indent below `if :n > 0:`, `else:` and `for each row in (SELECT …):`.',
-  'Background flows: `on change in t:`, `every 1 s:`, and `on message in q:` after `send to q [after 5 s]`, which passes every :name.',
-  'Their options go before the colon: `, for each row in t where …`, `, batch 1 s`, `, at most 100/s`.',
-];
-
-/** Returns the text that a learner starts from. It has what the problem gives, and the few rules that SQL doesn't suggest. */
-export function createStarter({ operations, calls, data, hasPlainStarter }: Brief): string {
+/** Returns the text that a learner starts from: what the problem provides, and an empty flow for each operation. */
+export function createStarter({ operations, calls, data }: Brief): string {
+  const loads = Object.values(data).map(({ fields }) => `\`starts with (${formatNames(fields)})\``);
   return [
-    ...(hasPlainStarter
-      ? ['Declare your tables here, and write the steps of each flow below.']
-      : STARTER_LEGEND
-    ).map((line) => `# ${line}`),
-    ...Object.values(data).map(
-      ({ fields }) =>
-        `# To load existing data, end a table with \`starts with (${formatNames(fields)})\`. \`column = :${fields.at(-1)}\` renames.`,
-    ),
+    '# Declare your stores and tables here.',
+    ...(loads.length > 0 ? [`# Tables can load data: ${joinWithOr(uniq(loads))}.`] : []),
     ...Object.entries(calls).map(
       ([name, { fields, returns, deduplicates }]) =>
         `# \`call ${name}${deduplicates === 'by key' ? ' [idempotency key :name]' : ''}\` uses ${formatNames(fields)}${returns ? ` and gives ${formatNames(returns)}` : ''}.`,
@@ -410,13 +392,30 @@ export function createStarter({ operations, calls, data, hasPlainStarter }: Brie
   ].join('\n');
 }
 
-function createStub([name, { fields, refusals = [] }]: [string, OperationSpecification]): string[] {
+/**
+ * The description is the only complete account of a reply, because `returns` lists just the stored fields that the Paths
+ * test follows, and never a count or a value that the design chooses.
+ */
+function describeReplies({ description, returns = [], refusals = [] }: OperationSpecification): string[] {
+  const sentence = description
+    .replace(/\s+/g, ' ')
+    .split(/(?<=\.) (?=[A-Z])/)
+    .find((one) => one.startsWith('Returns '));
+  // Any other use of the word may be about the reply too, which then isn't a plain `ok`.
+  if (!sentence && (returns.length > 0 || !/\breturns\b/i.test(description)))
+    return [`Returns ${joinWithOr([formatNames(returns) || 'ok', ...refusals])}.`];
+  const unnamed = refusals.filter((one) => !sentence?.includes(`\`${one}\``));
   return [
-    '',
-    `on ${name}:`,
-    `  # Knows ${formatNames(fields) || 'nothing'}.${refusals.length > 0 ? ` Can return ${joinWithOr(['ok', ...refusals])}.` : ''}`,
+    ...(sentence ? [sentence.replaceAll('`', '')] : []),
+    ...(unnamed.length > 0 ? [`Refusal: ${joinWithOr(unnamed)}.`] : []),
   ];
 }
+
+const createStub = ([name, operation]: [string, OperationSpecification]): string[] => [
+  '',
+  `on ${name}:`,
+  [`  # Knows ${formatNames(operation.fields) || 'nothing'}.`, ...describeReplies(operation)].join(' '),
+];
 
 /** Returns a solution to the original problem, with an empty flow for each operation that the follow-up adds. */
 export function createFollowUpStarter({ operations, original }: Brief, solution: string): string {

@@ -62,8 +62,6 @@ export interface Specification {
   readonly notJudged: readonly string[];
   /** Every question under "Deep dives" in the problem's `answer.md`, in order. A tutorial has none. */
   readonly deepDives?: readonly DeepDive[];
-  /** Leaves the summary of the notation out of the starter, for a tutorial whose text teaches all that it needs. */
-  readonly hasPlainStarter?: boolean;
   /** Shown one at a time on request, from a nudge to nearly the answer. */
   readonly hints: readonly Hint[];
   /**

@@ -96,7 +96,7 @@ export const attackActionHandlers: ActionHandlers<typeof attackActions, DesignSe
     ackMode: 'private',
     run: async ({ args }, context) =>
       buildSubmissionReply(await requireSubmission(args.submissionId, context), context, {
-        showsAllSteps: true,
+        showsDetails: true,
       }),
   },
 };

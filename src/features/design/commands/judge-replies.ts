@@ -262,23 +262,25 @@ function formatProblemLine(problem: JudgedProblemSummary): string {
 async function buildShownVerdictBlocks(
   submission: DesignSubmission,
   context: DesignContext,
-  showsAllSteps = false,
+  showsDetails = false,
 ): Promise<MessageBlock[]> {
   const verdict = getShownVerdict(submission);
   // An assistant needs every step to explain the verdict, and its arguments can have line breaks.
   const { isReadByModel } = PLATFORM_TRAITS[context.channelRef.platform];
-  const isAbridged = !showsAllSteps && !isReadByModel && canAbridge(verdict);
+  const isAbridged = !showsDetails && !isReadByModel && canAbridge(verdict);
+  const omitsScope = !showsDetails && !isReadByModel && verdict.verdict === 'accepted';
   return [
     ...(isNoLongerPassing(submission) ? [text(`**${NO_LONGER_PASSES_EXPLANATION}**`)] : []),
     ...(await buildVerdictBlocks(verdict, context, {
       designText: submission.text,
       decisiveSteps: isAbridged ? 'only' : 'first',
+      omitsScope,
     })),
-    ...(isAbridged
+    ...(isAbridged || omitsScope
       ? [
           buttons({
             action: attackActions.trace.id({ submissionId: submission.id }),
-            label: 'Show all steps',
+            label: isAbridged ? 'Show all steps' : 'What was tested',
           }),
         ]
       : []),
@@ -421,24 +423,10 @@ export const createStepsButton = (submissionId: number): Button => ({
   label: 'Show the steps',
 });
 
-const buildAttackOfferBlocks = ({ id, verdict }: DesignSubmission): MessageBlock[] => [
-  heading(formatVerdictTitle(verdict)),
-  buildJudgeText(verdict.headline),
-  buildJudgeText(`**Requirement:** ${verdict.requirement}`),
-  text('Can you find the order of events that breaks it? Trying isn’t scored.'),
-  buttons(
-    {
-      action: attackActions.attack.id({ submissionId: id }),
-      label: 'Try to break it yourself',
-      style: 'primary',
-    },
-    createStepsButton(id),
-  ),
-];
-
 /**
  * With `showsText`, the reply includes the design, for a submission that the learner has not just written. With
- * `offersAttack`, it holds back the counterexample. Without `showsAllSteps`, a long race has only its decisive steps.
+ * `offersAttack`, it has a button to play the race. Without `showsDetails`, a long race has only its decisive steps, and
+ * an accepted design only its result.
  */
 export async function buildSubmissionReply(
   submission: DesignSubmission,
@@ -446,12 +434,12 @@ export async function buildSubmissionReply(
   {
     showsText = false,
     offersAttack = false,
-    showsAllSteps = false,
+    showsDetails = false,
     notice = [],
   }: {
     showsText?: boolean;
     offersAttack?: boolean;
-    showsAllSteps?: boolean;
+    showsDetails?: boolean;
     notice?: readonly MessageBlock[];
   } = {},
 ): Promise<Reply> {
@@ -472,7 +460,7 @@ export async function buildSubmissionReply(
     context,
   );
   const isProof = isAccepted && own?.isGroupCopy === false && !isOutdated && target.followUp === 0;
-  if (!offersAttack && !isOutdated) offerCounterexample(target.summary.brief, submission, verdict);
+  if (!isOutdated) offerCounterexample(target.summary.brief, submission, verdict);
   const nextSteps = isAccepted
     ? [
         ...(target.followUp < target.followUpNames.length
@@ -496,13 +484,14 @@ export async function buildSubmissionReply(
               topic: findHintTopic(verdict),
               test: findFailedTest(verdict),
             })),
+        ...(offersAttack
+          ? [{ action: attackActions.attack.id({ submissionId: id }), label: 'Try to break it yourself' }]
+          : []),
         NOTATION_BUTTON,
         createBriefButton(target),
       ];
   return privateReply(
-    ...(offersAttack
-      ? buildAttackOfferBlocks(submission)
-      : await buildShownVerdictBlocks(submission, context, showsAllSteps)),
+    ...(await buildShownVerdictBlocks(submission, context, showsDetails)),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(isProof

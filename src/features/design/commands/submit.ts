@@ -167,7 +167,6 @@ export async function replyWithVerdict(
   { submission, reward, notice }: Awaited<ReturnType<typeof submitDesign>>,
   context: DesignContext,
 ): Promise<Reply> {
-  // An assistant needs the steps to explain the verdict.
   const offersAttack =
     !PLATFORM_TRAITS[context.channelRef.platform].isReadByModel &&
     (await attackSubmission(submission, [], context)) !== undefined;

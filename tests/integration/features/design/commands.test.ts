@@ -36,7 +36,7 @@ it('opens a problem when no subcommand is named', async () => {
 it('explains each topic of the notation, and lists the topics for anything else', async () => {
   for (const { title } of NOTATION_HELP)
     expect(await ana.runCommand(`/design help ${title}`)).toContain(`Design notation: ${title}`);
-  expect(await ana.runCommand('/design help judge')).toContain('Design notation: Overview');
+  expect(await ana.runCommand('/design help judge')).toContain('Design notation: Summary');
   expect(await ana.runCommand('/design help slos')).toMatch(/no such topic.*Components, Tables, Caches/);
 });
 

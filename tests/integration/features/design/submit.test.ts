@@ -45,18 +45,18 @@ it('goes from the starter to Accepted, which unlocks the follow-up and the other
   expect(await ana.runCommand('/design submit payments follow-up')).toContain('Solve `payments` first');
   expect(await ana.runCommand('/design submit stripe')).toMatch(/Operations.*`buy\(/s);
   expect(await ana.fill('Write design', {})).toContain('Rejected by the Paths test');
-  expect(await ana.fill('Edit design', { design: LOST_CHARGE_DESIGN })).toContain('Try to break it yourself');
-  expect(await ana.press('Show the steps')).toMatch(
+  expect(await ana.fill('Edit design', { design: LOST_CHARGE_DESIGN })).toMatch(
     /Rejected by the Races test.*Requirement:.*\n1\. .*Sequence diagram/s,
   );
   expect(await getStatus()).toBe('Attempted');
   await ana.choose('Choose a problem', 'payments');
   expect(getDraft()).toBe(LOST_CHARGE_DESIGN);
-  expect(getDraft('Start over')).toMatch(/^# Write plain SQL/);
+  expect(getDraft('Start over')).toMatch(/^# Declare your stores/);
 
-  expect(await ana.fill('Edit design', { design: RIGHT_DESIGN })).toMatch(
-    /^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:.*Not tested:/s,
-  );
+  const accepted = await ana.fill('Edit design', { design: RIGHT_DESIGN });
+  expect(accepted).toMatch(/^Accepted.*Cost:\*\* \$[\d,]+ per month.*Headroom:/s);
+  expect(accepted).not.toContain('The Races test searched');
+  expect(await ana.press('What was tested')).toMatch(/The Races test searched.*Not tested:/s);
   const followUp = ana.button('Follow-up').action;
   expect(await ana.press('Accepted designs')).toContain('on buy:');
   const brief = await ana.sendEvent({ kind: 'press', action: followUp });
@@ -90,8 +90,8 @@ it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, messa
 });
 
 it('leads a long race with its decisive steps, and lists the rest on request', async () => {
-  expect(await submit(SAME_DOOR_DESIGN, 'amazon-locker')).toContain('Try to break it yourself');
-  const lead = await ana.press('Show the steps');
+  const lead = await submit(SAME_DOOR_DESIGN, 'amazon-locker');
+  expect(lead).toContain('Try to break it yourself');
   expect(lead.match(/(?<=Step )\d+/g)).toEqual(['12', '14', '15', '16']);
   expect(lead).toMatch(/door = 1.*door = 1.*Step 16.*where it goes wrong/s);
   expect(lead).toContain('Sequence diagram of steps 11 to 18');
@@ -190,7 +190,7 @@ it('marks a disputed submission in the history, and shows a submission only to i
     'isn’t yours',
   );
   await ben.sendEvent({ kind: 'press', action: edit });
-  expect(ben.form('Write design').fields[0]?.value).toMatch(/^# Write plain SQL/);
+  expect(ben.form('Write design').fields[0]?.value).toMatch(/^# Declare your stores/);
 
   await ana.fill('Dispute', { note: 'The client retries.' });
   const [disputed] = await site.store.designSubmissions.listDisputed();

@@ -81,10 +81,10 @@ it('exports and erases a player’s progress', async () => {
   expect(await puzzlePlays.list(learner)).toEqual([]);
 });
 
-it('lets a learner break their own rejected design before it shows the steps', async () => {
+it('lets a learner break their own rejected design', async () => {
   const problem = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
   const rejection = await group.perform(ana, `/design submit ${problem}\n${WRONG_LOCKER_DESIGN}`);
-  expect(rejection).toContain('[Try to break it yourself] [Show the steps]');
+  expect(rejection).toMatch(/where it goes wrong.*\[Try to break it yourself\]/s);
   expect(rejection).not.toContain('\n1. ');
   expect(await group.perform(ana, 'design:attack')).toContain('Move 1');
   expect(await group.perform(ana, 'design:move:1:AA')).toContain('Move 2');
@@ -97,12 +97,12 @@ it('lets a learner break their own rejected design before it shows the steps', a
   await expect(call('design/attack', { id: 1, moves: [99] })).rejects.toThrow('isn’t possible');
 });
 
-it('shows the steps at once to an assistant, during an interview, and if the attack is too large', async () => {
+it('offers no attack to an assistant, during an interview, or if the attack is too large', async () => {
   const submit = async (member = ana) =>
     toPlainText((await group.attempt(member, `/design submit payments\n${LOST_CHARGE_DESIGN}`))!.blocks);
-  expect(await submit(createGroupMember('Max', {}, { platform: 'mcp' }))).toContain('\n1. ');
+  expect(await submit(createGroupMember('Max', {}, { platform: 'mcp' }))).not.toContain('Try to break it');
   await group.perform(ana, '/mock start solo ticket-sales');
-  expect(await submit()).toContain('\n1. ');
+  expect(await submit()).not.toContain('Try to break it');
   group.site.workers.stub(attackJob, () => Promise.reject(new JobTimeoutError(10_000)));
-  expect(await submit(createGroupMember('Ben'))).toContain('\n1. ');
+  expect(await submit(createGroupMember('Ben'))).not.toContain('Try to break it');
 });
