@@ -39,7 +39,7 @@ export function JudgedOption({ problem, path }: { readonly problem: string; read
           <DiagramImage src={diagram.url} width={diagram.width} height={diagram.height} alt={diagram.alt} />
         )}
       </details>
-      <Link className="button" href={`/problems/${problem}?tab=design`} state={{ openedDesign: data }}>
+      <Link className="button" href={`/problems/${problem}?tab=verdict`} state={{ openedDesign: data }}>
         <PencilRuler /> Open and change it
       </Link>
     </div>

@@ -85,13 +85,12 @@ export function ProblemWorkspace({
   const part = followUp > 0 ? 'follow-up' : isFromMemory ? 'from-memory' : undefined;
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
-  const [defaultTab] = useState(opened?.verdict ? 'verdict' : 'problem');
   const selectTab = (tab: string) =>
     setParams(
       {
         ...(params.has('id') && { id: judged.problem }),
         ...(part && { [part]: params.get(part) ?? '' }),
-        ...(tab !== defaultTab && { tab }),
+        ...(tab !== 'problem' && { tab }),
       },
       { replace: true },
     );
@@ -249,7 +248,7 @@ export function ProblemWorkspace({
       </div>
     </div>
   );
-  const requestedTab = params.get('tab') ?? defaultTab;
+  const requestedTab = params.get('tab');
   const tabs = [
     {
       id: 'problem',

@@ -71,7 +71,7 @@ function Warning({
   if (result)
     return (
       <Redirect
-        href={`${path}${design.followUp > 0 ? '&' : '?'}tab=design`}
+        href={`${path}${design.followUp > 0 ? '&' : '?'}tab=verdict`}
         state={{ openedDesign: { title: 'Shared design', text: design.text, ...result } }}
       />
     );

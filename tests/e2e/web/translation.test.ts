@@ -37,7 +37,7 @@ it.each(['desktop', 'phone'] as const)(
     await page.getByText('so I just say OK').waitFor();
     expect(await auditViewOn(device, page, 'translation-readback')).toEqual([]);
     await click('Confirm');
-    await page.getByText('Translated from words', { exact: true }).waitFor();
+    await page.locator('.verdict').getByText('Translated from words', { exact: true }).waitFor();
     await page.getByRole('heading', { name: 'Rejected by the Races test' }).waitFor();
     expect(await auditViewOn(device, page, 'translation-verdict')).toEqual([]);
     expect(workspace.pageErrors).toEqual([]);
