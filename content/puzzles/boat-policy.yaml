@@ -1,5 +1,5 @@
 title: Insuring a boat
-level: hard
+level: medium
 kind: dual-write
 story: An insurer issues boat policies, and a durable workflow reports each one to the state. A broker who gets an error doesn't always try again.
 problem: |

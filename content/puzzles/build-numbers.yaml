@@ -54,19 +54,6 @@ fixes:
         select n from builds where build = :build
           else return retry
         call stamp
-  - label: Number one build at a time, under a lease
-    design: |
-      db: postgres, standby
-      fast: redis, 1 replica
-      table apps in fast, key (app), starts with (:app, n = 0)
-      table builds in db, key (build)
-      on number, with lease on :app:
-        update apps set n = n + 1 where app = :app returning n
-        insert into builds (:build, :app, :n)
-          on conflict do nothing
-        select n from builds where build = :build
-          else return retry
-        call stamp
   - label: Have Postgres refuse a used number
     design: |
       db: postgres, standby
@@ -95,4 +82,4 @@ fixes:
           else return retry
         call stamp
 takeaway: Redis replicates asynchronously, so a failover can rewind a counter and hand out a number again. I'd back the counter with a unique constraint in the durable store, and retry on a collision.
-answer: { requirement: 1, par: 2, fix: 2 }
+answer: { requirement: 1, par: 2, fix: 1 }

@@ -1,5 +1,5 @@
 title: Bus detour
-level: hard
+level: medium
 kind: clock-skew
 story: A transit agency's dispatch servers post a detour when a bus route is blocked, and lift it when the street clears. Signs at the stops check for one, and every read and write uses a quorum.
 problem: |

@@ -1,5 +1,5 @@
 title: Ban a cheater
-level: medium
+level: hard
 kind: stale-refill
 story: A game's moderators ban cheaters for good. Every lobby checks its players, with help from a Redis server that has room for them all.
 problem: |

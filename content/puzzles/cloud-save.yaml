@@ -29,20 +29,6 @@ design: |
     if :best < :level: return locked
     return ok
 fixes:
-  - label: Save under a lease
-    design: |
-      db: postgres, standby, 1 replica
-      table saves in db, key (player)
-      on save, with lease on :player:
-        insert into saves (:player, best = :level)
-          on conflict do update where best < :level
-      on play:
-        select best from saves where player = :player on replica
-        if not found:
-          select best from saves where player = :player
-            else return locked
-        if :best < :level: return locked
-        return ok
   - label: Give the replica two seconds to catch up
     design: |
       db: postgres, standby, 1 replica
@@ -88,4 +74,4 @@ fixes:
         if :best < :level: return locked
         return ok
 takeaway: Falling back to the primary on a miss covers new rows, but a lagging replica can also return an old version of a row. Since progress only rises, I'd trust the replica's yes and confirm every no on the primary.
-answer: { requirement: 1, par: 2, fix: 3 }
+answer: { requirement: 1, par: 2, fix: 2 }

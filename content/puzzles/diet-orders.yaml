@@ -1,5 +1,5 @@
 title: Doctor's orders
-level: hard
+level: medium
 kind: missing-row-lock
 story: A hospital kitchen cooks from each patient's diet order. A new order replaces the old one, and patients arrive without any.
 problem: |

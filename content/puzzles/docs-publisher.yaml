@@ -1,5 +1,5 @@
 title: Publish the docs
-level: medium
+level: hard
 kind: unfenced-lease
 story: Build servers publish numbered revisions of a project's manual to DynamoDB. Builds can finish in any order, and readers should get the highest revision.
 problem: |

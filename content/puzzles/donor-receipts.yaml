@@ -23,15 +23,6 @@ design: |
     call email idempotency key :gift
     return ok
 fixes:
-  - label: Hold a lease on the gift while handling it
-    design: |
-      db: postgres, standby
-      table handled in db, key (gift)
-      on report, with lease on :gift:
-        if :amount < 250: return ok
-        insert into handled (:gift) else return ok
-        call email idempotency key :gift
-        return ok
   - label: Send the email before the insert
     design: |
       db: postgres, standby
@@ -63,4 +54,4 @@ fixes:
       on message in jobs:
         call email idempotency key :gift
 takeaway: If I mark an event as handled and then crash, the retry skips work that never happened. I'd do the work first, with an idempotency key, and mark it afterward.
-answer: { requirement: 1, par: 2, fix: 1 }
+answer: { requirement: 1, par: 2, fix: 0 }

@@ -56,19 +56,6 @@ fixes:
       on check:
         select count(*) as n from bins where job = :job
         return :n
-  - label: Hold a lease on the job
-    design: |
-      db: postgres, standby
-      table jobs in db, key (job)
-      table bins in db, key (bin), starts with (:bin)
-      on rent:
-        insert into jobs (:job) else return ok
-      on change in jobs, with lease on :job:
-        update bins set job = :job where job is null
-          limit 1 skip locked else return
-      on check:
-        select count(*) as n from bins where job = :job
-        return :n
   - label: Update in a serializable transaction
     design: |
       db: postgres, standby

@@ -1,5 +1,5 @@
 title: The festival jury
-level: hard
+level: medium
 kind: write-skew
 story: A film festival invites local directors to enter a film or to serve on its jury. Nobody may do both.
 problem: |

@@ -1,5 +1,5 @@
 title: The freezer alarm
-level: hard
+level: medium
 kind: replica-lag
 story: A biology lab records which freezer holds each vial, and vials never move. When a freezer fails, a technician lists its vials in an app whose reads are strongly consistent wherever DynamoDB allows it.
 problem: |

@@ -74,18 +74,5 @@ fixes:
         select title from heads where story = :story
           order by id desc limit 1 else return blank
         return :title
-  - label: Insert in a serializable transaction
-    design: |
-      db: postgres, standby
-      table heads in db, key (story, id)
-      on edit, with lease on :story:
-        select snowflake() as id
-        transaction serializable:
-          insert into heads (:story, :id, :title)
-            else return retry
-      on read:
-        select title from heads where story = :story
-          order by id desc limit 1 else return blank
-        return :title
 takeaway: A Snowflake ID starts with its server's clock, so picking the highest ID is last write wins by wall time. When order decides the winner, I'd take the numbers from a single source, such as a database sequence.
 answer: { requirement: 0, par: 2, fix: 1 }

@@ -81,17 +81,5 @@ fixes:
       on check:
         select count(*) as n from gone where driver = :driver
         return :n
-  - label: Hold a lease on the driver throughout
-    design: |
-      db: postgres, standby
-      table gone in db, key (driver)
-      on leave, with lease on :driver:
-        insert into gone (:driver, card = 'on')
-          on conflict do nothing
-        call revoke
-        update gone set card = 'off' where driver = :driver
-      on check:
-        select count(*) as n from gone where driver = :driver
-        return :n
 takeaway: My database and a third party can't commit together, whichever I write first. I'd record what is still owed in the same row, and have a reconciliation job finish it.
 answer: { requirement: 1, par: 2, fix: 0 }

@@ -67,19 +67,5 @@ fixes:
           where job = :job and state = 'new' else return
         call buy idempotency key :job
         update parts set state = 'done' where job = :job
-  - label: Claim the row in a serializable transaction
-    design: |
-      db: postgres, standby
-      table parts in db, key (job)
-      on ask:
-        insert into parts (:job, :cost, state = 'new')
-          else return ok
-      every 1 min, for each row in parts
-          where cost <= 500 and state = 'new':
-        transaction serializable:
-          update parts set state = 'taken'
-            where job = :job and state = 'new' else return
-        call buy idempotency key :job
-        update parts set state = 'done' where job = :job
 takeaway: An in-progress state that nothing revisits is the same as marking the work done before it starts. I'd keep retrying every unfinished row, and let the idempotency key absorb the repeats.
 answer: { requirement: 1, par: 4, fix: 0 }

@@ -62,18 +62,5 @@ fixes:
         select count(*) as n from reports
           where street = :street
         return :n
-  - label: Commit in a serializable transaction
-    design: |
-      db: postgres, 1 replica
-      table reports in db, key (street, id)
-      on report:
-        transaction serializable:
-          insert into reports (:street, :id)
-            on conflict do nothing
-        return ok
-      on tally:
-        select count(*) as n from reports
-          where street = :street
-        return :n
 takeaway: An asynchronous replica may not have the last commit when it's promoted, even though the client was told ok. For writes that must survive, I'd have each commit wait for a synchronous standby.
 answer: { requirement: 1, par: 2, fix: 1 }

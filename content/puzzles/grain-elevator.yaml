@@ -61,18 +61,6 @@ fixes:
       on total:
         select n from farms where farm = :farm
         return :n
-  - label: Put the update in a serializable transaction
-    design: |
-      db: postgres, standby
-      table seen in dynamodb, key (trip)
-      table farms in db, key (farm), starts with (:farm, n = 0)
-      on weigh:
-        insert into seen (:trip) else return ok
-        transaction serializable:
-          update farms set n = n + :tons where farm = :farm
-      on total:
-        select n from farms where farm = :farm
-        return :n
   - label: Keep a row per load, and add them up
     design: |
       db: postgres, standby
@@ -83,4 +71,4 @@ fixes:
         select sum(tons) as n from loads where farm = :farm
         return coalesce(:n, 0)
 takeaway: A marker that commits before the work turns a crash into a lost event. I'd commit them together, or make the marker itself the record that I add up.
-answer: { requirement: 0, par: 2, fix: 3 }
+answer: { requirement: 0, par: 2, fix: 2 }

@@ -1,5 +1,5 @@
 title: Guild chronicle
-level: medium
+level: hard
 kind: skipping-cursor
 story: An online game records every feat that a guild's members pull off. A herald bot announces the feats to the guild.
 problem: |

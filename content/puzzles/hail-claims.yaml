@@ -1,5 +1,5 @@
 title: Paying for hail damage
-level: medium
+level: hard
 kind: new-key-retry
 story: A crop insurer pays each claim that an adjuster approves. The money goes to the farmer by bank transfer.
 problem: |

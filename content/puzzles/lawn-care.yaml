@@ -45,18 +45,6 @@ fixes:
         insert into visits (:visit, :home)
           on conflict do nothing
         return ok
-  - label: Hold a lease on the visit
-    design: |
-      db: postgres, standby
-      table visits in db, key (visit)
-      on finish, with lease on :visit:
-        select 1 from visits where visit = :visit
-        if found: return ok
-        select uuid() as ref
-        call bill idempotency key :ref
-        insert into visits (:visit, :home)
-          on conflict do nothing
-        return ok
   - label: Insert first, and stop if the key is taken
     design: |
       db: postgres, standby

@@ -1,5 +1,5 @@
 title: Money for murals
-level: hard
+level: medium
 kind: write-skew
 story: An arts council has a $5,000 fund for murals. Several program officers award grants from it.
 problem: |

@@ -52,18 +52,6 @@ fixes:
       on message in commands:
         if :action = 'open': call open
         if :action = 'shut': call shut
-  - label: Lock the valve with a lease in the queue's worker
-    design: |
-      commands: queue
-      on begin:
-        select 'open' as action
-        send to commands
-      on stop:
-        select 'shut' as action
-        send to commands
-      on message in commands, with lease on :valve:
-        if :action = 'open': call open
-        if :action = 'shut': call shut
   - label: Give stops an ordered queue of their own
     design: |
       commands: queue, key (valve)

@@ -51,19 +51,6 @@ fixes:
       on look:
         select state from hot where pkg = :pkg
         return :state
-  - label: Update in a serializable transaction
-    design: |
-      db: postgres, standby
-      table pkgs in db, key (pkg),
-        starts with (:pkg, state = 'live')
-      cache hot of pkgs in redis, ttl 1 h, leases
-      on yank:
-        delete from hot where pkg = :pkg
-        transaction serializable:
-          update pkgs set state = 'yanked' where pkg = :pkg
-      on look:
-        select state from hot where pkg = :pkg
-        return :state
   - label: Cut the TTL to a minute
     design: |
       db: postgres, standby

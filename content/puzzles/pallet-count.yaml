@@ -1,5 +1,5 @@
 title: Loading a barge
-level: hard
+level: medium
 kind: duplicate-delivery
 story: Dockworkers scan each pallet as it goes onto a barge. Every scanner delivers its scans at least once, and the captain watches the count.
 problem: |
@@ -24,18 +24,6 @@ design: |
     select n from barges where barge = :barge
     return :n
 fixes:
-  - label: Hold a lease on the barge
-    design: |
-      db: postgres, standby
-      table barges in db, key (barge),
-        starts with (:barge, n = 0, seen = 'none')
-      on scan, with lease on :barge:
-        update barges set n = n + 1, seen = :pallet
-          where barge = :barge and seen != :pallet
-        return ok
-      on total:
-        select n from barges where barge = :barge
-        return :n
   - label: Insert a row per pallet, commit, then count it
     design: |
       db: postgres, standby
@@ -80,4 +68,4 @@ fixes:
         select n from barges where barge = :barge
         return :n
 takeaway: Remembering only the last event catches a duplicate only if nothing came in between. I'd record every event's ID in the same transaction as its effect.
-answer: { requirement: 1, par: 3, fix: 2 }
+answer: { requirement: 1, par: 3, fix: 1 }

@@ -1,5 +1,5 @@
 title: Save the park
-level: hard
+level: medium
 kind: lost-update
 story: Residents sign petitions on the city's website, and a signature can't be withdrawn. Each petition's page shows a stored count.
 problem: |

@@ -1,5 +1,5 @@
 title: A raise and new hours
-level: hard
+level: medium
 kind: out-of-order
 story: An HR system tells payroll when an employee's rate or hours change. Each event carries only what changed, plus a version v that rises with every edit to that employee.
 problem: |

@@ -1,5 +1,5 @@
 title: Off to the printer
-level: hard
+level: medium
 kind: publish-before-commit
 story: A small press sends each book to the printer once its editor signs off on the final file. Until then, the book's row points to a draft.
 problem: |

@@ -57,20 +57,6 @@ fixes:
         call forward
         update log set sent = 1
           where gauge = :gauge and hour = :hour
-  - label: Store each reading in a serializable transaction
-    design: |
-      db: postgres, standby
-      table log in db, key (gauge, hour)
-      table marks in db, key (gauge),
-        starts with (:gauge, done = 0)
-      on upload:
-        transaction serializable:
-          insert into log (:gauge, :hour) else return ok
-      every 1 min, for each row in marks:
-        select hour from log where gauge = :gauge
-          and hour > :done order by hour limit 1 else return
-        call forward
-        update marks set done = :hour where gauge = :gauge
   - label: Run the job less often
     design: |
       db: postgres, standby

@@ -89,5 +89,5 @@ fixes:
       on web:
         select price from site where seed = :seed
         return :price
-takeaway: Two requests that each write to two stores can finish in a different order in each, even when nothing fails. I'd let one store number the writes, and have the other reject older versions.
+takeaway: Two requests can write to two stores in opposite orders, so I'd let one store number the writes and have the other reject older versions. That is still a dual write, and a crash between the writes leaves the website stale, so I'd also send the copy through a transactional outbox.
 answer: { requirement: 1, par: 3, fix: 1 }

@@ -1,5 +1,5 @@
 title: Telescope log
-level: hard
+level: medium
 kind: skipping-cursor
 story: Several servers log the images that an observatory's cameras take. A job mirrors each camera's images to a partner university.
 problem: |

@@ -39,18 +39,6 @@ fixes:
       on read:
         select temp from homes where home = :home
         return :temp
-  - label: Take turns, with a lease on the home
-    design: |
-      db: dynamodb
-      table homes in db, key (home),
-        starts with (:home, temp = 60)
-      on adjust, with lease on :home:
-        update homes set temp = :temp, at = now
-          where home = :home and (at is null or at <= now)
-        return ok
-      on read:
-        select temp from homes where home = :home
-        return :temp
   - label: Require a strictly newer stamp
     design: |
       db: dynamodb

@@ -1,5 +1,5 @@
 title: Where is my father?
-level: medium
+level: hard
 kind: read-skew
 story: Patients start in the emergency room, and some move on to a ward, never the other way. The front desk looks them up for visitors.
 problem: |
