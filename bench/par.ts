@@ -18,7 +18,7 @@ export function findPar(task: BreakItTask): { par?: BreakItTask['par']; runs: nu
 }
 
 /**
- * Recomputes the par (the fewest faults needed) of every "break it" challenge, searching up to the recorded
+ * Recomputes the par (the fewest faults needed) of every protocol puzzle, searching up to the recorded
  * par. It prints the correct value if the recorded one is wrong.
  */
 export async function benchmarkChallengePars(): Promise<BenchmarkResult[]> {

@@ -37,7 +37,8 @@ async function playTogether(
   puzzle: Puzzle,
   roundMs: number,
 ): Promise<{ acksMs: number[]; finishedCount: number }> {
-  const indexes = playAtPar(puzzle).map(({ index }) => index);
+  // Fix it, the first button after an attack, leads to the fixes.
+  const indexes = playAtPar(puzzle).flatMap(({ kind, index }) => (kind === 'fix' ? [0, index] : index));
   const discord = await startFakeDiscord();
   const bot = await BenchmarkBotProcess.start(undefined, {
     DISCORD_API_URL: discord.apiUrl,
@@ -100,7 +101,7 @@ export async function benchmarkPuzzles(): Promise<BenchmarkResult[]> {
   const games = puzzles.map(playAtPar);
   const listCpuTimes = (wanted: PuzzleAction['kind']) =>
     games.flat().flatMap(({ kind, cpuMs }) => (kind === wanted ? cpuMs : []));
-  const pressCounts = games.map((presses) => presses.length);
+  const pressCounts = games.map((presses) => presses.length + 1);
   const crowdResults: BenchmarkResult[] = [];
   for (const roundMs of ROUNDS_MS) {
     const { acksMs, finishedCount } = await playTogether(

@@ -1,5 +1,5 @@
 /**
- * `node tools/break-variants.ts [ID…]` gives the named break-it puzzles, or all of them, their full number of
+ * `node tools/break-variants.ts [ID…]` gives the named protocol puzzles, or all of them, their full number of
  * variants and writes them to `scenarios/<id>/break-variants.yaml`. It keeps the variants whose par still
  * replays, so it can be interrupted and run again.
  */

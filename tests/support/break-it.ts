@@ -1,4 +1,4 @@
-/** Replays answers to break-it puzzles. */
+/** Replays answers to protocol puzzles. */
 import { findViolationCausedByMutant } from '@quorum/sim/exploration';
 import {
   applyBreakItMove,

@@ -5,14 +5,13 @@ import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
-import { createRequestId } from '../lib/http.ts';
 import { useFileDrop } from './attachments.tsx';
 import { Composer, type ComposerHandle, type ComposerToolProps } from './Composer.tsx';
 import { openConversations, reconnectNow } from './event-stream.ts';
 import { FormDialog } from './FormDialog.tsx';
 import { Message } from './Message.tsx';
 import { type MessageActions, MessageActionsContext } from './MessageBlock.tsx';
-import { type Attachments, sendChatMessage, sendEvent } from './outbox.ts';
+import { type Attachments, sendChatMessage, sendControlEvent } from './outbox.ts';
 import { PendingMessages } from './PendingMessages.tsx';
 import { getConversationKey, useChatStore } from './store.ts';
 import { useAutoScroll } from './useAutoScroll.ts';
@@ -84,11 +83,8 @@ function ConversationView({
     insertText: (text) => composer.current?.insertText(text),
     async activate(message: WebChatMessage, action, values) {
       scroll.awaitEdit(message);
-      const target = { id: createRequestId(), message: message.id, action };
-      await sendEvent(values ? { ...target, kind: 'choose', values } : { ...target, kind: 'press' }).then(
-        (ack) => ack.form && setForm(ack.form),
-        showError,
-      );
+      const opened = await sendControlEvent(message, action, values);
+      if (opened) setForm(opened);
     },
   }));
   const shownMessages = filterMessages?.(messages) ?? messages;

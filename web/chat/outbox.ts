@@ -8,8 +8,10 @@ import type {
   ClientEvent,
   ClientEventAck,
   ConversationRef,
+  SignedForm,
   WebChatMessage,
 } from '../../adapters/web/wire.ts';
+import { getErrorText } from '../components/ErrorMessage.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { ApiResponseError, createRequestId, requestJson } from '../lib/http.ts';
 import { updateMessages, useChatStore } from './store.ts';
@@ -61,6 +63,19 @@ export function sendChatMessage(
   files?: Attachments,
 ): void {
   sendEvent({ id: createRequestId(), kind: 'write', channel, thread, text }, files).catch(() => {});
+}
+
+/** Presses a button or, with `values`, chooses from a menu. It returns the form that this opens, if any, and never fails. */
+export function sendControlEvent(
+  message: WebChatMessage,
+  action: string,
+  values?: readonly string[],
+): Promise<SignedForm | undefined> {
+  const target = { id: createRequestId(), message: message.id, action };
+  return sendEvent(values ? { ...target, kind: 'choose', values } : { ...target, kind: 'press' }).then(
+    (ack) => ack.form,
+    (error) => void showToast(getErrorText(error)),
+  );
 }
 
 /**

@@ -14,9 +14,10 @@ import { runInWorker } from './worker-client.ts';
 export const puzzleEndpoints: LocalEndpoints<PuzzlesApi> = {
   async 'design/puzzles'() {
     const published = await readPublished<PuzzlesApi['design/puzzles']['output']>('design/puzzles');
-    const puzzles = published.puzzles.map(
-      (one): PuzzleSummary => ({ ...one, status: readPuzzleProgress(one.id)?.status ?? 'not-started' }),
-    );
+    // A protocol puzzle needs a server.
+    const puzzles = published.puzzles
+      .filter(({ type }) => type === 'design')
+      .map((one): PuzzleSummary => ({ ...one, status: readPuzzleProgress(one.id)?.status ?? 'not-started' }));
     const findId = (wanted: PuzzleSummary['status']) => puzzles.find(({ status }) => status === wanted)?.id;
     return { puzzles, nextId: findId('started') ?? findId('not-started') };
   },

@@ -1,13 +1,19 @@
 import './attack.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
-import { type AttackView, AUTOPLAY_NOTE, type PuzzleAction } from '@quorum/judge/puzzle-play';
-import type { RowChange } from '@quorum/judge/verdict';
+import {
+  type AttackView,
+  describeOutcome,
+  findWrongValue,
+  type PuzzleAction,
+} from '@quorum/judge/puzzle-play';
+import type { CounterexampleStep, RowChange } from '@quorum/judge/verdict';
 import { formatCountWithNoun } from '@quorum/util';
 import { differenceWith, isEqual } from 'es-toolkit';
-import { Clock, RotateCcw, StepForward, Undo2, Zap } from 'lucide-react';
-import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { ArrowRight, CircleX, Clock, RotateCcw, StepForward, Undo2, Zap } from 'lucide-react';
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { useElementSize } from '../lib/element-size.ts';
+import { useMediaQuery } from '../lib/media-query.ts';
 import { DesignListing } from './DesignListing.tsx';
 import FlowDiagram from './FlowDiagram.tsx';
 import { collectRows, StoredValues } from './StoredValues.tsx';
@@ -24,11 +30,38 @@ interface AttackBoardProps {
   readonly attack: AttackView & { readonly par?: number };
   /** Called with `move`, `undo`, `restart` or `give up`, which asks for the judge's own steps. */
   onAction(action: PuzzleAction): void;
+  /** Leads on from a puzzle's broken design. Without it, the player can undo moves or see the judge's steps. */
+  onFix?(): void;
+}
+
+/** How long a step that plays itself stays in view. One that explains the failure needs time to be read. */
+const getStepDurationMs = (step: CounterexampleStep | undefined): number =>
+  step?.cause ? 2400 : step?.isDecisive || step?.changes ? 1400 : 600;
+
+/** Plays the rest of a broken run one step at a time, unless the user prefers reduced motion. */
+function usePlayback({ steps, firstNewStep, verdict }: AttackView) {
+  const isStill = useMediaQuery('(prefers-reduced-motion: reduce)');
+  const [progress, setProgress] = useState({ verdict, elapsed: 0 });
+  const elapsed = progress.verdict === verdict ? progress.elapsed : 0;
+  const index = firstNewStep + elapsed;
+  const isPlaying = verdict !== undefined && !isStill && index < steps.length;
+  const durationMs = getStepDurationMs(steps[index]);
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setTimeout(() => setProgress({ verdict, elapsed: elapsed + 1 }), durationMs);
+    return () => clearTimeout(timer);
+  }, [isPlaying, verdict, elapsed, durationMs]);
+  return {
+    playingIndex: isPlaying ? index : undefined,
+    skip: () => setProgress({ verdict, elapsed: steps.length }),
+  };
 }
 
 /** Lets a player choose the order of events, in a puzzle or in a rejected design. It uses neither the router nor the API. */
-export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps) {
-  const { steps, firstNewStep, choices, moveCount, status, par } = attack;
+export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoardProps) {
+  const { steps, firstNewStep, choices, moveCount, status, par, verdict } = attack;
+  const { playingIndex, skip } = usePlayback(attack);
+  const isPlaying = playingIndex !== undefined;
   const [container, { width }] = useElementSize<HTMLDivElement>();
   const { design } = useMemo(() => readFlowDesign(brief, text), [brief, text]);
   const [chosen, setChosen] = useState<AttackView['steps'][number]>();
@@ -38,7 +71,14 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
     moveCount > 0
       ? newSteps.find(({ event }) => event && event.kind !== 'request' && event.kind !== 'delivery')
       : undefined;
-  const step = steps.find((one) => one === chosen) ?? mainStep ?? newSteps.at(-1);
+  const chosenIndex = chosen ? steps.indexOf(chosen) : -1;
+  const causeStep = steps.find(({ cause }) => cause);
+  const step = steps[playingIndex ?? chosenIndex] ?? causeStep ?? mainStep ?? newSteps.at(-1);
+  const wrongValue = findWrongValue(steps);
+  // In a broken run, the stores follow the step that is playing or was chosen. Otherwise, they are as the run left them.
+  const storesIndex = verdict && (playingIndex ?? (chosenIndex === -1 ? undefined : chosenIndex));
+  const isKeyStep = (one: CounterexampleStep) =>
+    causeStep ? Boolean(one.isDecisive || one.cause) : newSteps.includes(one);
 
   const controls = useRef<HTMLDivElement>(null);
   const shownMoveCount = useRef(moveCount);
@@ -51,18 +91,26 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
     controls.current?.scrollIntoView({ block: 'nearest' });
   }, [moveCount]);
 
-  const renderSteps = (start: number, end?: number) => (
+  const renderSteps = (isShown: (one: CounterexampleStep, index: number) => boolean) => (
     <ol>
-      {steps.slice(start, end).map((one, i) => (
-        <li key={start + i}>
-          <button type="button" aria-current={one === step} onClick={() => setChosen(one)}>
-            <span className="hint">{start + i + 1}</span>
-            <span>
-              <InlineCode text={one.text} />
-            </span>
-          </button>
-        </li>
-      ))}
+      {steps.map(
+        (one, i) =>
+          isShown(one, i) && (
+            <li key={i} className={one.cause && 'wrong'}>
+              <button type="button" aria-current={one === step} onClick={() => setChosen(one)}>
+                <span className="hint">{i + 1}</span>
+                <span>
+                  <InlineCode text={one.text} />{' '}
+                  {one.cause && (
+                    <strong>
+                      <InlineCode text={one.cause} />
+                    </strong>
+                  )}
+                </span>
+              </button>
+            </li>
+          ),
+      )}
     </ol>
   );
   const bindRewind = (kind: 'undo' | 'restart') => ({
@@ -97,15 +145,22 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
           />
           <StoredValues
             design={design}
-            steps={[...steps, { changes: listUntoldChanges(attack) }]}
-            firstNewStep={moveCount > 0 ? firstNewStep : Infinity}
+            steps={
+              storesIndex === undefined
+                ? [...steps, { changes: listUntoldChanges(attack) }]
+                : steps.slice(0, storesIndex + 1)
+            }
+            firstNewStep={storesIndex ?? wrongValue?.step ?? (moveCount > 0 ? firstNewStep : Infinity)}
+            wrongValue={wrongValue && wrongValue.step <= (storesIndex ?? Infinity) ? wrongValue : undefined}
           />
         </div>
         <div className="turn">
           <div className="story" role="status" aria-label="Last move">
             <span className="sr-only">Move {moveCount}.</span>
-            {newSteps.length > 0 ? (
-              renderSteps(firstNewStep)
+            {verdict ? (
+              renderSteps((one, i) => (isPlaying ? i === playingIndex : isKeyStep(one)))
+            ) : newSteps.length > 0 ? (
+              renderSteps((_, i) => i >= firstNewStep)
             ) : (
               <p className="hint">
                 {moveCount > 0
@@ -116,18 +171,24 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
             {status === 'held' && (
               <p className="callout warning">The design survived this order. Undo a move, or start over.</p>
             )}
-            {attack.verdict && (
-              <div className="callout success">
+            {verdict && !isPlaying && (
+              <div className="callout danger">
+                <CircleX />
                 <p>
-                  <strong>You broke it.</strong> <InlineCode text={attack.verdict.headline} /> {AUTOPLAY_NOTE}
+                  {!onFix && <strong>You broke it.</strong>} <InlineCode text={describeOutcome(verdict)} />
                 </p>
               </div>
             )}
           </div>
           <div ref={controls} className="controls">
-            {status === 'broken' && (
-              <button type="button" className="primary" onClick={() => onAction({ kind: 'give up' })}>
-                Show the judge’s steps
+            {/* One button does both jobs, so that it keeps the focus when the run ends. */}
+            {verdict && (
+              <button
+                type="button"
+                className={isPlaying ? undefined : 'primary'}
+                onClick={isPlaying ? skip : (onFix ?? (() => onAction({ kind: 'give up' })))}
+              >
+                {isPlaying ? 'Skip to the end' : onFix ? 'Fix it' : 'Show the judge’s steps'} <ArrowRight />
               </button>
             )}
             <fieldset className="moves" aria-label="What happens next?">
@@ -145,7 +206,7 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
                 );
               })}
             </fieldset>
-            <div className="toolbar">
+            <div className="toolbar" hidden={verdict && onFix !== undefined}>
               <button type="button" className="ghost" {...bindRewind('undo')}>
                 <Undo2 /> Undo
               </button>
@@ -166,10 +227,10 @@ export function AttackBoard({ brief, text, attack, onAction }: AttackBoardProps)
               </button>
             </div>
           </div>
-          {firstNewStep > 0 && (
+          {(verdict ? !isPlaying : firstNewStep > 0) && (
             <details className="story">
-              <summary>Earlier steps</summary>
-              {renderSteps(0, firstNewStep)}
+              <summary>{verdict ? `All ${steps.length} steps` : 'Earlier steps'}</summary>
+              {renderSteps((_, i) => verdict !== undefined || i < firstNewStep)}
             </details>
           )}
         </div>

@@ -1,6 +1,8 @@
 import './stored-values.css';
 import type { FlowDesign } from '@quorum/judge/notation';
+import type { WrongValue } from '@quorum/judge/puzzle-play';
 import type { CounterexampleStep, RowChange } from '@quorum/judge/verdict';
+import { isEqual } from 'es-toolkit';
 
 type Steps = readonly Pick<CounterexampleStep, 'changes'>[];
 
@@ -16,13 +18,20 @@ interface StoredValuesProps {
   readonly steps: Steps;
   /** The changes from this index on are marked. The default is the last step. */
   readonly firstNewStep?: number;
+  /** It is marked for as long as its row holds it. */
+  readonly wrongValue?: WrongValue;
 }
 
 /** Returns the last change to each row, by the row's ID. */
 export const collectRows = (steps: Steps): Map<number, RowChange> =>
   new Map(steps.flatMap(({ changes = [] }) => changes.map((change) => [change.id, change] as const)));
 
-export function StoredValues({ design, steps, firstNewStep = steps.length - 1 }: StoredValuesProps) {
+export function StoredValues({
+  design,
+  steps,
+  firstNewStep = steps.length - 1,
+  wrongValue,
+}: StoredValuesProps) {
   const after = collectRows(steps);
   // The rows of the first step were there before it.
   const before = collectRows(steps.slice(0, Math.max(1, firstNewStep)));
@@ -32,10 +41,12 @@ export function StoredValues({ design, steps, firstNewStep = steps.length - 1 }:
     const values = change.row ?? old?.row;
     if (!values) return [];
     const news = old === change ? undefined : !change.row ? 'gone' : old?.row ? 'changed' : 'new';
-    const note = change.pending ? `uncommitted ${change.pending}` : news;
+    const isWrong = change.id === wrongValue?.change.id && isEqual(change.row, wrongValue.change.row);
+    const status = isWrong ? (change.row ? 'wrong' : 'lost') : news;
+    const note = change.pending ? `uncommitted ${change.pending}` : status;
     return (
-      <li key={change.id} className={news} ref={news ? revealRow : undefined}>
-        {note && <span className="badge warning">{note}</span>}
+      <li key={change.id} className={status} ref={status ? revealRow : undefined}>
+        {note && <span className={`badge ${isWrong ? 'danger' : 'warning'}`}>{note}</span>}
         <dl>
           {Object.entries(values).map(([column, value]) => (
             <div key={column}>
@@ -44,7 +55,7 @@ export function StoredValues({ design, steps, firstNewStep = steps.length - 1 }:
                 {old?.row?.[column] !== undefined && old.row[column] !== value && (
                   <del>{old.row[column]}</del>
                 )}{' '}
-                {value}
+                {isWrong && wrongValue.columns.includes(column) ? <mark>{value}</mark> : value}
               </dd>
             </div>
           ))}

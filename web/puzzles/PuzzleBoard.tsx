@@ -1,7 +1,7 @@
 /** Shows a puzzle and reports what the player does. It uses neither the router nor the API, so any page can embed it. */
 import './puzzle.css';
-import { AUTOPLAY_NOTE, type PuzzleAction, type PuzzleView } from '@quorum/judge/puzzle-play';
-import { Check, CircleCheck, CircleX, Pencil, X } from 'lucide-react';
+import { describeOutcome, type PuzzleAction, type PuzzleView } from '@quorum/judge/puzzle-play';
+import { Check, CircleCheck, CircleX, Pencil, Play, X } from 'lucide-react';
 import {
   type ComponentType,
   type MouseEvent,
@@ -29,6 +29,9 @@ interface PartProps {
   onAction(action: PuzzleAction): void;
 }
 
+/** What is on the board. Between the last move and the fixes, the player watches the bug happen. */
+type Scene = PuzzleView['stage'] | 'watch';
+
 interface PuzzleBoardProps extends PartProps {
   /** Appears below the takeaway at the end, such as links to a lesson and to the next puzzle. */
   readonly ending?: ReactNode;
@@ -44,26 +47,35 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
   const { stage, brief, design, attack, result, lastFix } = view;
   const board = useRef<HTMLDivElement>(null);
   const lead = useRef<HTMLDivElement>(null);
-  const shownStage = useRef(stage);
+  const [hasWatched, setHasWatched] = useState(stage === 'fix' && lastFix !== undefined);
+  if (hasWatched && stage !== 'fix') setHasWatched(false);
+  const scene: Scene = stage === 'fix' && !hasWatched ? 'watch' : stage;
+  const shownScene = useRef(scene);
   useLayoutEffect(() => {
-    if (shownStage.current === stage) return;
-    shownStage.current = stage;
+    if (shownScene.current === scene) return;
+    shownScene.current = scene;
     // The button that ended the last part is gone, and a screen reader should now say how that part went.
     lead.current?.focus({ preventScroll: true });
     board.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
-  }, [stage]);
+  }, [scene]);
 
   return (
     <div ref={board} className="puzzle-board stack" data-busy={isBusy} onClickCapture={ignoreSecondClick}>
-      <Progress view={view} />
-      <div key={stage} ref={lead} className="lead" tabIndex={-1}>
-        <Lead view={view} />
+      <Progress view={view} current={scene === 'watch' ? 'break' : scene} />
+      <div key={scene} ref={lead} className="lead" tabIndex={-1}>
+        <Lead view={view} scene={scene} onWatch={() => setHasWatched(false)} />
       </div>
       {stage === 'call' && <CallPart {...props} />}
-      {stage === 'break' && attack && (
-        <AttackBoard brief={brief} text={design} attack={attack} onAction={onAction} />
+      {(scene === 'break' || scene === 'watch') && attack && (
+        <AttackBoard
+          brief={brief}
+          text={design}
+          attack={attack}
+          onAction={onAction}
+          onFix={() => setHasWatched(true)}
+        />
       )}
-      {stage === 'fix' && <FixPart {...props} />}
+      {scene === 'fix' && <FixPart {...props} />}
       {result && (
         <div className="halves">
           <div className="card stack">
@@ -98,7 +110,10 @@ export function PuzzleBoard({ ending, ...props }: PuzzleBoardProps) {
   );
 }
 
-function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'view'>) {
+function Progress({
+  view: { stage, call, attack, result },
+  current,
+}: Pick<PartProps, 'view'> & { readonly current: Scene }) {
   const outcomes = [
     call && call.chosen === call.answer,
     stage === 'break' ? undefined : attack && !attack.isGivenUp,
@@ -107,7 +122,7 @@ function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'vi
   return (
     <ol className="parts" aria-label="Parts">
       {Object.entries(PARTS).map(([part, label], i) => (
-        <li key={part} aria-current={part === stage ? 'step' : undefined} data-right={outcomes[i]}>
+        <li key={part} aria-current={part === current ? 'step' : undefined} data-right={outcomes[i]}>
           {outcomes[i] === true && <Check role="img" aria-label="Right:" />}
           {outcomes[i] === false && <X role="img" aria-label="Missed:" />}
           {label}
@@ -117,15 +132,20 @@ function Progress({ view: { stage, call, attack, result } }: Pick<PartProps, 'vi
   );
 }
 
+interface LeadProps extends Pick<PartProps, 'view'> {
+  readonly scene: Scene;
+  onWatch(): void;
+}
+
 /** Opens each part with the outcome of the one before, which saves a screen and a press between them. */
-function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps, 'view'>) {
+function Lead({ view: { story, call, attack, lastFix }, scene, onWatch }: LeadProps) {
   if (!call || !attack)
     return (
       <p>
         <InlineCode text={story} />
       </p>
     );
-  if (stage === 'done')
+  if (scene === 'done')
     return (
       <Outcome
         isRight
@@ -133,22 +153,27 @@ function Lead({ view: { stage, story, call, attack, lastFix } }: Pick<PartProps,
         text={lastFix?.label ? `${lastFix.label}.` : 'The judge accepts your own fix.'}
       />
     );
-  if (stage === 'fix')
+  if (scene === 'fix')
+    return (
+      <div className="toolbar">
+        <p>{attack.verdict && <InlineCode text={describeOutcome(attack.verdict)} />}</p>
+        <button type="button" className="ghost" onClick={onWatch}>
+          <Play /> Watch again
+        </button>
+      </div>
+    );
+  if (scene === 'watch')
     return attack.isGivenUp ? (
       <Outcome
         isRight={false}
         title="Here is the shortest attack."
-        text={`It takes ${formatMoves(attack.par)}. Now choose a fix.`}
+        text={`It takes ${formatMoves(attack.par)}.`}
       />
     ) : (
       <Outcome
         isRight
         title={`You broke it in ${formatMoves(attack.moveCount)}.`}
-        text={
-          attack.moveCount > attack.par
-            ? `${AUTOPLAY_NOTE} The shortest attack takes ${attack.par}. Now choose a fix.`
-            : `${AUTOPLAY_NOTE} No attack is shorter. Now choose a fix.`
-        }
+        text={`Par is ${attack.par}. Here is what happens.`}
       />
     );
   const isRight = call.chosen === call.answer;
@@ -229,7 +254,6 @@ function FixPart({
           brief={brief}
           text={lastFix.design}
           verdict={lastFix.verdict}
-          scrollsIntoView
         />
       )}
     </div>
@@ -237,8 +261,11 @@ function FixPart({
   return (
     <div className="halves">
       <div className="stack">
-        {attack?.verdict && <FailureReport brief={brief} text={design} verdict={attack.verdict} />}
-        <DesignListing brief={brief} text={design} />
+        <DesignListing
+          brief={brief}
+          text={design}
+          highlightedLine={attack?.steps.find(({ cause }) => cause)?.line}
+        />
       </div>
       <fieldset className="stack">
         <legend>Which change fixes it?</legend>

@@ -39,9 +39,9 @@ export default function PuzzleListPage() {
               </span>
             </h2>
             <ul className="card-grid">
-              {listed.map(({ id, title, story, status, score }) => (
+              {listed.map(({ id, title, story, path, status, score }) => (
                 <li key={id} className="card">
-                  <Link href={`/puzzles/${id}`}>{title}</Link>{' '}
+                  <Link href={path}>{title}</Link>{' '}
                   {status === 'started' && <span className="badge info">Started</span>}
                   {status === 'finished' && <span className="badge success">Played</span>}
                   <p className="hint">

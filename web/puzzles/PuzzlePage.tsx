@@ -116,7 +116,6 @@ function Ending({
           label="Share your result, without spoilers"
           text={`Design review, “${title}”: ${summary} · ${isLocal ? '' : 'Try it: '}${invitation}`}
         />
-        <CopyField label="Share the puzzle" text={invitation} />
       </div>
     </>
   );

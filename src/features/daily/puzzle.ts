@@ -3,7 +3,7 @@
  * and the results are read from it.
  */
 
-import { isPuzzleSolved, type Puzzle } from '@quorum/judge/puzzle-play';
+import { describeOutcome, isPuzzleSolved, type Puzzle } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun, requireDefined, truncateAtWord } from '@quorum/util';
 import { clamp } from 'es-toolkit';
 import {
@@ -105,11 +105,11 @@ export async function buildClosedPuzzleBlocks(
     ...moves.map((move, index) => `${index + 1}. ${move}`),
   ];
   // The verdict's headline restates the scenario, which the moves need to come after.
-  const damage = requireDefined(view.verdict, 'the verdict on an attack').headline.replace(view.scenario, '');
+  const damage = describeOutcome(requireDefined(view.verdict, 'the verdict on an attack'));
   return [
     buildHeadline(puzzle, `closed · ${playerCount} played`),
     text(`**${puzzle.title}**\n${truncateAtWord(attack.join('\n'), MAX_ATTACK_LENGTH)}`),
-    text(`${damage} That breaks “${view.requirement}”`.trim()),
+    text(`${damage} That breaks “${view.requirement}”`),
     text(`**${puzzle.kind.name}.** ${puzzle.takeaway}`),
     ...buildTextIfNotEmpty(result),
     buildPlayButton(post, 'Play for practice'),

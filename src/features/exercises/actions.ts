@@ -20,7 +20,7 @@ export type ExerciseHintArgs = z.output<typeof hintArgs>;
 const timeArg = z.coerce.number<number>();
 const breakTaskArgs = z.object({ taskId: z.string() });
 
-/** The whole state of a break-it game travels in the id, with its moves encoded by `break-game.ts`. */
+/** The whole state of a protocol puzzle travels in the id, with its moves encoded by `break-game.ts`. */
 const gameArgs = breakTaskArgs.extend({ encodedMoves: z.string().default('') });
 
 export const exerciseActions = {

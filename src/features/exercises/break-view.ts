@@ -1,18 +1,37 @@
+/** The messages of protocol puzzles. */
+import type { Puzzle, PuzzleLevel } from '@quorum/judge/puzzle-play';
 import { formatVirtualTime, TraceNarrator } from '@quorum/sim';
 import type { RunMoment } from '@quorum/sim/exploration';
-import { formatCountWithNoun, getElementOrThrow, requireDefined, truncateAtWord } from '@quorum/util';
-import { crossFeatureActions } from '../../../../bot/links.ts';
-import { createRewindButtons } from '../../../../bot/stepper.ts';
-import { disambiguateNames, escapeDisplayName } from '../../../../chat/display-names.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../../chat/index.ts';
-import { type BreakItTask, getScoreOffsetUs, listBreakItTasks } from '../../../../grader/break-tasks.ts';
-import { getWorkspaceScope } from '../../../../infra/db/index.ts';
-import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../../../practice/index.ts';
-import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../../../run-view/index.ts';
-import { exerciseActions } from '../../actions.ts';
-import { type BreakItGame, listAvailableFaultMoves, MAX_BREAK_IT_MOVES } from '../../break-game.ts';
-import type { ExerciseContext } from '../../services.ts';
-import type { BugHuntSolutionScore } from '../../store/bug-hunt-solutions.ts';
+import {
+  capitalize,
+  formatCountWithNoun,
+  getElementOrThrow,
+  requireDefined,
+  truncateAtWord,
+} from '@quorum/util';
+import { crossFeatureActions } from '../../bot/links.ts';
+import { createRewindButtons } from '../../bot/stepper.ts';
+import { disambiguateNames, escapeDisplayName } from '../../chat/display-names.ts';
+import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
+import {
+  type BreakItTask,
+  getBreakItTask,
+  getLearnerBreakItVariant,
+  getScoreOffsetUs,
+  listBreakItTasks,
+} from '../../grader/break-tasks.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
+import { MAX_FORMER_MEMBERS, takeCurrentMembers } from '../practice/index.ts';
+import { buildFaultPicker, runTimelineImageJob, SELECT_MENU_LIMITS } from '../run-view/index.ts';
+import { exerciseActions } from './actions.ts';
+import {
+  type BreakItGame,
+  listAvailableFaultMoves,
+  MAX_BREAK_IT_MOVES,
+  startBreakItGame,
+} from './break-game.ts';
+import type { ExerciseContext, ExerciseServices } from './services.ts';
+import type { BugHuntSolutionScore } from './store/bug-hunt-solutions.ts';
 
 /** The number of rows on a leaderboard, and the longest alt text that every platform accepts. */
 const LEADERBOARD_SIZE = 10;
@@ -35,6 +54,33 @@ function formatStoredScore(task: BreakItTask, { moveCount, failsAtUs }: BugHuntS
 const formatMoves = ({ moves }: BreakItGame) =>
   moves.map(({ title, atUs }, i) => `${i + 1}. At ${formatVirtualTime(atUs)}: ${title}`).join('\n');
 
+/** Converts a task's level, from 1 to 5, to the scale of design puzzles. */
+const getPuzzleLevel = ({ level }: BreakItTask): PuzzleLevel =>
+  level < 3 ? 'easy' : level === 3 ? 'medium' : 'hard';
+
+/** The variant follows from who is playing and is never part of an action id, so it can't be chosen. */
+export const getOwnVariant = (
+  taskId: string,
+  { scenarios, learner }: Pick<ExerciseContext, 'scenarios' | 'learner'>,
+) => getLearnerBreakItVariant(getBreakItTask(scenarios, taskId), learner.id);
+
+/** @throws InvalidInputError if there is no such puzzle. */
+export const openProtocolPuzzle = (
+  id: string,
+  context: Pick<ExerciseContext, 'scenarios' | 'learner' | 'workers'>,
+): Promise<MessageBlock[]> => renderBreakItGame(startBreakItGame(getOwnVariant(id, context)), 0, context);
+
+/** Describes the protocol puzzles as design puzzles are described, easiest first. */
+export const listProtocolPuzzles = ({
+  scenarios,
+}: Pick<ExerciseServices, 'scenarios'>): Pick<Puzzle, 'id' | 'title' | 'level' | 'story'>[] =>
+  listBreakItTasks(scenarios).map((task) => ({
+    id: task.id,
+    title: task.title,
+    level: getPuzzleLevel(task),
+    story: task.brief,
+  }));
+
 export async function renderBreakItTaskList({
   scenarios,
   store,
@@ -43,12 +89,12 @@ export async function renderBreakItTaskList({
   const tasks = listBreakItTasks(scenarios);
   const solved = await store.bugHuntSolutions.listSolved(learner.id);
   const describeTask = (task: BreakItTask) => {
-    const { id, level, par } = task;
+    const { id, par } = task;
     const ownBest = solved.find((solution) => solution.task === id);
-    return `Level ${level} · par ${formatCountWithNoun(par.moves, 'move')}${ownBest ? ` · ✓ ${formatStoredScore(task, ownBest)}` : ''}`;
+    return `${capitalize(getPuzzleLevel(task))} · par ${formatCountWithNoun(par.moves, 'move')}${ownBest ? ` · ✓ ${formatStoredScore(task, ownBest)}` : ''}`;
   };
   return [
-    heading('Break it'),
+    heading('Protocol puzzles'),
     text(
       `Each of these protocols has a hidden bug that appears only when something fails. Choose which faults to inject, and when, to expose it. You have solved **${solved.length} of ${tasks.length}**.`,
     ),
@@ -65,7 +111,7 @@ export async function renderBreakItTaskList({
 export async function renderBreakItGame(
   game: BreakItGame,
   atUs: number,
-  context: ExerciseContext,
+  context: Pick<ExerciseContext, 'workers'>,
 ): Promise<MessageBlock[]> {
   const { task, moves, moments, run, encodedMoves } = game;
   const current = moments.find((moment) => moment.atUs >= atUs) ?? getElementOrThrow(moments, -1);
@@ -226,7 +272,7 @@ export async function renderBreakItLeaderboard(
 
 async function renderTimeline(
   { task, run, moves }: BreakItGame,
-  { workers }: ExerciseContext,
+  { workers }: Pick<ExerciseContext, 'workers'>,
   step?: number,
 ): Promise<MessageBlock> {
   const caption = `${task.scenario.title} with a hidden bug · ${formatCountWithNoun(moves.length, 'move')} made · par ${task.par.moves}`;

@@ -2,7 +2,7 @@
 import type { Puzzle, PuzzleAction, PuzzleScore, PuzzleView } from '@quorum/judge/puzzle-play';
 
 export type PuzzlesApi = {
-  /** Lists the puzzles by level. `nextId` is the one to play next, unless all have been played. */
+  /** Lists the design puzzles and the protocol puzzles by level. `nextId` is the design puzzle to play next, unless all have been played. */
   'design/puzzles': {
     input: Record<string, never>;
     output: { puzzles: readonly PuzzleSummary[]; nextId?: string };
@@ -22,7 +22,10 @@ export interface PuzzleRequest {
 }
 
 export interface PuzzleSummary extends Pick<Puzzle, 'id' | 'title' | 'level' | 'story'> {
-  /** It is about the first attempt, like `score`. */
+  readonly type: 'design' | 'protocol';
+  /** The page of the web app on which it is played, such as `/puzzles/shelter-adoption`. */
+  readonly path: string;
+  /** It is about the first attempt, like `score`. A protocol puzzle has no score, and is `finished` once it is solved. */
   readonly status: 'not-started' | 'started' | 'finished';
   readonly score?: PuzzleScore;
 }

@@ -6,12 +6,12 @@
  * 1. `plays.ts` opens a puzzle and saves each action in `store/plays.ts`. `next-puzzle.ts` chooses what to play,
  *   and `scoring.ts` decides what an attempt earns.
  * 2. `jobs.ts` declares the work that leaves the main thread, and `worker.ts` runs the game.
- * 3. `chat/` has the subcommand, its buttons and its message.
+ * 3. `chat/` has the subcommand, its buttons, its message and the list, which has the protocol puzzles too.
  * 4. `api.ts` describes the web app's views, which `endpoints.ts` serves.
  */
 
 export { puzzleActions } from './actions.ts';
-export { buildNotationSection, formatSteps, presentAttack } from './chat/attack.ts';
+export { buildNotationSection, presentAttack, presentBrokenRun } from './chat/attack.ts';
 export { layOutTurn, type Section } from './chat/layout.ts';
 export { buildPuzzleMessage } from './chat/message.ts';
 export { buildPuzzleReply, completePuzzle, puzzleActionHandlers, reviewSubcommand } from './chat/review.ts';

@@ -1,11 +1,13 @@
 /** Opens puzzles and saves each action. Chat and the web app's endpoints both call these functions. */
 import { hash } from 'node:crypto';
-import { NEW_PLAY, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
+import { NEW_PLAY, PUZZLE_LEVELS, type Puzzle, type PuzzleView } from '@quorum/judge/puzzle-play';
 import { JUDGE_VERSION } from '@quorum/judge/verdict';
-import { memoize } from 'es-toolkit';
+import { InvalidInputError } from '@quorum/util';
+import { memoize, sortBy } from 'es-toolkit';
 import { canSender } from '../../bot/assistant-policy.ts';
 import { UserError } from '../../bot/command.ts';
 import { findPuzzle, listPuzzles } from '../../content/puzzles.ts';
+import { listProtocolPuzzles } from '../exercises/index.ts';
 import type { PuzzleRequest, PuzzleState, PuzzleSummary } from './api.ts';
 import { editPuzzleJob, playPuzzleJob } from './jobs.ts';
 import { creditAttempt } from './scoring.ts';
@@ -27,19 +29,40 @@ const getFingerprint = memoize(({ problem, design, fixes, answer }: Puzzle): str
 /** @throws UserError if there is no such puzzle. */
 export function requirePuzzle(id: string): Puzzle {
   const puzzle = findPuzzle(id.toLowerCase());
-  if (!puzzle)
-    throw new UserError(
-      'There is no puzzle with that ID. Run `/puzzle` without one to get your next puzzle.',
-    );
+  if (!puzzle) throw new UserError('There is no puzzle with that ID. Run `/puzzle list` to see them all.');
   return puzzle;
 }
 
+/** Checks whether an attack that won in another version of the puzzle wins in this one too. */
+async function isStillWinning(
+  puzzle: Puzzle,
+  { play, score }: StoredPuzzlePlay,
+  { workers }: PuzzleContext,
+): Promise<boolean> {
+  if (score || play.attack !== 'won') return false;
+  try {
+    const { view } = await workers.run(playPuzzleJob, { puzzle, play: { ...play, fixes: [] } });
+    return view.attack?.status === 'broken';
+  } catch (error) {
+    if (error instanceof InvalidInputError) return false;
+    throw error;
+  }
+}
+
 /** Drops what can't be carried over to another version of the puzzle. Mistakes that were already made still count. */
-function resetMoves({ play, score }: StoredPuzzlePlay): Pick<StoredPuzzlePlay, 'play' | 'isReplay'> {
+function carryOver(
+  { play, score }: StoredPuzzlePlay,
+  keepsMoves: boolean,
+): Pick<StoredPuzzlePlay, 'play' | 'isReplay'> {
   if (score) return { play: NEW_PLAY, isReplay: true };
-  const attack = play.attack === 'won' ? undefined : play.attack;
+  const attack = play.attack === 'won' && !keepsMoves ? undefined : play.attack;
   return {
-    play: { ...play, moves: [], attack, fixes: play.fixes.length > 0 ? ['rejected'] : [] },
+    play: {
+      ...play,
+      moves: keepsMoves ? play.moves : [],
+      attack,
+      fixes: play.fixes.length > 0 ? ['rejected'] : [],
+    },
     isReplay: false,
   };
 }
@@ -63,9 +86,10 @@ async function loadPlay(
     finishedAt: null,
   };
   if (row.fingerprint === fingerprint) return { row };
-  const reset = { ...row, ...resetMoves(row), fingerprint, revision: row.revision + 1 };
+  const keepsMoves = await isStillWinning(puzzle, row, context);
+  const reset = { ...row, ...carryOver(row, keepsMoves), fingerprint, revision: row.revision + 1 };
   return (await store.puzzlePlays.save(reset))
-    ? { row: reset, notice: CHANGED_PUZZLE_NOTICE }
+    ? { row: reset, notice: keepsMoves ? undefined : CHANGED_PUZZLE_NOTICE }
     : loadPlay(puzzle, context);
 }
 
@@ -145,11 +169,24 @@ export async function actOnPuzzle(
   return state ?? refuse();
 }
 
-export async function listPuzzleSummaries({ store, learner }: PuzzleContext): Promise<PuzzleSummary[]> {
+/** Lists the design puzzles and the protocol puzzles together, by level. */
+export async function listPuzzleSummaries(context: PuzzleContext): Promise<PuzzleSummary[]> {
+  const { store, learner } = context;
   const plays = await store.puzzlePlays.list(learner.id);
-  return listPuzzles().map(({ id, title, level, story }) => {
+  const solutions = await store.bugHuntSolutions.listSolved(learner.id);
+  const designPuzzles = listPuzzles().map(({ id, title, level, story }): PuzzleSummary => {
     const row = plays.find(({ puzzle }) => puzzle === id);
     const status = row?.score ? 'finished' : row ? 'started' : 'not-started';
-    return { id, title, level, story, status, score: row?.score ?? undefined };
+    const score = row?.score ?? undefined;
+    return { id, type: 'design', title, level, story, path: `/puzzles/${id}`, status, score };
   });
+  const protocolPuzzles = listProtocolPuzzles(context).map(
+    (puzzle): PuzzleSummary => ({
+      ...puzzle,
+      type: 'protocol',
+      path: `/puzzles/protocol/${puzzle.id}`,
+      status: solutions.some(({ task }) => task === puzzle.id) ? 'finished' : 'not-started',
+    }),
+  );
+  return sortBy([...designPuzzles, ...protocolPuzzles], [({ level }) => PUZZLE_LEVELS.indexOf(level)]);
 }

@@ -1,7 +1,9 @@
+import type { ScenarioRegistry } from '@quorum/sim';
 import type { RequestContext } from '../../bot/command.ts';
 import type { ChannelRef } from '../../chat/index.ts';
 import type { TransactionalStore, WorkspaceIdentity } from '../../infra/db/index.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
+import type { BugHuntSolutionRepository } from '../exercises/index.ts';
 import type { AnswerRepository, CardRepository, LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from './store/plays.ts';
 
@@ -25,10 +27,12 @@ interface PuzzlePostSource {
 export interface PuzzleServices {
   readonly store: TransactionalStore & {
     readonly puzzlePlays: PuzzlePlayRepository;
+    readonly bugHuntSolutions: Pick<BugHuntSolutionRepository, 'listSolved'>;
     readonly answers: AnswerRepository;
     readonly cards: CardRepository;
     readonly dailyPosts: PuzzlePostSource;
   };
+  readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: Pick<LearningService, 'loadMemoryModel'>;
   /** Returns the current time in epoch milliseconds. */

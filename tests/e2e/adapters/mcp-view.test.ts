@@ -48,7 +48,7 @@ afterAll(async () => {
 });
 
 async function show(tool: string, result: CallToolResult, width = 740) {
-  const page = await browser.newPage({ viewport: { width, height: 900 } });
+  const page = await browser.newPage({ viewport: { width, height: 900 }, reducedMotion: 'reduce' });
   onTestFinished(() => page.close());
   page.on('pageerror', ({ message }) => errors.push(message));
   page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
@@ -110,6 +110,9 @@ it('plays a scored puzzle without learning its answer early', async () => {
     'nothing changed',
   );
   await click('B: read dogs');
+  await view.locator('.stored-values mark').getByText('family-B').waitFor();
+  await click('Fix it');
+  await click(puzzle.fixes.at(puzzle.answer.fix - 1)!.label);
   await click('Play on the diagram');
   await expect
     .poll(() =>
@@ -122,7 +125,7 @@ it('plays a scored puzzle without learning its answer early', async () => {
   await click('Close');
   await click(fix);
   await view.getByRole('heading', { name: puzzle.kind.name }).waitFor();
-  const score = '✅ Call it · ✅ Break it (par) · ✅ Fix it';
+  const score = '✅ Call it · ✅ Break it (par) · ❌ Fix it';
   await expect.poll(() => page.evaluate('modelContext')).toContain(score);
   expect(getResultText(await open())).toContain(score);
 });

@@ -96,15 +96,17 @@ it.each(['Discord', 'Slack'])(
           await stopped.store.close();
           expect(stopped.errors).toEqual([]);
         }
-        turn = await press(ana, turn, turn.buttons[index]!, /Break it|Fix it/);
+        turn = await press(ana, turn, turn.buttons[index]!, /Break it/);
       }
+      turn = await press(ana, turn, 'Fix it', /Which change fixes it/);
       expect(await press(ana, turn, fix, /You earned 30 points/)).toMatchObject({
         id: opened.id,
         private: true,
       });
       if (day === 0) {
         turn = await press(ben, post, 'Play', /Call it/);
-        for (const label of [wrongCall, 'Give up', fix]) turn = await press(ben, turn, label, / it/);
+        for (const label of [wrongCall, 'Give up', 'Fix it', fix])
+          turn = await press(ben, turn, label, / it/);
         expect(turn.text).toContain('no points');
       }
       const result = await close();

@@ -197,8 +197,9 @@ describe('the static demo', () => {
     await page.getByRole('link', { name: title, exact: true }).click();
     await click('The design is right');
     await click('Give up');
-    await page.getByText('This is where it goes wrong.').waitFor();
+    await page.getByText('Here is the shortest attack.').waitFor();
     await page.reload();
+    await click('Fix it');
     await click('Write your own fix');
     await click('Judge my fix');
     await page.getByText('It still breaks.').waitFor();

@@ -62,6 +62,8 @@ it('plays a puzzle on a phone with the keyboard alone, and resumes it after a re
   expect.soft(await auditViewOn('phone', page, 'puzzle-break')).toEqual([]);
   await press('B: read dogs');
   await page.getByText('You broke it in 2 moves.').waitFor();
+  expect.soft(await auditView(page, 'puzzle-broken')).toEqual([]);
+  await press('Fix it');
   expect.soft(await auditView(page, 'puzzle-fix')).toEqual([]);
 
   await press(puzzle.fixes.at(puzzle.answer.fix - 1)!.label);
@@ -75,6 +77,38 @@ it('plays a puzzle on a phone with the keyboard alone, and resumes it after a re
   expect.soft(await auditView(page, 'puzzle-done')).toEqual([]);
   await press('Play again');
   await page.getByText('Unscored replay').waitFor();
+  await page.context().close();
+});
+
+it('plays the rest of the attack on the board, and marks the wrong value before it asks for a fix', async () => {
+  const page = await workspace.openPage('Pat', '/puzzles/allergy-chart');
+  const click = (name: string) => page.getByRole('button', { name }).click();
+  await click('A flagged allergy stays on the chart.');
+  await click('B: read charts');
+  await page.getByText('1 move ·').waitFor();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await click('A: update charts');
+  const wrongRow = page.locator('.stored-values .wrong');
+  await wrongRow.waitFor();
+  expect(await wrongRow.locator('mark').allTextContents()).toEqual(['0']);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.getByText('returned 0, but it should be 1.').waitFor();
+  expect(await page.getByText('Which change fixes it?').count()).toBe(0);
+  await click('Fix it');
+  await page.getByText('Which change fixes it?').waitFor();
+  await page.context().close();
+});
+
+it('plays a protocol puzzle without a command, and resumes it after a reload', async () => {
+  const page = await workspace.openPage('Pip', '/puzzles/protocol/same-token');
+  await page.getByRole('button', { name: 'Step ▶' }).click();
+  await page.getByRole('button', { name: '◀ Step', disabled: false }).waitFor();
+  await page.reload();
+  await page.getByRole('button', { name: '◀ Step', disabled: false }).waitFor();
+  await page.getByRole('button', { name: 'Leaderboard' }).click();
+  await page.getByText('No one has solved this puzzle yet.').waitFor();
+  expect(await page.getByText('/exercise').count()).toBe(0);
+  expect.soft(await auditView(page, 'protocol-puzzle')).toEqual([]);
   await page.context().close();
 });
 

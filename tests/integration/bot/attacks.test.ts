@@ -224,6 +224,8 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'rerun', '<sandbox>:2'],
     ['design', 'proof', 'burst-wait'],
     ['design', 'problems notation format review', ''],
+    ['design', 'puzzles', 'hard'],
+    ['design', 'puzzle', '0=shelter-adoption'],
     ['design', 'template', '=payments'],
     ['design', 'brief requirements recall answer history describe', 'payments'],
     ['design', 'answer', 'payments::confirmed'],

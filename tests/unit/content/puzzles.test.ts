@@ -3,6 +3,7 @@ import { judgeDesign } from '@quorum/judge';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { openAttack, PuzzleGame, solvePuzzle } from '@quorum/judge/puzzle';
 import {
+  findWrongValue,
   formatPuzzleScore,
   IllegalMoveError,
   NEW_PLAY,
@@ -33,13 +34,57 @@ describe('the puzzles', () => {
     expect(puzzles.filter(({ original }) => original).length / puzzles.length).toBeCloseTo(0.2, 1);
   });
 
+  it.each(['serializable', 'lease'])(
+    'offer a fix that adds %s, which is right one time in four or more',
+    (word) => {
+      const count = (design: string) => design.split(/\W/).filter((one) => one === word).length;
+      const offers = puzzles.flatMap(({ design, fixes, answer }) =>
+        fixes.flatMap((fix, index) => (count(fix.design) > count(design) ? [index === answer.fix] : [])),
+      );
+      const share = offers.filter(Boolean).length / offers.length;
+      expect(share).toBeGreaterThanOrEqual(0.25);
+      // Otherwise, it would pay to pick it unread.
+      expect(share).toBeLessThanOrEqual(0.5);
+    },
+  );
+
+  it.each([
+    ['shelter-adoption', 'needs a par of at least 3'],
+    ['seed-catalog', 'random moves break it in 25%'],
+  ])('can’t call %s hard', (id, reason) => {
+    expect(() => solvePuzzle({ ...readPuzzle(id), level: 'hard' })).toThrow(reason);
+  });
+
+  it('admit that a fix which is still a dual write needs an outbox', () => {
+    expect(readPuzzle('seed-catalog').takeaway).toMatch(/crash between the writes.*stale.*outbox/);
+  });
+
+  it.each([
+    ['allergy-chart', { change: { row: { allergy: '0', phone: 'phone-B' } }, columns: ['allergy'] }],
+    ['swim-laps', { change: { table: 'teams' }, columns: [expect.any(String)] }],
+    ['jersey-numbers', { change: { table: 'jerseys' }, columns: [] }],
+    ['gas-odor-report', { change: { row: null } }],
+  ])('mark the value that goes wrong in %s', (id, wrongValue) => {
+    const { steps } = new PuzzleGame(readPuzzle(id)).getShortestAttack().view;
+    expect(findWrongValue(steps)).toMatchObject(wrongValue);
+  });
+
+  it('give away neither the kind of bug nor the fix in an attack or a failed fix', () => {
+    const game = new PuzzleGame(readPuzzle('chimney-sweep'));
+    const { attack, lastFix } = game.show({ ...NEW_PLAY, call: 0, attack: 'given up', fixes: [1] });
+    expect(lastFix?.verdict.verdict).toBe('rejected');
+    expect(JSON.stringify([attack, lastFix])).not.toMatch(/"mistake"|"lesson"|idempoten/i);
+  });
+
   it.each(puzzles)('$id has the answer that the judge computes', { tags: 'slow' }, (puzzle) => {
     expect(solvePuzzle(puzzle)).toEqual(puzzle.answer);
   });
 
   it.each(sampleSweep(puzzles, 4))('$id has the same moves after a restart', (puzzle) => {
     const { moves, view } = new PuzzleGame(puzzle).getShortestAttack();
-    expect(new PuzzleGame(puzzle).show({ ...NEW_PLAY, call: 0, moves }).attack).toMatchObject(view);
+    const { attack } = new PuzzleGame(puzzle).show({ ...NEW_PLAY, call: 0, moves });
+    expect(attack?.status).toBe('broken');
+    expect(attack?.steps.map(({ text }) => text)).toEqual(view.steps.map(({ text }) => text));
   });
 });
 

@@ -5,7 +5,7 @@
  * Three things offer no real choice, and play themselves: the only possible move, a reply that no fault can still
  * prevent, and the rest of a run that breaks a rule in every order.
  */
-import { isEqual, memoize, once, sortBy, uniqBy } from 'es-toolkit';
+import { isEqual, meanBy, memoize, once, sortBy, uniqBy } from 'es-toolkit';
 import { compileDesign, createRaceVerdict } from '../judge.ts';
 import { listExpressions, listTerms } from '../notation/syntax.ts';
 import type { Rule, Scenario, Specification } from '../problem/specification.ts';
@@ -30,6 +30,7 @@ import { createSearchBudget, type InternedRun } from '../races/state.ts';
 import type { Event } from '../races/step.ts';
 import { listStoredRows } from '../races/stored-values.ts';
 import { createTrace } from '../races/trace.ts';
+import type { CounterexampleStep } from '../verdict.ts';
 import { getChoiceOrder, isPreliminary, labelChoices } from './choices.ts';
 import { type AttackView, IllegalMoveError, MAX_ATTACK_MOVES } from './play.ts';
 
@@ -61,6 +62,14 @@ const isTimeDependent = (event: Event): boolean =>
   listTerms(listExpressions(event.statement)).some(
     ({ kind }) => kind !== 'name' && kind !== 'literal' && kind !== 'uuid',
   );
+
+/** Counts the steps at the start of a counterexample that the player has seen. It may leave out some that they have. */
+function countSeenSteps(
+  counterexample: readonly CounterexampleStep[],
+  seen: readonly CounterexampleStep[],
+): number {
+  return seen.reduce((count, { text }) => count + Number(counterexample[count]?.text === text), 0);
+}
 
 /** One design in one scenario. It keeps nothing about a player, so any number of them can share it. */
 export class Attack {
@@ -230,13 +239,19 @@ export class Attack {
     const told = describeRun(machine, scenario, createTrace(machine, { before, clients: moves, later }));
     const offered = failure || indexes.length === MAX_ATTACK_MOVES ? [] : position.choices;
     const { world } = getLastState(position.state, [...moves, ...later]);
+    const steps = told.map(({ step }) => step);
+    const firstNewStep = told.findLastIndex(({ move }) => move && oldMoves.includes(move)) + 1;
+    const verdict = failure && createRaceVerdict({ ...failure, scenario, machine, before, moves });
     return {
       scenario: scenario.title,
       requirement: this.requirement,
       status: failure ? 'broken' : offered.length > 0 ? 'playing' : 'held',
       moveCount: indexes.length,
-      steps: told.map(({ step }) => step),
-      firstNewStep: told.findLastIndex(({ move }) => move && oldMoves.includes(move)) + 1,
+      // The explanation of a cause refers to the counterexample's own step numbers.
+      steps: verdict?.counterexample ?? steps,
+      firstNewStep: verdict
+        ? countSeenSteps(verdict.counterexample, steps.slice(0, firstNewStep))
+        : firstNewStep,
       rows: [...listStoredRows(machine.layout.describe(world)).values()],
       choices: labelChoices(
         machine,
@@ -244,7 +259,7 @@ export class Attack {
         moves,
         offered.map(({ move }) => move),
       ),
-      ...(failure && { verdict: createRaceVerdict({ ...failure, scenario, machine, before, moves }) }),
+      ...(verdict && { verdict }),
     };
   }
 
@@ -269,6 +284,30 @@ export class Attack {
     }
     return undefined;
   });
+
+  /**
+   * Computes the probability that a player who picks every move at random breaks the design within `maxMoves`.
+   *
+   * @throws SearchLimitError if there are too many states.
+   */
+  computeRandomSuccess(maxMoves: number): number {
+    const byPosition = { getCacheKey: ({ state, disturbances }: Position) => identify(state, disturbances) };
+    const isBroken = memoize((position: Position) => this.#findFailure(position) !== undefined, byPosition);
+    const listNext = memoize(
+      ({ choices }: Position) => choices.map((choice) => this.#advance([], choice)),
+      byPosition,
+    );
+    const known = new Map<string, number>();
+    const getChance = (position: Position, movesLeft: number): number => {
+      if (isBroken(position)) return 1;
+      if (movesLeft === 0 || position.choices.length === 0) return 0;
+      const key = `${movesLeft} ${byPosition.getCacheKey(position)}`;
+      const chance = known.get(key) ?? meanBy(listNext(position), (next) => getChance(next, movesLeft - 1));
+      known.set(key, chance);
+      return chance;
+    };
+    return getChance(this.#start, maxMoves);
+  }
 }
 
 /**

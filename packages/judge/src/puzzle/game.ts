@@ -7,6 +7,7 @@ import { readFlowDesign } from '../notation/read.ts';
 import { type Brief, createBrief, DEDUPLICATION } from '../problem/brief.ts';
 import type { Requirement, Specification } from '../problem/specification.ts';
 import { createReadback } from '../readback/index.ts';
+import { createUnjudgedVerdict, type Verdict } from '../verdict.ts';
 import {
   type AttackView,
   IllegalMoveError,
@@ -62,6 +63,18 @@ const listChangedLines = (before: string, after: string): string[] =>
     ],
   );
 
+/**
+ * Keeps only what happened. A verdict also names the kind of bug, and a cause may go on to say what the design lacks,
+ * and either would give the fix away.
+ */
+const removeSpoilers = (verdict: Verdict): Verdict => ({
+  ...createUnjudgedVerdict(verdict.headline, verdict.notJudged),
+  ...pick(verdict, ['verdict', 'test', 'scenario', 'requirement', 'errors']),
+  counterexample: verdict.counterexample.map((step) =>
+    step.cause ? { ...step, cause: step.cause.replace(/, because .*/, '.') } : step,
+  ),
+});
+
 /** One puzzle, with what has been computed about it. It keeps nothing about a player, so any number of them can share it. */
 export class PuzzleGame {
   readonly #puzzle: Puzzle;
@@ -74,7 +87,7 @@ export class PuzzleGame {
   );
   readonly #judgeFix = memoize((index: number) => {
     const fix = getElementOrThrow(this.#puzzle.fixes, index);
-    return { ...fix, verdict: judgeDesign(this.#specification, fix.design) };
+    return { ...fix, verdict: removeSpoilers(judgeDesign(this.#specification, fix.design)) };
   });
 
   constructor(puzzle: Puzzle) {
@@ -133,8 +146,13 @@ export class PuzzleGame {
       change: original?.change,
     };
     const isGivenUp = play.attack === 'given up';
+    const run = isGivenUp
+      ? { ...this.getShortestAttack().view, firstNewStep: 0 }
+      : (played ?? this.#getAttack().play(play.moves));
+    const verdict = run.verdict && removeSpoilers(run.verdict);
     const attack = {
-      ...(isGivenUp ? this.getShortestAttack().view : (played ?? this.#getAttack().play(play.moves))),
+      ...run,
+      ...(verdict && { verdict, steps: verdict.counterexample }),
       par: answer.par,
       isGivenUp,
     };
@@ -201,7 +219,7 @@ export class PuzzleGame {
         assertOffered(action.index in this.#puzzle.fixes && !play.fixes.includes(action.index));
         return update({ fixes: [...play.fixes, action.index] });
       case 'edit': {
-        const verdict = judgeDesign(this.#specification, action.design, { shouldStop });
+        const verdict = removeSpoilers(judgeDesign(this.#specification, action.design, { shouldStop }));
         const result = verdict.verdict;
         // One rejection is enough to record, which keeps the list short however often the player tries.
         const edited = update(

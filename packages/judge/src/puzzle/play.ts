@@ -1,20 +1,17 @@
 /** The plain data of design review puzzles. */
 
 import { InvalidInputError } from '@quorum/util';
+import { isEqual } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import type { StoredRow } from '../races/stored-values.ts';
 import type { ReadbackSection } from '../readback/index.ts';
-import type { CounterexampleStep, DesignMistake, Verdict } from '../verdict.ts';
+import type { CounterexampleStep, DesignMistake, RowChange, Verdict } from '../verdict.ts';
 
 export const PUZZLE_LEVELS = ['easy', 'medium', 'hard'] as const;
 export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
 
 /** No attack needs this many moves, but a timer or a retry can go on forever. */
 export const MAX_ATTACK_MOVES = 40;
-
-/** An attack often ends before the player has chosen the step that does the damage. */
-export const AUTOPLAY_NOTE =
-  'Nothing could save the design after that, so any remaining steps were played for you.';
 
 export interface BugKind {
   readonly id: string;
@@ -95,7 +92,7 @@ export interface AttackView {
   /** An attack that has `held` has ended or run out of moves without breaking anything. */
   readonly status: 'playing' | 'broken' | 'held';
   readonly moveCount: number;
-  /** Everything that has happened. */
+  /** Everything that has happened. Once something is broken, it is the verdict's counterexample, to the end of the run. */
   readonly steps: readonly CounterexampleStep[];
   /** The index of the first step that the last move caused. */
   readonly firstNewStep: number;
@@ -106,6 +103,33 @@ export interface AttackView {
   /** Once something is broken, the rejection that this very run earns. */
   readonly verdict?: Verdict;
 }
+
+/** What the step that went wrong left in a store. */
+export interface WrongValue {
+  /** The index of that step. */
+  readonly step: number;
+  readonly change: RowChange;
+  /** The columns whose values it replaced. There are none if the whole row is new or gone. */
+  readonly columns: readonly string[];
+}
+
+/** Returns undefined unless the cause of a failure is a write, or a failover that loses one. */
+export function findWrongValue(steps: readonly CounterexampleStep[]): WrongValue | undefined {
+  const step = steps.findIndex(({ cause }) => cause);
+  const { event, changes: own } = steps[step] ?? {};
+  if (!event || event.hasFailed || !(event.kind === 'write' || event.label.startsWith('loses '))) return;
+  const changes = steps.slice(0, step + 1).flatMap((one) => one.changes ?? []);
+  // A lost increment changes nothing, because it writes the very value that another request has just written.
+  const change = own?.at(-1) ?? changes.findLast(({ table }) => event.label.endsWith(` ${table}`));
+  if (!change) return;
+  const old = changes.findLast(({ id, row }) => id === change.id && !isEqual(row, change.row))?.row ?? {};
+  const columns = Object.keys(old).filter((column) => change.row && change.row[column] !== old[column]);
+  return { step, change, columns };
+}
+
+/** Returns a verdict's headline without the scenario, which a player already knows. */
+export const describeOutcome = ({ headline, scenario = '' }: Verdict): string =>
+  headline.replace(scenario, '').trim();
 
 export interface PuzzleScore {
   readonly isCalled: boolean;

@@ -9,7 +9,10 @@ import { formatNotationErrors, formatVerdict } from '../report.ts';
 import { type Attack, openAttack } from './attack.ts';
 import type { Puzzle, PuzzleAnswer } from './play.ts';
 
-type PuzzleText = Pick<Puzzle, 'problem' | 'original' | 'design' | 'fixes'>;
+type PuzzleText = Pick<Puzzle, 'level' | 'problem' | 'original' | 'design' | 'fixes'>;
+
+/** A hard puzzle takes this many moves, and random play with a few to spare seldom breaks it. */
+const HARD = { minPar: 3, spareMoves: 2, maxRandomSuccess: 0.15 };
 
 /** @throws Error if the problem has a mistake. */
 export function readPuzzleProblem(text: string): Specification {
@@ -45,12 +48,22 @@ function assertOthersHold(specification: Specification, design: string, requirem
   throw new Error(`Only “${requirement}” may break, but so does “${other.requirement}” ${other.headline}`);
 }
 
+function assertHard(attack: Attack, par: number): void {
+  if (par < HARD.minPar) throw new Error(`A hard puzzle needs a par of at least ${HARD.minPar}, not ${par}.`);
+  const chance = attack.computeRandomSuccess(par + HARD.spareMoves);
+  if (chance > HARD.maxRandomSuccess)
+    throw new Error(
+      `This puzzle isn’t hard: random moves break it in ${Math.round(100 * chance)}% of tries.`,
+    );
+}
+
 /**
  * Judges each design of a puzzle, and finds the shortest attack. This takes up to a few seconds.
  *
- * @throws Error, with a message for the author, unless each part has exactly one right answer.
+ * @throws Error, with a message for the author, unless each part has exactly one right answer, and a puzzle
+ *   that is labeled hard is hard.
  */
-export function solvePuzzle({ problem, original, design, fixes }: PuzzleText): PuzzleAnswer {
+export function solvePuzzle({ level, problem, original, design, fixes }: PuzzleText): PuzzleAnswer {
   const specification = readPuzzleProblem(problem);
   const attack = openPuzzleAttack(specification, design);
   const requirement = listStatedRequirements(specification).findIndex(
@@ -60,6 +73,7 @@ export function solvePuzzle({ problem, original, design, fixes }: PuzzleText): P
   if (requirement === -1 || !shortest)
     throw new Error(`A player can’t call and break “${attack.requirement}”`);
   assertOthersHold(specification, design, attack.requirement);
+  if (level === 'hard') assertHard(attack, shortest.length);
 
   const originalVerdict = original && judgeDesign(specification, original.design);
   if (originalVerdict && originalVerdict.verdict !== 'accepted')

@@ -1,5 +1,5 @@
 /** The buttons and the endpoint of Try to break it yourself. A button carries all the moves, so pressing it twice does no harm. */
-import { AUTOPLAY_NOTE, MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
+import { MAX_ATTACK_MOVES } from '@quorum/judge/puzzle-play';
 import { formatCountWithNoun } from '@quorum/util';
 import * as z from 'zod';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
@@ -10,9 +10,9 @@ import { createRewindButtons } from '../../../bot/stepper.ts';
 import { buttons, type Reply, reply, text } from '../../../chat/index.ts';
 import {
   buildNotationSection,
-  formatSteps,
   layOutTurn,
   presentAttack,
+  presentBrokenRun,
   type Section,
 } from '../../puzzles/index.ts';
 import { attackActions } from '../actions.ts';
@@ -48,14 +48,8 @@ async function buildAttackReply(
   const turn = presentAttack(attack, (index) => toAction(index === undefined ? moves : [...moves, index]));
   const sections: Section[] = verdict
     ? [
-        {
-          rank: 1,
-          lines: [
-            `✅ **You broke it in ${formatCountWithNoun(moves.length, 'move')}.** ${verdict.headline}`,
-            AUTOPLAY_NOTE,
-            ...formatSteps(verdict.counterexample),
-          ],
-        },
+        { rank: 'pinned', lines: [`✅ **You broke it in ${formatCountWithNoun(moves.length, 'move')}.**`] },
+        ...presentBrokenRun(attack, verdict),
       ]
     : turn.sections;
   const { blocks, pageButtons } = layOutTurn(

@@ -89,11 +89,11 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     ...translationEndpoints,
   },
   onFreeText: offerToUsePastedDesign,
-  complete: (option, query, _services, { level }) =>
+  complete: (option, query, services, { level }) =>
     option === 'topic'
       ? listHelpTitles(query).map((title) => ({ value: title, label: title }))
       : option === 'puzzle'
-        ? completePuzzle(query, level)
+        ? completePuzzle(query, level, services)
         : completeJudgedProblem(query),
   actions: bindActionHandlers(
     {

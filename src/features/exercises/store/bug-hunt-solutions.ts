@@ -47,7 +47,7 @@ interface BreakLeaderboardRow extends BugHuntSolutionScore {
 export const bugHuntSolutionTables = defineTables((schema) => {
   const { table, integer, text, primaryKey, index } = schema;
 
-  /** Each learner's best solution to each "break it" challenge, per workspace. `BugHuntSolution` documents the columns. */
+  /** Each learner's best solution to each protocol puzzle, per workspace. `BugHuntSolution` documents the columns. */
   const bugHuntSolutions = table(
     'breaks',
     {

@@ -1,7 +1,8 @@
 /** Presents an attack in chat, whether on a puzzle or on the learner's own design. */
-import type { AttackView } from '@quorum/judge/puzzle-play';
+import { type AttackView, describeOutcome, findWrongValue } from '@quorum/judge/puzzle-play';
 import { formatStep } from '@quorum/judge/report';
-import type { CounterexampleStep } from '@quorum/judge/verdict';
+import type { CounterexampleStep, RowChange, Verdict } from '@quorum/judge/verdict';
+import { isEqual } from 'es-toolkit';
 import { buildMovePicker } from '../../../bot/stepper.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { type Section, wrapCode } from './layout.ts';
@@ -22,12 +23,38 @@ export function buildNotationSection(design: string, rank: number): Section {
 }
 
 /** Each row is a line of its own, because columns would not fit on a phone. */
-export function buildTablesSection({ rows }: AttackView, rank: number): Section {
-  const lines = rows.map(({ table, row, pending }) => {
-    const values = Object.entries(row ?? {}).map(([column, value]) => `${column} \`${value}\``);
-    return `- \`${table}\`: ${values.join(', ')}${pending ? ` (uncommitted ${pending})` : ''}`;
-  });
+function formatRow(
+  { table, row, pending }: Omit<RowChange, 'id'>,
+  wrongColumns: readonly string[] = [],
+): string {
+  const values = Object.entries(row ?? {}).map(([column, value]) =>
+    wrongColumns.includes(column) ? `❌ **${column}** \`${value}\`` : `${column} \`${value}\``,
+  );
+  return `\`${table}\`: ${row ? values.join(', ') : 'the row is gone'}${pending ? ` (uncommitted ${pending})` : ''}`;
+}
+
+function buildTablesSection({ rows, steps }: AttackView, rank: number): Section {
+  const wrong = findWrongValue(steps);
+  const lines = rows.map((one) =>
+    one.table === wrong?.change.table && isEqual(one.row, wrong.change.row)
+      ? `- ${wrong.columns.length === 0 ? '❌ ' : ''}${formatRow(one, wrong.columns)} ← **wrong**`
+      : `- ${formatRow(one)}`,
+  );
   return { rank, lines: rows.length > 0 ? ['**Tables now**', ...lines] : ['**Tables now:** empty'] };
+}
+
+/** Plays a broken run to its end: the steps that the player has yet to see, the tables, and what went wrong. */
+export function presentBrokenRun(attack: AttackView, verdict: Verdict): Section[] {
+  const { steps, firstNewStep } = attack;
+  // The cause refers to earlier steps, so the decisive ones are repeated.
+  const lines = formatSteps(steps).filter(
+    (_, index) => index >= firstNewStep || steps[index]?.isDecisive || steps[index]?.cause,
+  );
+  return [
+    { rank: 1, lines },
+    buildTablesSection(attack, 0),
+    { rank: 'pinned', lines: [`❌ ${describeOutcome(verdict)}`] },
+  ];
 }
 
 /** Returns what the last move did and the moves that can follow. The sections have rank 1 or are pinned. */

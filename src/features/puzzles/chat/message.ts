@@ -1,6 +1,6 @@
 /** The one message in which a puzzle is played. */
 import {
-  AUTOPLAY_NOTE,
+  describeOutcome,
   formatPuzzleScore,
   type Puzzle,
   type PuzzleScore,
@@ -14,10 +14,11 @@ import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts
 import { createRewindButtons } from '../../../bot/stepper.ts';
 import { type Button, buttons, type MessageBlock } from '../../../chat/index.ts';
 import { offerPlayable } from '../../../chat/request-context.ts';
-import { puzzleActions, type Wording } from '../actions.ts';
+import { type Part, puzzleActions, type Wording } from '../actions.ts';
 import type { PuzzleState } from '../api.ts';
-import { buildNotationSection, buildTablesSection, formatSteps, presentAttack } from './attack.ts';
+import { buildNotationSection, formatSteps, presentAttack, presentBrokenRun } from './attack.ts';
 import { layOutTurn, type Section, wrapDiffLine } from './layout.ts';
+import { createListButton } from './list.ts';
 
 type MessageContext = Pick<RequestContext, 'channelRef' | 'user' | 'guestSessions'> & {
   readonly learner: { readonly id: number };
@@ -27,6 +28,7 @@ interface Turn extends PuzzleState {
   readonly wording: Wording;
   readonly context: MessageContext;
   toAction(kind: ActionArgs<typeof puzzleActions.play>['kind'], index?: number): string;
+  toPartAction(part: Part): string;
 }
 
 interface Stage {
@@ -75,7 +77,7 @@ function presentCall(turn: Turn): Stage {
         ),
       ),
     ],
-    controls: createBrowserButtons(`puzzles/${view.id}`, context),
+    controls: [...createBrowserButtons(`puzzles/${view.id}`, context), createListButton(view.level)],
   };
 }
 
@@ -106,38 +108,36 @@ function presentBreak(turn: Turn): Stage {
   };
 }
 
-/** Shows how the last fix still breaks, or else how the attack ended. */
-function buildFailureSections({ lastFix, ...view }: PuzzleView): Section[] {
-  if (lastFix) {
-    const { requirement, headline, counterexample } = lastFix.verdict;
-    // The player has seen only the fix's changes, so its line numbers would mislead.
-    const steps = formatSteps(counterexample.map((step) => ({ ...step, line: undefined })));
-    return [
-      {
-        rank: 1,
-        lines: [
-          `❌ **“${lastFix.label}” still breaks a requirement:** ${requirement ?? ''}`,
-          headline,
-          ...steps,
-        ],
-      },
-    ];
-  }
-  const attack = requireDefined(view.attack, 'the attack');
-  const { headline, counterexample } = requireDefined(attack.verdict, 'the verdict on a finished attack');
+/** Shows the bug happen. The fixes follow in the next turn, or they would push the steps off the page. */
+function presentEnding(turn: Turn): Stage {
+  const attack = requireDefined(turn.view.attack, 'the attack');
   const moves = formatCountWithNoun(attack.moveCount, 'move');
-  if (attack.isGivenUp)
-    return [
-      {
-        rank: 1,
-        lines: [`**The shortest attack takes ${moves}.** ${headline}`, ...formatSteps(counterexample)],
-      },
-    ];
-  return [
-    { rank: 1, lines: [`✅ **You broke it in ${moves}** (par ${attack.par}). ${headline}`, AUTOPLAY_NOTE] },
-    { rank: 2, lines: formatSteps(attack.steps).slice(attack.firstNewStep) },
-    buildTablesSection(attack, 2),
-  ];
+  return {
+    name: 'Break it',
+    sections: [
+      pin(
+        attack.isGivenUp
+          ? `**The shortest attack takes ${moves}.**`
+          : `✅ **You broke it in ${moves}** (par ${attack.par}). Here is what happens.`,
+      ),
+      ...buildDesignSections(turn, 2),
+      ...presentBrokenRun(attack, requireDefined(attack.verdict, 'the verdict on a finished attack')),
+    ],
+    picker: [],
+    controls: [{ action: turn.toPartAction('fix'), label: 'Fix it', style: 'primary' }],
+  };
+}
+
+/** Shows how the last fix still breaks, or else recalls how the attack ended. */
+function buildFailureSection({ lastFix, attack }: PuzzleView): Section {
+  if (!lastFix) return { rank: 1, lines: attack?.verdict ? [describeOutcome(attack.verdict)] : [] };
+  const { requirement, headline, counterexample } = lastFix.verdict;
+  // The player has seen only the fix's changes, so its line numbers would mislead.
+  const steps = formatSteps(counterexample.map((step) => ({ ...step, line: undefined })));
+  return {
+    rank: 1,
+    lines: [`❌ **“${lastFix.label}” still breaks a requirement:** ${requirement ?? ''}`, headline, ...steps],
+  };
 }
 
 function presentFix(turn: Turn): Stage {
@@ -152,7 +152,7 @@ function presentFix(turn: Turn): Stage {
   return {
     name: 'Fix it',
     sections: [
-      ...buildFailureSections(view),
+      buildFailureSection(view),
       ...buildDesignSections(turn, 3),
       pin('**Which change fixes it?**'),
       ...options,
@@ -169,7 +169,7 @@ function presentFix(turn: Turn): Stage {
         ),
       ),
     ],
-    controls: [],
+    controls: [{ action: turn.toPartAction('ending'), label: 'Watch again' }],
   };
 }
 
@@ -212,21 +212,29 @@ function presentEnd({ view, score, credit, isReplay, wording, toAction, context 
   };
 }
 
-const STAGES = { call: presentCall, break: presentBreak, fix: presentFix, done: presentEnd };
+const STAGES = {
+  call: presentCall,
+  break: presentBreak,
+  ending: presentEnding,
+  fix: presentFix,
+  done: presentEnd,
+};
 
 export function buildPuzzleMessage(
   state: PuzzleState,
-  { wording = 'notation', page = 0 }: { wording?: Wording; page?: number },
+  { wording = 'notation', page = 0, part }: { wording?: Wording; page?: number; part?: Part },
   context: MessageContext,
 ): MessageBlock[] {
   offerPlayable({ puzzle: state });
   const { view, revision, notice, isReplay } = state;
   const args = { playerId: context.learner.id, puzzleId: view.id, wording };
-  const { name, sections, picker, controls } = STAGES[view.stage]({
+  const shownPart = view.stage === 'fix' ? (part ?? (view.lastFix ? 'fix' : 'ending')) : undefined;
+  const { name, sections, picker, controls } = STAGES[shownPart ?? view.stage]({
     ...state,
     wording,
     context,
     toAction: (kind, index) => puzzleActions.play.id({ ...args, revision, kind, index }),
+    toPartAction: (next) => puzzleActions.turn.id({ ...args, page: 0, part: next }),
   });
   const { blocks, pageButtons } = layOutTurn(
     `${view.title} (${view.level}${isReplay ? ', replay' : ''}) · ${name}`,
@@ -234,7 +242,7 @@ export function buildPuzzleMessage(
     {
       platform: context.channelRef.platform,
       page,
-      toPageAction: (next) => puzzleActions.turn.id({ ...args, page: next }),
+      toPageAction: (next) => puzzleActions.turn.id({ ...args, page: next, part: shownPart }),
     },
   );
   const toggle = {
@@ -242,6 +250,7 @@ export function buildPuzzleMessage(
       ...args,
       wording: wording === 'english' ? 'notation' : 'english',
       page: 0,
+      part: shownPart,
     }),
     label: wording === 'english' ? 'In notation' : 'In English',
   };

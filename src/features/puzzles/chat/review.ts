@@ -13,23 +13,25 @@ import {
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { buttons, privateReply, type Reply, reply, type SelectOption, text } from '../../../chat/index.ts';
 import { listPuzzles } from '../../../content/puzzles.ts';
+import { listProtocolPuzzles, openProtocolPuzzle } from '../../exercises/index.ts';
 import { puzzleActions, type Wording } from '../actions.ts';
 import { chooseNextPuzzle } from '../next-puzzle.ts';
-import { actOnPuzzle, openPuzzle, requirePuzzle } from '../plays.ts';
+import { actOnPuzzle, listPuzzleSummaries, openPuzzle, requirePuzzle } from '../plays.ts';
 import type { PuzzleContext, PuzzleServices } from '../services.ts';
+import { buildPuzzleList } from './list.ts';
 import { buildPuzzleMessage, formatSharedResult } from './message.ts';
+
+const listLevel = async (level: PuzzleLevel | undefined, context: PuzzleContext) =>
+  buildPuzzleList(await listPuzzleSummaries(context), level ?? 'easy');
 
 export async function buildPuzzleReply(
   { puzzleId, level, wording }: { puzzleId?: string; level?: PuzzleLevel; wording?: Wording },
   context: PuzzleContext,
 ): Promise<Reply> {
   const id = puzzleId ?? (await chooseNextPuzzle(context, level))?.id;
-  if (id === undefined)
-    return privateReply(
-      text(
-        `You’ve finished every ${level ? `${level} ` : ''}puzzle. Name one to play it again, or write a design of your own with \`/design submit\`.`,
-      ),
-    );
+  if (id === undefined) return privateReply(...(await listLevel(level, context)));
+  if (listProtocolPuzzles(context).some((one) => one.id === id.toLowerCase()))
+    return privateReply(...(await openProtocolPuzzle(id, context)));
   return privateReply(...buildPuzzleMessage(await openPuzzle(id, context), { wording }, context));
 }
 
@@ -38,7 +40,7 @@ const reviewInput = z.object({
     .string()
     .max(200)
     .optional()
-    .describe('A puzzle’s ID (default: your next puzzle)')
+    .describe('A puzzle’s ID, or “list” (default: your next puzzle)')
     .meta({ hasAutocomplete: true }),
   level: z.enum(PUZZLE_LEVELS).optional().describe('The level of your next puzzle'),
 });
@@ -54,15 +56,20 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
   private: true,
   policy: allowAll,
   input: reviewInput,
-  run({ puzzle, level }, context) {
+  async run({ puzzle, level }, context) {
+    if (puzzle?.toLowerCase() === 'list') return privateReply(...(await listLevel(level, context)));
     // In `/puzzle hard`, the level is in the puzzle's position.
     const typedLevel = PUZZLE_LEVELS.find((one) => one === puzzle?.toLowerCase());
     return buildPuzzleReply(typedLevel ? { level: typedLevel } : { puzzleId: puzzle, level }, context);
   },
 });
 
-export const completePuzzle = (query: string, chosenLevel: unknown): SelectOption[] =>
-  listPuzzles()
+export const completePuzzle = (
+  query: string,
+  chosenLevel: unknown,
+  services: PuzzleServices,
+): SelectOption[] =>
+  [...listPuzzles(), ...listProtocolPuzzles(services)]
     .filter(({ level }) => level === (chosenLevel ?? level))
     .map(({ id, title, level }) => ({ value: id, label: `${title} (${level})` }))
     .filter(({ value, label }) => `${value} ${label}`.toLowerCase().includes(query.toLowerCase()));
@@ -81,6 +88,16 @@ export const puzzleActionHandlers: ActionHandlers<typeof puzzleActions, PuzzleSe
     policy: allowAll,
     ackMode: 'private',
     run: ({ args }, context) => buildPuzzleReply(args, context),
+  },
+  puzzles: {
+    policy: allowAll,
+    ackMode: 'update',
+    run: async ({ args }, context) => reply(...(await listLevel(args.level, context))),
+  },
+  puzzle: {
+    policy: allowAll,
+    ackMode: 'private',
+    run: ({ selectedValues: [puzzleId] }, context) => buildPuzzleReply({ puzzleId }, context),
   },
   play: {
     policy: playerOnly,

@@ -9,8 +9,8 @@ const puzzleCommand: Command<PuzzleServices> = {
   summary: `${reviewSubcommand.summary}.`,
   readOnly: true,
   assistantTool: undefined,
-  examples: ['/puzzle', '/puzzle level=hard'],
-  complete: (_option, query, _services, { level }) => completePuzzle(query, level),
+  examples: ['/puzzle', '/puzzle level=hard', '/puzzle list'],
+  complete: (_option, query, services, { level }) => completePuzzle(query, level, services),
 };
 
 export default puzzleCommand;

@@ -49,6 +49,7 @@ async function finish(
   await user.press(mistake === 'call' ? wrongCall : call);
   if (mistake === 'give up') await user.press('Give up');
   else for (const index of moves) await user.press(user.buttons[index]!.label);
+  await user.press('Fix it');
   return user.press(fix);
 }
 
@@ -182,6 +183,7 @@ it('keeps an attempt out of the group’s results if an assistant made any of it
   await assistant.press(call);
   await pressPlay(ana);
   for (const index of moves) await ana.press(ana.buttons[index]!.label);
+  await ana.press('Fix it');
   expect(await ana.press(fix)).toContain('through an assistant');
   expect(await getStanding(ana)).toEqual({ points: 0, streak: 1 });
   await group.advanceMinutes(60);

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { readPuzzle } from '../../../../src/content/puzzles.ts';
 import { attackJob } from '../../../../src/features/design/jobs.ts';
-import type { PuzzleRequest, PuzzleState } from '../../../../src/features/puzzles/api.ts';
+import type { PuzzleRequest, PuzzleState, PuzzlesApi } from '../../../../src/features/puzzles/api.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
@@ -70,6 +70,34 @@ it('resumes an unfinished puzzle, and resets only the moves if it has changed', 
   expect(await group.perform(ana, '/design review easy')).toMatch(/Adopt a dog.*Move 2/s);
   await group.site.store.puzzlePlays.save({ ...(await getRow()), revision: 3, fingerprint: 'older' });
   expect(await group.perform(ana, '/design review')).toMatch(/has been updated.*Good call.*Move 1/s);
+});
+
+it('keeps an attack that still wins after the puzzle has changed', async () => {
+  for (const action of AT_PAR.slice(0, 3)) await act(action);
+  await group.site.store.puzzlePlays.save({ ...(await getRow()), revision: 4, fingerprint: 'older' });
+  expect((await act(AT_PAR[3])).score).toEqual({ isCalled: true, movesOverPar: 0, isFixed: true });
+});
+
+it('lists protocol puzzles among the design puzzles, and opens them', async () => {
+  await open();
+  await group.site.store.bugHuntSolutions.saveIfBetter({
+    learner: await group.getLearnerId(ana),
+    scope: 'any',
+    task: 'same-token',
+    moveCount: 1,
+    failsAtUs: 1,
+    encodedMoves: '',
+    at: group.now,
+  });
+  const { puzzles } = await call<PuzzlesApi['design/puzzles']['output']>('design/puzzles', {});
+  expect(new Set(puzzles.map((one) => one.id)).size).toBe(puzzles.length);
+  expect(puzzles.filter((one) => one.id === id || one.id === 'same-token')).toMatchObject([
+    { type: 'design', level: 'easy', status: 'not-started', path: `/puzzles/${id}` },
+    { type: 'protocol', level: 'easy', status: 'finished', path: '/puzzles/protocol/same-token' },
+  ]);
+  expect(await group.perform(ana, '/puzzle list')).toMatch(/Easy puzzles.*finished \*\*1 of/s);
+  expect(await group.perform(ana, 'design:puzzle:0=same-token')).toContain('issue a token twice');
+  expect(await group.perform(ana, '/puzzle two-leaders')).toContain('Raft: two leaders');
 });
 
 it('exports and erases a player’s progress', async () => {

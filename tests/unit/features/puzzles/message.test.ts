@@ -1,12 +1,18 @@
 import { PuzzleGame } from '@quorum/judge/puzzle';
-import { NEW_PLAY, type Puzzle, type PuzzlePlay, type PuzzleView } from '@quorum/judge/puzzle-play';
+import {
+  describeOutcome,
+  NEW_PLAY,
+  type Puzzle,
+  type PuzzlePlay,
+  type PuzzleView,
+} from '@quorum/judge/puzzle-play';
 import { expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adapters/slack/encode.ts';
 import { buildMovePicker, MAX_BUTTON_LABEL_LENGTH } from '../../../../src/bot/stepper.ts';
 import { type MessageBlock, type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { listPuzzles } from '../../../../src/content/puzzles.ts';
-import type { Wording } from '../../../../src/features/puzzles/actions.ts';
+import type { Part, Wording } from '../../../../src/features/puzzles/actions.ts';
 import { CODE_COLUMNS, wrapCode, wrapDiffLine } from '../../../../src/features/puzzles/chat/layout.ts';
 import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
 
@@ -26,10 +32,16 @@ function listViews(puzzle: Puzzle): PuzzleView[] {
   ];
 }
 
-function listPages(view: PuzzleView, wording: Wording, platform: Platform, page = 0): MessageBlock[][] {
+function listPages(
+  view: PuzzleView,
+  wording: Wording,
+  platform: Platform,
+  part: Part = 'fix',
+  page = 0,
+): MessageBlock[][] {
   const blocks = buildPuzzleMessage(
     { view, revision: 99_999, isReplay: false },
-    { wording, page },
+    { wording, page, part },
     {
       learner: { id: 999_999_999 },
       channelRef: { platform, workspaceId: '1', channel: '2' },
@@ -38,7 +50,7 @@ function listPages(view: PuzzleView, wording: Wording, platform: Platform, page 
   );
   return [
     blocks,
-    ...(toPlainText(blocks).includes('[More (') ? listPages(view, wording, platform, page + 1) : []),
+    ...(toPlainText(blocks).includes('[More (') ? listPages(view, wording, platform, part, page + 1) : []),
   ];
 }
 
@@ -66,7 +78,7 @@ function expectChoicesOnFirstPage(
     call: design.split('\n'),
     break: design.split('\n'),
     fix: [
-      (lastFix ?? attack)?.verdict?.headline ?? '',
+      lastFix?.verdict.headline ?? (attack?.verdict ? describeOutcome(attack.verdict) : ''),
       ...(fixes ?? []).flatMap(({ isTried, label, diff }) => (isTried ? [] : label + diff.join(''))),
     ],
     done: [],
@@ -87,12 +99,24 @@ it('shows the fixes and their code on the first page after giving up', () => {
   expectChoicesOnFirstPage(view, listPages(view, 'notation', 'discord')[0]!);
 });
 
+it('shows the row go wrong before it asks for a fix', () => {
+  const game = new PuzzleGame(listPuzzles().find(({ id }) => id === 'allergy-chart')!);
+  const view = game.show({ ...NEW_PLAY, call: 0, moves: game.getShortestAttack().moves, attack: 'won' });
+  const shown = toPlainText(listPages(view, 'notation', 'discord', 'ending')[0]!);
+  expect(shown).toMatch(
+    /where it goes wrong.*❌ \*\*allergy\*\* `0`, phone `phone-B`.*should be 1.*\[Fix it\]/s,
+  );
+  expect(shown).not.toContain('Which change');
+});
+
 it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tags: 'slow' }, (puzzle) => {
   for (const view of listViews(puzzle))
     for (const platform of ['discord', 'slack'] as const)
       for (const wording of ['notation', 'english'] as const) {
         const pages = listPages(view, wording, platform);
-        for (const blocks of pages) {
+        const ending =
+          view.stage === 'fix' && !view.lastFix ? listPages(view, wording, platform, 'ending') : [];
+        for (const blocks of [...pages, ...ending]) {
           expect(ENCODERS[platform](blocks), toPlainText(blocks)).toHaveLength(1);
           expect(blocks.flatMap(listTooWide)).toEqual([]);
         }

@@ -1,6 +1,6 @@
 /**
- * `/exercise break`: the learner finds the faults that expose a hidden bug. The rules are in
- * `../../break-game.ts` and the messages in `view.ts`.
+ * Protocol puzzles (`/exercise break`): the learner finds the faults that expose a hidden bug. The rules are in
+ * `../../break-game.ts` and the messages in `../../break-view.ts`.
  */
 
 import { findViolationCausedByMutant } from '@quorum/sim/exploration';
@@ -13,7 +13,6 @@ import { type MessageBlock, privateReply, reply, type SelectOption, text } from 
 import {
   formatBreakItMoves,
   getBreakItTask,
-  getLearnerBreakItVariant,
   getScoreOffsetUs,
   listBreakItTasks,
 } from '../../../../grader/break-tasks.ts';
@@ -21,22 +20,19 @@ import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { recordPractice } from '../../../practice/index.ts';
 import { getSelectedFault } from '../../../run-view/index.ts';
 import { exerciseActions } from '../../actions.ts';
+import { applyBreakItMove, listAvailableFaultMoves, restoreBreakItGame } from '../../break-game.ts';
 import {
-  applyBreakItMove,
-  listAvailableFaultMoves,
-  restoreBreakItGame,
-  startBreakItGame,
-} from '../../break-game.ts';
-import type { ExerciseContext, ExerciseServices } from '../../services.ts';
-import {
+  getOwnVariant,
+  openProtocolPuzzle,
   renderBreakItGame,
   renderBreakItLeaderboard,
   renderBreakItTaskList,
   renderSolvedBreakItGame,
-} from './view.ts';
+} from '../../break-view.ts';
+import type { ExerciseContext, ExerciseServices } from '../../services.ts';
 
 export const breakItSubcommand: Subcommand<ExerciseServices> = defineSubcommand({
-  summary: 'Inject faults to expose a hidden bug in a protocol',
+  summary: 'Play a protocol puzzle: inject faults to expose a hidden bug',
   private: true,
   policy: allowAll,
   input: z.object({
@@ -51,7 +47,7 @@ export const breakItSubcommand: Subcommand<ExerciseServices> = defineSubcommand(
 });
 
 /** This button appears below the list of coding exercises. */
-export const breakItInvitationButton = { action: exerciseActions.break.id(), label: 'Try a no-code puzzle' };
+export const breakItInvitationButton = { action: exerciseActions.break.id(), label: 'Protocol puzzles' };
 
 export const autocompleteBreakItTask = (
   typed: string,
@@ -98,14 +94,8 @@ export const breakItActionHandlers = {
   },
 } satisfies Partial<ActionHandlers<typeof exerciseActions, ExerciseServices>>;
 
-/** The variant follows from who is playing and is never part of an action id, so it can't be chosen. */
-const getOwnVariant = (taskId: string, { scenarios, learner }: ExerciseContext) =>
-  getLearnerBreakItVariant(getBreakItTask(scenarios, taskId), learner.id);
-
 const openTask = (id: string | undefined, context: ExerciseContext): Promise<MessageBlock[]> =>
-  id === undefined
-    ? renderBreakItTaskList(context)
-    : renderBreakItGame(startBreakItGame(getOwnVariant(id, context)), 0, context);
+  id === undefined ? renderBreakItTaskList(context) : openProtocolPuzzle(id, context);
 
 async function handleMove(
   interaction: ActionInteraction<ActionArgs<typeof exerciseActions.move>>,
