@@ -120,7 +120,7 @@ export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoar
   });
 
   return (
-    <div ref={container} className="attack-board">
+    <div ref={container} className="attack-board" data-status={status}>
       <p className="goal">
         <InlineCode text={attack.scenario} /> Break this:{' '}
         <strong>
@@ -157,6 +157,14 @@ export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoar
         <div className="turn">
           <div className="story" role="status" aria-label="Last move">
             <span className="sr-only">Move {moveCount}.</span>
+            {verdict && !isPlaying && (
+              <div className="callout danger">
+                <CircleX />
+                <p>
+                  {!onFix && <strong>You broke it.</strong>} <InlineCode text={describeOutcome(verdict)} />
+                </p>
+              </div>
+            )}
             {verdict ? (
               renderSteps((one, i) => (isPlaying ? i === playingIndex : isKeyStep(one)))
             ) : newSteps.length > 0 ? (
@@ -170,14 +178,6 @@ export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoar
             )}
             {status === 'held' && (
               <p className="callout warning">The design survived this order. Undo a move, or start over.</p>
-            )}
-            {verdict && !isPlaying && (
-              <div className="callout danger">
-                <CircleX />
-                <p>
-                  {!onFix && <strong>You broke it.</strong>} <InlineCode text={describeOutcome(verdict)} />
-                </p>
-              </div>
             )}
           </div>
           <div ref={controls} className="controls">

@@ -74,7 +74,7 @@ function Game({ id }: { readonly id: string }) {
     },
     insertText() {},
     activate(message: WebChatMessage, action: string, values?: readonly string[]) {
-      expectReply();
+      if (message === game) expectReply();
       return sendControlEvent(message, action, values).then(setForm);
     },
   };

@@ -260,13 +260,11 @@ function FixPart({
   );
   return (
     <div className="halves">
-      <div className="stack">
-        <DesignListing
-          brief={brief}
-          text={design}
-          highlightedLine={attack?.steps.find(({ cause }) => cause)?.line}
-        />
-      </div>
+      <DesignListing
+        brief={brief}
+        text={design}
+        highlightedLine={attack?.steps.find(({ cause }) => cause)?.line}
+      />
       <fieldset className="stack">
         <legend>Which change fixes it?</legend>
         {fixes.map(({ label, diff, isTried }, index) => (

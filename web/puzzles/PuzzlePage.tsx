@@ -88,11 +88,10 @@ function Ending({
   const nextId = puzzlesApi.useQuery('design/puzzles', {}, ALWAYS_RELOAD).data?.nextId;
   // A list that was loaded before the puzzle ended may still suggest it.
   const hasNext = nextId && nextId !== id;
-  const isLocal = matchesLoopbackHost(location.hostname);
-  const invitation = isLocal
-    ? `Paste this into a chat with Quorum: /puzzle ${id}`
-    : new URL(`puzzles/${id}`, document.baseURI).href;
-  const summary = formatPuzzleScore(score ?? result);
+  // No one else could open a link to this computer.
+  const invitation = matchesLoopbackHost(location.hostname)
+    ? ''
+    : ` · Try it: ${new URL(`puzzles/${id}`, document.baseURI).href}`;
   return (
     <>
       <div className="toolbar">
@@ -106,17 +105,16 @@ function Ending({
           Play again
         </button>
       </div>
-      <div className="sharing stack">
-        <p>
-          {isReplay && 'First attempt: '}
-          {summary}
-        </p>
-        {credit && <p className="hint">{credit}</p>}
-        <CopyField
-          label="Share your result, without spoilers"
-          text={`Design review, “${title}”: ${summary} · ${isLocal ? '' : 'Try it: '}${invitation}`}
-        />
-      </div>
+      <details>
+        <summary>{isReplay ? 'Your first result' : 'Your result'}</summary>
+        <div className="sharing stack">
+          {credit && <p>{credit}</p>}
+          <CopyField
+            label="Share your result, without spoilers"
+            text={`Design review, “${title}”: ${formatPuzzleScore(score ?? result)}${invitation}`}
+          />
+        </div>
+      </details>
     </>
   );
 }

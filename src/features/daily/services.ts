@@ -18,7 +18,7 @@ import type {
   LearningService,
   QuestionReportRepository,
 } from '../practice/index.ts';
-import type { PuzzlePlayRepository } from '../puzzles/index.ts';
+import type { PuzzlePlayRepository, PuzzleServices } from '../puzzles/index.ts';
 import type { RunConfigRepository } from '../run-view/index.ts';
 import type { DailyAnswerRepository } from './store/daily-answers.ts';
 import type { DailyPostRepository } from './store/daily-posts.ts';
@@ -32,6 +32,7 @@ export interface DailyStore extends TransactionalStore {
   readonly learners: LearnerRepository;
   readonly answers: AnswerRepository;
   readonly puzzlePlays: PuzzlePlayRepository;
+  readonly bugHuntSolutions: PuzzleServices['store']['bugHuntSolutions'];
   readonly leaderboards: LeaderboardRepository;
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;

@@ -72,7 +72,7 @@ it('plays a puzzle on a phone with the keyboard alone, and resumes it after a re
   await press(puzzle.fixes[puzzle.answer.fix]!.label);
   await page.getByRole('heading', { name: puzzle.kind.name }).waitFor();
   expect(await page.getByLabel('Share your result').inputValue()).toBe(
-    `Design review, “${puzzle.title}”: ✅ Call it · ✅ Break it (par) · ❌ Fix it · Paste this into a chat with Quorum: /puzzle ${puzzle.id}`,
+    `Design review, “${puzzle.title}”: ✅ Call it · ✅ Break it (par) · ❌ Fix it`,
   );
   expect.soft(await auditView(page, 'puzzle-done')).toEqual([]);
   await press('Play again');

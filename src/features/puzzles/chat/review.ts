@@ -67,7 +67,7 @@ export const reviewSubcommand = defineSubcommand<PuzzleServices, typeof reviewIn
 export const completePuzzle = (
   query: string,
   chosenLevel: unknown,
-  services: PuzzleServices,
+  services: Pick<PuzzleServices, 'scenarios'>,
 ): SelectOption[] =>
   [...listPuzzles(), ...listProtocolPuzzles(services)]
     .filter(({ level }) => level === (chosenLevel ?? level))

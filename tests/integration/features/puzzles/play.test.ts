@@ -96,7 +96,9 @@ it('lists protocol puzzles among the design puzzles, and opens them', async () =
     { type: 'protocol', level: 'easy', status: 'finished', path: '/puzzles/protocol/same-token' },
   ]);
   expect(await group.perform(ana, '/puzzle list')).toMatch(/Easy puzzles.*finished \*\*1 of/s);
-  expect(await group.perform(ana, 'design:puzzle:0=same-token')).toContain('issue a token twice');
+  expect(await group.perform(ana, 'design:puzzle:0', { values: ['same-token'] })).toContain(
+    'issue a token twice',
+  );
   expect(await group.perform(ana, '/puzzle two-leaders')).toContain('Raft: two leaders');
 });
 
