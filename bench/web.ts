@@ -85,7 +85,7 @@ async function measureDashboardScripts(page: Page): Promise<BenchmarkResult[]> {
 async function measurePlayer(page: Page): Promise<BenchmarkResult[]> {
   await page.goto(`/simulate/raft?${RAFT_RUN}&t=150`, { waitUntil: 'networkidle' });
   const slider = page.getByRole('slider', { name: 'Position' });
-  await slider.waitFor();
+  await page.getByRole('button', { name: 'Inspect', exact: true }).click();
   let requestCount = 0;
   page.on('request', () => requestCount++);
   const actions = {
@@ -118,6 +118,7 @@ async function measurePlayer(page: Page): Promise<BenchmarkResult[]> {
 
 async function measureDroppedFrames(page: Page): Promise<BenchmarkResult[]> {
   await page.goto(`/simulate/raft?${RAFT_RUN}&t=150`);
+  await page.getByRole('button', { name: 'Inspect', exact: true }).click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   const drawn: number = await page.evaluate(`(async () => {
     let frames = 0;

@@ -14,9 +14,12 @@ const DEFAULT_CHANNELS: readonly string[] = ['general', 'raft', 'consistency', '
 export const listSharedChannels = async (store: WebChatStore, userId: string): Promise<string[]> =>
   isGuestId(userId) ? [] : [...new Set([...DEFAULT_CHANNELS, ...(await store.listChannels())])];
 
-/** Lists the default channels that are of no use to this user, because they are empty and no one else has joined. */
+/** Checks whether anyone else has joined. A guest always has a group, on the platform that they came from. */
+export const hasOtherMembers = async (store: WebChatStore, userId: string): Promise<boolean> =>
+  isGuestId(userId) || (await store.listMembers()).some(({ id }) => id !== userId);
+
+/** Lists the default channels that have no messages, which are of no use to a user who is alone. */
 export async function listUnusedChannels(store: WebChatStore, userId: string): Promise<string[]> {
-  if (isGuestId(userId) || (await store.listMembers()).some(({ id }) => id !== userId)) return [];
   const histories = await Promise.all(
     DEFAULT_CHANNELS.map((channel) => store.listRecentMessages({ channel, viewerId: userId, limit: 1 })),
   );

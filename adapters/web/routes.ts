@@ -35,6 +35,7 @@ import { createWebChannelRef } from './message-writer.ts';
 import type { WebServices } from './options.ts';
 import { isPagePath, renderPage } from './pages.ts';
 import {
+  hasOtherMembers,
   listCommandSpecs,
   listSharedChannels,
   listUnusedChannels,
@@ -143,11 +144,13 @@ export function createWebRoutes(
   app.get('/api/start', compress(), async (c) => {
     const user = c.var.guest ?? (await getSignedInUser(c, secret));
     const me = user && (await loadOrRegisterChatUser(user, services));
+    const hasGroup = await hasOtherMembers(store, me?.id ?? '');
     return c.json({
       me: me ? { id: me.id, name: me.name } : null,
       commands,
       channels: await listSharedChannels(store, me?.id ?? ''),
-      unusedChannels: await listUnusedChannels(store, me?.id ?? ''),
+      unusedChannels: hasGroup ? [] : await listUnusedChannels(store, me?.id ?? ''),
+      hasGroup,
       limits: {
         text: limits.MAX_MESSAGE_LENGTH,
         name: limits.MAX_USER_NAME_LENGTH,

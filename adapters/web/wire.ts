@@ -116,6 +116,8 @@ export interface WebBootstrapResponse {
   readonly channels: readonly string[];
   /** The channels to leave out of the list until they have a message. There are none once a second person has joined. */
   readonly unusedChannels: readonly string[];
+  /** False while the user is the only member, and so has no one to compare points with. */
+  readonly hasGroup: boolean;
   readonly limits: { readonly text: number; readonly name: number; readonly file: number };
 }
 

@@ -178,41 +178,33 @@ function useWelcomeState() {
 }
 
 const SUGGESTED_COMMANDS = {
-  '/puzzle': 'Start here: find a design’s bug in a three-minute puzzle.',
-  '/design submit': 'Choose a tutorial or a problem for the judge.',
-  '/mock start': 'Take a 45-minute mock interview.',
-  '/plan': 'Get a day-by-day study plan for your interview.',
-  '/quiz': 'Answer a practice question and get an explanation.',
+  '/puzzle': 'Find a design’s bug in three minutes',
+  '/mock start': 'Take a mock interview',
+  '/quiz': 'Answer a question',
 };
 
 /** Suggests some first commands to a newcomer. */
 function Welcome({ onSend, onDismiss }: { onSend(line: string): void; onDismiss(): void }) {
-  const { me, commands } = useSession();
+  const { me, commands, hasGroup } = useSession();
   const suggestions = Object.entries(SUGGESTED_COMMANDS).filter(([line]) =>
     commands.some(({ name }) => line.split(' ')[0] === `/${name}`),
   );
   return (
-    <section className="card stack welcome" aria-label="Welcome">
+    <section className="stack welcome" aria-label="Welcome">
       <header>
         <h2>Welcome, {me.name}</h2>
         <button type="button" className="ghost" aria-label="Dismiss the welcome message" onClick={onDismiss}>
           <X />
         </button>
       </header>
-      <p>
-        I’m Quorum. I help you prepare for system design interviews, with a judge that accepts your design or
-        shows you how it fails.
-      </p>
+      <p>Ask about system design{hasGroup && ' (in a channel, mention @quorum)'}, or try a command.</p>
       {suggestions.map(([line, description]) => (
         <button key={line} type="button" className="suggestion" onClick={() => onSend(line)}>
           <code>{line}</code>
           <span className="hint">{description}</span>
         </button>
       ))}
-      <p className="hint">
-        Type / to browse commands, or just ask a question. Once other people have joined, mention @quorum to
-        ask. Everyone can see what you post in a channel, but “You and Quorum” is private.
-      </p>
+      <p className="hint">Everyone can see what you post in a channel, but “You and Quorum” is private.</p>
     </section>
   );
 }

@@ -215,7 +215,7 @@ export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder
           onBlur={() => setSuggesting(false)}
         />
         {Tool && <Tool onText={receiveToolText} />}
-        <button type="button" className="primary" aria-label="Send" onClick={send}>
+        <button type="button" className={text.trim() ? 'primary' : 'ghost'} aria-label="Send" onClick={send}>
           <SendHorizontal />
         </button>
       </div>

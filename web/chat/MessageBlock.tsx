@@ -200,7 +200,7 @@ export function SelectMenu({
         </select>
       )}
       <ActionButton
-        className="primary"
+        className={values.length < min ? undefined : 'primary'}
         disabled={values.length < min || values.length > max}
         onActivate={() => onChoose(values)}
       >

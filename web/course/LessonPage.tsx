@@ -1,5 +1,5 @@
 import './lesson.css';
-import { ArrowLeft, ArrowRight, Clock, Code, Link2, PencilRuler, Play } from 'lucide-react';
+import { ArrowLeft, ArrowRight, Code, Link2, PencilRuler, Play } from 'lucide-react';
 import { lazy, memo, type ReactNode, Suspense, useMemo, useRef } from 'react';
 import { Link, Redirect, useParams } from 'wouter';
 import { parseArticleToRichText } from '../../adapters/web/rich-text.ts';
@@ -11,6 +11,7 @@ import { RichText, RichTextOverride } from '../components/RichText.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { useHasServer } from '../lib/session.ts';
 import { CommandLink } from './CommandLink.tsx';
+import { isCommandElement, markCommands } from './commands.ts';
 import { courseApi, getLessonPath, useReadingProgress } from './course-api.ts';
 import { Figure } from './Figure.tsx';
 import { GlossaryTerm } from './GlossaryTerm.tsx';
@@ -63,7 +64,7 @@ function Lesson({ article }: ArticleProps) {
         <Practice article={article} />
         <nav className="neighbors" aria-label="Lessons">
           {article.previous && (
-            <Link className="card" rel="prev" href={`/learn/${article.previous.id}`}>
+            <Link rel="prev" href={`/learn/${article.previous.id}`}>
               <small>
                 <ArrowLeft /> Previous lesson
               </small>
@@ -71,7 +72,7 @@ function Lesson({ article }: ArticleProps) {
             </Link>
           )}
           {article.next && (
-            <Link className="card" rel="next" href={`/learn/${article.next.id}`}>
+            <Link rel="next" href={`/learn/${article.next.id}`}>
               <small>
                 Next lesson <ArrowRight />
               </small>
@@ -91,16 +92,18 @@ const Sections = memo(function Sections({ article }: ArticleProps) {
     return article.sections.map((section) => {
       const [beforeDiagram = [], afterDiagram = []] = [section.beforeDiagram, section.afterDiagram]
         .map(parseArticleToRichText)
+        .map(markCommands)
         .map((nodes) => (section.isAppendix ? nodes : markTerms(nodes)));
       return { section, beforeDiagram, afterDiagram };
     });
   }, [article]);
 
   const renderElement = (element: RichTextElement): ReactNode => {
+    if (isCommandElement(element)) return <CommandLink element={element} article={article} />;
     const [text] = element.has ?? [];
-    if (typeof text !== 'string') return undefined;
-    if (isTermElement(element)) return <GlossaryTerm term={element.term}>{text}</GlossaryTerm>;
-    return element.tag === 'code' ? <CommandLink text={text} article={article} /> : undefined;
+    return isTermElement(element) && typeof text === 'string' ? (
+      <GlossaryTerm term={element.term}>{text}</GlossaryTerm>
+    ) : undefined;
   };
 
   return (
@@ -143,13 +146,12 @@ function LessonHeader({ article: { topic, title, minutes, scenarioId } }: Articl
         <Link href="/learn">Course</Link> / {topic.title}
       </p>
       <h1>{title}</h1>
-      <p className="toolbar">
-        <span className="badge">
-          <Clock /> {minutes} min read
-        </span>
+      <p className="toolbar byline">
+        {minutes} min read
         {scenarioId && (
-          <Link className="badge info" href={`/simulate/${scenarioId}`}>
-            <Play /> Open the simulator
+          <Link className="command" href={`/simulate/${scenarioId}`}>
+            <Play />
+            Open the simulator
           </Link>
         )}
       </p>
@@ -177,29 +179,25 @@ function Practice({ article }: ArticleProps) {
     <section className="practice">
       <h2>Practice</h2>
       {hasServer ? (
-        <>
-          <p>Test yourself with a short quiz. Your answers count toward your progress and reviews.</p>
-          <Suspense fallback={<Loading />}>
-            <LessonQuiz lesson={article.id} />
-          </Suspense>
-        </>
+        <Suspense fallback={<Loading />}>
+          <LessonQuiz lesson={article.id} />
+        </Suspense>
       ) : (
         <p>
           Quizzes and coding exercises need <FullAppLink />.
         </p>
       )}
-      <ul className="card-grid">
-        {links.map(({ href, kind, title, Icon }) => (
-          <li key={href}>
-            <Link className="card" href={href}>
-              <small>
-                <Icon /> {kind}
-              </small>
-              {title}
-            </Link>
-          </li>
-        ))}
-      </ul>
+      {links.length > 0 && (
+        <ul className="related">
+          {links.map(({ href, kind, title, Icon }) => (
+            <li key={href}>
+              <Link href={href}>
+                <Icon /> {title} <small>{kind}</small>
+              </Link>
+            </li>
+          ))}
+        </ul>
+      )}
     </section>
   );
 }

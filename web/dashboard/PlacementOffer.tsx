@@ -6,7 +6,13 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { dashboardApi } from './api.ts';
 import { Panel } from './Panel.tsx';
 
-export function PlacementOffer({ questionCount }: { readonly questionCount: number }) {
+export function PlacementOffer({
+  questionCount,
+  isPrimary,
+}: {
+  readonly questionCount: number;
+  readonly isPrimary?: boolean;
+}) {
   const [, navigate] = useLocation();
   const [error, setError] = useState<unknown>();
   const start = () =>
@@ -23,7 +29,7 @@ export function PlacementOffer({ questionCount }: { readonly questionCount: numb
           Answer {formatCountWithNoun(questionCount, 'question')}, one per topic. Your study plan will give
           more time to the topics that you miss.
         </p>
-        <button type="button" onClick={start}>
+        <button type="button" className={isPrimary ? 'primary' : undefined} onClick={start}>
           Take the placement quiz <ArrowRight />
         </button>
       </footer>

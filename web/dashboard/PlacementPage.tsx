@@ -10,6 +10,8 @@ import { Panel } from './Panel.tsx';
 import { PlacementOffer } from './PlacementOffer.tsx';
 import { PlanPanel } from './PlanPanel.tsx';
 
+const SKIP_LINK = <Link href="/plan">Skip to my plan</Link>;
+
 export default function PlacementPage() {
   const [params] = useSearchParams();
   const [, navigate] = useLocation();
@@ -18,7 +20,7 @@ export default function PlacementPage() {
   if (![sessionId, position].every((value) => Number.isInteger(value) && value >= 0))
     return <PlacementResults />;
   return (
-    <Page title="Placement quiz" className="quiz-page" actions={<Link href="/plan">Skip to my plan</Link>}>
+    <Page title="Placement quiz" className="quiz-page" actions={SKIP_LINK}>
       <QuestionCard
         item={{ sessionId, position }}
         shouldFocus
@@ -38,6 +40,12 @@ function PlacementResults() {
   if (!planQuery.data) return <PendingPage query={planQuery} />;
 
   const { results, questionCount } = placementQuery.data;
+  if (results.length === 0 && questionCount > 0)
+    return (
+      <Page title="Placement quiz" className="dashboard narrow" actions={SKIP_LINK}>
+        <PlacementOffer questionCount={questionCount} isPrimary />
+      </Page>
+    );
   return (
     <Page title="Placement quiz" className="dashboard narrow">
       {questionCount > 0 && <PlacementOffer questionCount={questionCount} />}
@@ -53,9 +61,6 @@ function PlacementResults() {
               </li>
             ))}
           </ul>
-          <p className="hint">
-            One question per topic gives only a rough estimate. It improves as you answer more.
-          </p>
         </Panel>
       )}
       {planQuery.data.plan ? (

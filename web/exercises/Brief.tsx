@@ -141,7 +141,6 @@ function ApiEntries({ entries }: { readonly entries: readonly ApiReferenceEntry[
 
 export function AttemptList({ exercise, onOpenRun }: ExerciseProps & { onOpenRun(attemptId: string): void }) {
   const { attempts, attemptCount, stageCount } = exercise;
-  if (attempts.length === 0) return <p className="empty">You haven’t submitted a solution yet.</p>;
   return (
     <ul className="panel rows attempts">
       {attempts.map((attempt, i) => (

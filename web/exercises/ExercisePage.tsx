@@ -121,7 +121,22 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
     />
   );
   const tabs = [
-    { id: 'description', label: 'Description', content: <Brief exercise={exercise} /> },
+    {
+      id: 'description',
+      label: 'Description',
+      content: (
+        <>
+          <Brief exercise={exercise} />
+          {!isWide && (
+            <footer className="brief-footer">
+              <button type="button" className="primary" onClick={() => openTab('code')}>
+                Open the editor
+              </button>
+            </footer>
+          )}
+        </>
+      ),
+    },
     ...(isWide ? [] : [{ id: 'code', label: 'Code', content: codeColumn }]),
     ...(hasRun
       ? [
@@ -133,11 +148,15 @@ function Workspace({ exercise, refresh }: { readonly exercise: ExerciseDetails; 
         ]
       : []),
     { id: 'api', label: 'API', content: <ApiReference exercise={exercise} language={language} /> },
-    {
-      id: 'attempts',
-      label: 'Attempts',
-      content: <AttemptList exercise={exercise} onOpenRun={(id) => openTab('run', id)} />,
-    },
+    ...(exercise.attempts.length > 0
+      ? [
+          {
+            id: 'attempts',
+            label: 'Attempts',
+            content: <AttemptList exercise={exercise} onOpenRun={(id) => openTab('run', id)} />,
+          },
+        ]
+      : []),
   ];
   const mainPane = (
     <div className="exercise-pane">

@@ -20,6 +20,7 @@ import type {
 import type { GradeReport, GradingProblem } from '../../src/grader/report-types.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
+import { PointsBadge } from '../components/PointsBadge.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import {
   describeGrade,
@@ -65,16 +66,9 @@ export function ResultPanel({ exercise, submission, onGoToLine, onOpenRun }: Res
         )}
         {!isGrading && !result && exercise.keptPassNotice && <p>{exercise.keptPassNotice}</p>}
       </div>
-      {isGrading && report?.problem && (
-        <p className="hint">
-          The remaining tests are still running. Cancel to stop now and keep the results so far.
-        </p>
-      )}
+      {isGrading && report?.problem && <p className="hint">Cancel to stop here and keep these results.</p>}
       {!isGrading && !result && !latest && (
-        <p className="empty">
-          Run tries your code on one example. Submit tests it in many simulated runs with injected faults.
-          Press <kbd>Ctrl</kbd>+<kbd>Enter</kbd> to submit.
-        </p>
+        <p className="empty">Run tries one example. Submit tests your code in many runs, with faults.</p>
       )}
       {!isGrading && onOpenRun && (
         <div>
@@ -117,10 +111,7 @@ function ExampleResult({
             <CircleCheck /> The example passed
           </h2>
         )}
-        <p className="hint">
-          This was one run of stage {example.stageNumber}, and it wasn’t recorded. Submit to test your code in
-          all runs.
-        </p>
+        <p className="hint">One run of stage {example.stageNumber}. Submit to try them all.</p>
       </div>
       {example.trace.length > 0 && <Trace run={example} />}
     </div>
@@ -141,7 +132,7 @@ function StagePass({
     <>
       <h2 className="passed">
         <CircleCheck /> {formatStagePass(passedCount)}
-        {attempt && attempt.points > 0 && <span className="badge success">+{attempt.points} points</span>}
+        <PointsBadge points={attempt?.points} />
       </h2>
       <strong>
         Next, stage {passedCount + 1}: {next?.title}
@@ -219,7 +210,7 @@ function Outcome({ result: { report, attempt, notice } }: { readonly result: Sub
       {attempt && (
         <div className="toolbar">
           <span className="badge">Attempt {attempt.number}</span>
-          {attempt.points > 0 && <span className="badge success">+{attempt.points} points</span>}
+          <PointsBadge points={attempt.points} />
           {attempt.hasReviewQuestions && (
             <span className="hint">Related questions were added to your next review.</span>
           )}

@@ -125,15 +125,16 @@ export function SolutionEditor({
       {!isGradable && (
         <div className="callout info" role="status">
           <Info />
-          <p>
-            This server can’t run Java. Download your code and run{' '}
+          <details>
+            <summary>This server can’t run Java, but you can grade it on your own machine.</summary>
+            Download your code and run{' '}
             <code>
               quorum grade {id} {starter.fileName}
             </code>{' '}
             with JDK 17 or later (in a clone, <code>quorum</code> is <code>node bin/quorum.mjs</code>). To
             unlock stages, send the code that it prints with <code>/exercise submit {id} code=…</code> in
-            chat.
-          </p>
+            Chat.
+          </details>
         </div>
       )}
       {/* Each language has its own undo history. */}

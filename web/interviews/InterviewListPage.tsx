@@ -21,16 +21,12 @@ export default function InterviewListPage() {
   const unfinished = ownInterviews.filter(({ status }) => status !== 'over');
   const finished = ownInterviews.filter(({ status }) => status === 'over');
   return (
-    <Page
-      className="interview-lobby"
-      title="Mock interviews"
-      description="Practice against the clock, with Quorum or with other people as your interviewers."
-    >
+    <Page className="interview-lobby" title="Mock interviews">
       {unfinished.length > 0 && (
         <Section title="In progress">
-          {unfinished.map((interview) => (
+          {unfinished.map((interview, i) => (
             <Row key={interview.roomId} interview={interview} detail={describeProgress(interview)}>
-              <span className="button primary">Resume</span>
+              <span className={i === 0 ? 'button primary' : 'button'}>Resume</span>
             </Row>
           ))}
         </Section>
@@ -51,19 +47,20 @@ export default function InterviewListPage() {
         </Section>
       )}
       <StartForm problems={problems.data.problems} ownInterviews={ownInterviews} />
-      <Section title="Past interviews">
-        {finished.map((interview) => (
-          <Row
-            key={interview.roomId}
-            interview={interview}
-            detail={<LocalTime epochMs={interview.startedAt} />}
-          >
-            <span className="result">{interview.progress}</span>
-            <ChevronRight />
-          </Row>
-        ))}
-        {finished.length === 0 && <li className="empty hint">Your debriefs will appear here.</li>}
-      </Section>
+      {finished.length > 0 && (
+        <Section title="Past interviews">
+          {finished.map((interview) => (
+            <Row
+              key={interview.roomId}
+              interview={interview}
+              detail={<LocalTime epochMs={interview.startedAt} />}
+            >
+              <span className="result">{interview.progress}</span>
+              <ChevronRight />
+            </Row>
+          ))}
+        </Section>
+      )}
     </Page>
   );
 }

@@ -26,12 +26,12 @@ export function RoomHeader({ title, details, stages, stageIndex, isOver, childre
         <h1>{title}</h1>
         <p className="hint">{details}</p>
       </div>
-      <ol className="stages" aria-label="Sections">
+      <ol className="stages" aria-label="Sections" hidden={isOver}>
         {stages.map((stage, i) => (
           <li
             key={i}
             title={stage}
-            aria-current={i === stageIndex && !isOver ? 'step' : undefined}
+            aria-current={i === stageIndex ? 'step' : undefined}
             data-distance={Math.abs(i - stageIndex)}
             data-done={i < stageIndex}
           >

@@ -1,4 +1,4 @@
-import { Bot, MessageSquareQuote, Play, User, Users } from 'lucide-react';
+import { Lock, Play, Users } from 'lucide-react';
 import { type SubmitEvent, useState } from 'react';
 import { Redirect, useSearchParams } from 'wouter';
 import type { InterviewSummary, ProblemSummary } from '../../src/features/interview/api.ts';
@@ -12,20 +12,14 @@ import { createRequestId } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
 import { FORMAT_NAMES, type InterviewFormat, interviewApi } from './api.ts';
 
-const FORMATS = [
-  {
-    format: 'solo',
-    Icon: Bot,
-    summary: 'Quorum interviews you for 45 minutes, and ends with a private debrief.',
-  },
-  {
-    format: 'behavioral',
-    Icon: MessageSquareQuote,
-    summary: 'Tell three stories about Amazon’s Leadership Principles.',
-  },
-  { format: 'pair', Icon: User, summary: 'A partner interviews you, using a private guide.' },
-  { format: 'panel', Icon: Users, summary: 'Two to five people interview you and then vote.' },
-] as const;
+const FORMATS = ['solo', 'behavioral', 'pair', 'panel'] as const;
+
+const SUMMARIES: Record<InterviewFormat, string> = {
+  solo: 'Design a system in 45 minutes, with Quorum as your interviewer. You get a private debrief at the end.',
+  behavioral: 'Tell three stories about Amazon’s Leadership Principles, and answer follow-up questions.',
+  pair: 'A partner interviews you, using a private guide. The clock waits for them.',
+  panel: 'Two to five people interview you and then vote. The clock waits for them.',
+};
 
 const needsChannel = (format: InterviewFormat) => format === 'pair' || format === 'panel';
 
@@ -59,7 +53,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
     [...messages.values()].some(({ from, event }) => from.bot && event === request?.id),
   );
   // A guest has no channel to share with an interviewer.
-  const formats = FORMATS.filter((one) => channels.length > 0 || !needsChannel(one.format));
+  const formats = FORMATS.filter((one) => channels.length > 0 || !needsChannel(one));
   const isBehavioral = format === 'behavioral';
   const isShared = needsChannel(format);
   const hasUnfinished = ownInterviews.some(
@@ -83,27 +77,15 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
     });
   }
 
-  function describeStart(): string {
-    if (hasUnfinished && !request)
-      return isBehavioral
-        ? 'Starting a new round ends the one in progress.'
-        : 'Finish the interview in progress before you start another.';
-    return isShared
-      ? 'Everyone here can join or watch from this page. The clock waits for your interviewers.'
-      : 'Only you can see this interview. It begins right away.';
-  }
-
+  const isResumable = ownInterviews.some(({ status }) => status !== 'over') && !request;
   return (
-    <form className="card stack" onSubmit={start}>
-      <h2>Start an interview</h2>
+    <form className="card stack" aria-label="Start an interview" onSubmit={start}>
       {linkedName !== '' && !linkedProblem && (
         <ErrorMessage error="This link names an unknown problem. Choose one from the list." />
       )}
       <fieldset className="formats" aria-label="Format">
-        {formats.map(({ format: value, Icon, summary }) => (
+        {formats.map((value) => (
           <label key={value}>
-            <Icon />
-            <strong>{FORMAT_NAMES[value]}</strong>
             <input
               type="radio"
               name="format"
@@ -111,10 +93,13 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
               checked={value === format}
               onChange={() => setFormat(value)}
             />
-            <span className="hint">{summary}</span>
+            {FORMAT_NAMES[value]}
           </label>
         ))}
       </fieldset>
+      <p className="summary" aria-live="polite">
+        {SUMMARIES[format]}
+      </p>
       <div className="toolbar options">
         <label hidden={isBehavioral}>
           Problem
@@ -156,16 +141,28 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
             </select>
           </label>
         )}
+      </div>
+      <div className="toolbar start">
         <button
           type="submit"
-          className="primary"
+          className={isResumable ? undefined : 'primary'}
           aria-busy={isStarting}
           disabled={isStarting || (hasUnfinished && !isBehavioral)}
         >
           <Play /> Start interview
         </button>
+        <p className="hint">
+          {isShared ? <Users /> : <Lock />}
+          {isShared ? 'Everyone here can join or watch from this page.' : 'Only you can see this interview.'}
+        </p>
       </div>
-      <p className="hint">{describeStart()}</p>
+      {hasUnfinished && !request && (
+        <p className="hint">
+          {isBehavioral
+            ? 'Starting a new round ends the one in progress.'
+            : 'Finish the interview in progress before you start another.'}
+        </p>
+      )}
       {error !== undefined && <ErrorMessage error={error} />}
       {request && <StartResult key={request.id} {...request} />}
     </form>

@@ -162,6 +162,8 @@ function Controls({ interviewId, role, status, messages }: Seat & MessagesProps)
   );
 }
 
+const isDebrief = ({ to, blocks }: WebChatMessage) => to !== undefined && blocks[0]?.kind === 'heading';
+
 /** Chat can show a private message only in reply to a press, so the room makes the first press for the candidate. */
 function DebriefButton({ interviewId, messages }: Pick<Seat, 'interviewId'> & MessagesProps) {
   const actions = use(MessageActionsContext);
@@ -171,16 +173,16 @@ function DebriefButton({ interviewId, messages }: Pick<Seat, 'interviewId'> & Me
   const message = messages[index];
   const button = message && findButton(message, pattern);
   const open = () => button && actions?.activate(message, button.action);
-  const wasOpened = messages
-    .slice(index + 1)
-    .some(({ to, blocks }) => to !== undefined && blocks[0]?.kind === 'heading');
+  const wasOpened = messages.slice(index + 1).some(isDebrief);
   const shouldOpen = button !== undefined && !wasOpened;
   const openUnasked = useEffectEvent(open);
   useEffect(() => {
     if (shouldOpen) void openUnasked();
   }, [shouldOpen]);
+  const latest = messages.at(-1);
   return (
-    button && (
+    button &&
+    !(wasOpened && latest && isDebrief(latest)) && (
       <div className="room-controls">
         <ActionButton onActivate={open}>{button.label}</ActionButton>
       </div>

@@ -16,6 +16,9 @@ export const DEMO_USER_ID = 'demo';
 /** Returns false in the static demo, whose views must not offer what needs a server. */
 export const useHasServer = (): boolean => use(SessionContext) !== undefined;
 
+/** Returns false for a lone learner, whose views leave out points. */
+export const useHasGroup = (): boolean => use(SessionContext)?.hasGroup ?? false;
+
 export const useUserId = (): string => use(SessionContext)?.me.id ?? DEMO_USER_ID;
 
 /** Returns the signed-in user. Views that are also part of the static demo read `SessionContext` instead. */

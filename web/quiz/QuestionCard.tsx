@@ -13,6 +13,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ApiResponseError } from '../lib/http.ts';
+import { useHasGroup } from '../lib/session.ts';
 import { AnswerInput } from './AnswerInput.tsx';
 import { quizApi } from './api.ts';
 import { ReportDialog } from './ReportDialog.tsx';
@@ -41,6 +42,7 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
   const [isBusy, setBusy] = useState(false);
   const [isReporting, setReporting] = useState(false);
   const [responseCount, setResponseCount] = useState(0);
+  const hasGroup = useHasGroup();
   useKeyboardShortcuts(card);
 
   const isLoaded = view !== undefined;
@@ -107,6 +109,22 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
     result
       ? update(() => quizApi.call('quiz/grade', { ...item, grade }))
       : respond({ type: 'recalled', grade });
+  const grades = solution && !result?.isUndone && (
+    <fieldset className="grades">
+      <legend className="hint">How well did you remember it?</legend>
+      {solution.grades.map(({ grade, label, interval }) => (
+        <button
+          key={grade}
+          type="button"
+          aria-keyshortcuts={result ? undefined : String(grade)}
+          aria-pressed={grade === result?.grade}
+          onClick={() => setGrade(grade)}
+        >
+          {label} <small>{interval}</small>
+        </button>
+      ))}
+    </fieldset>
+  );
   return (
     <section
       ref={card}
@@ -131,6 +149,7 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
         )}
         {result && <AnswerResult result={result} isDeepDive={view.isDeepDive} />}
         {view.notice && <p className="callout info">{view.notice}</p>}
+        {hasGroup && view.pointsNotice && <p className="hint">{view.pointsNotice}</p>}
       </div>
       {solution ? (
         <Solution view={view} solution={solution} />
@@ -138,6 +157,7 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
         <AnswerInput view={view} draftName={`quiz/${item.sessionId}/${item.position}`} onRespond={respond}>
           <button
             type="button"
+            className="ghost"
             aria-keyshortcuts="H"
             disabled={hint !== undefined}
             onClick={() => update(() => quizApi.call('quiz/hint', item))}
@@ -149,7 +169,12 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
               Show answer
             </button>
           ) : (
-            <button type="button" aria-keyshortcuts="S" onClick={() => respond({ type: 'skip' })}>
+            <button
+              type="button"
+              className="ghost"
+              aria-keyshortcuts="S"
+              onClick={() => respond({ type: 'skip' })}
+            >
               I don’t know
             </button>
           )}
@@ -158,25 +183,13 @@ function Card({ item, onNext, shouldFocus }: QuestionCardProps) {
       {/* The whole run loads later and has another height, so above the solution it would push that out of view. */}
       {view.hasDiagram && result && <RunDiagram item={item} isAnswered />}
       {error !== undefined && <ErrorMessage error={error} />}
-      {solution && !result?.isUndone && (
-        <fieldset className="grades">
-          <legend className="hint">
-            {result
-              ? 'This grade sets the next review. You can change it.'
-              : 'How well did you remember it? Self-graded flashcards don’t earn points.'}
-          </legend>
-          {solution.grades.map(({ grade, label, interval }) => (
-            <button
-              key={grade}
-              type="button"
-              aria-keyshortcuts={result ? undefined : String(grade)}
-              aria-pressed={grade === result?.grade}
-              onClick={() => setGrade(grade)}
-            >
-              {label} <small>{interval}</small>
-            </button>
-          ))}
-        </fieldset>
+      {grades && result && !view.isFlashcard ? (
+        <details>
+          <summary>Change the next review</summary>
+          {grades}
+        </details>
+      ) : (
+        grades
       )}
       {result && (
         <footer className="toolbar">
@@ -220,6 +233,7 @@ function Header({
   onReport(): void;
 }) {
   const { topic, level, outcomes, availablePoints, solution } = view;
+  const showsPoints = useHasGroup() && !solution && availablePoints > 0;
   return (
     <header>
       {outcomes.length > 1 && (
@@ -237,13 +251,10 @@ function Header({
         <strong>
           Question {position + 1} of {outcomes.length}
         </strong>
-        <span className="badge info">{topic}</span>
-        <span className="badge">Level {level}</span>
-        {!solution && (
-          <span className="badge">
-            {availablePoints > 0 ? `${availablePoints} points` : 'Practice, no points'}
-          </span>
-        )}
+        <span className="hint">
+          {topic} · Level {level}
+          {showsPoints && ` · ${availablePoints} points`}
+        </span>
       </div>
       <button
         type="button"

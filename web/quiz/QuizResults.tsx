@@ -3,6 +3,7 @@ import { Link } from 'wouter';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
+import { PointsBadge } from '../components/PointsBadge.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { quizApi } from './api.ts';
 import { OUTCOME_STYLES } from './Solution.tsx';
@@ -31,7 +32,7 @@ export function QuizResults({ sessionId, onOpen, children }: QuizResultsProps) {
               <button type="button" className="ghost" onClick={() => onOpen(position)}>
                 <Icon className={tone} role="img" aria-label={label} />
                 <span>{excerpt}</span>
-                {points > 0 && <span className="badge success">+{points}</span>}
+                <PointsBadge points={points} />
               </button>
             </li>
           );

@@ -24,7 +24,7 @@ export function ReportDialog({ item, onClose, onHidden }: ReportDialogProps) {
       isSetAside: form.has('hide'),
     };
     quizApi.call('quiz/report', { ...item, ...report }).then(({ confirmation }) => {
-      showToast(confirmation.replaceAll('`', ''));
+      showToast(confirmation.replace('`/settings`', 'your settings in Chat'));
       onClose();
       if (report.isSetAside) onHidden();
     }, setError);

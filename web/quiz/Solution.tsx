@@ -4,6 +4,7 @@ import { Link } from 'wouter';
 import type { MarkedOption, QuestionSolution, QuestionView } from '../../src/features/practice/api.ts';
 import { describeDeepDiveOutcome } from '../../src/features/practice/browser.ts';
 import { Markdown } from '../components/Markdown.tsx';
+import { PointsBadge } from '../components/PointsBadge.tsx';
 import { FollowUp, getOptionLetter } from './AnswerInput.tsx';
 
 export const OUTCOME_STYLES = {
@@ -13,10 +14,7 @@ export const OUTCOME_STYLES = {
 };
 
 export function AnswerResult({ result, isDeepDive }: Required<Pick<QuestionView, 'result' | 'isDeepDive'>>) {
-  if (result.isUndone)
-    return (
-      <p className="callout">Your answer was undone. Your points and review schedule have been restored.</p>
-    );
+  if (result.isUndone) return <p className="callout">Your answer was undone.</p>;
   if (result.isSkipped)
     return <p className="callout info">Here’s the answer. This question will come back for review.</p>;
   const { label, tone, Icon } = OUTCOME_STYLES[result.outcome];
@@ -24,7 +22,7 @@ export function AnswerResult({ result, isDeepDive }: Required<Pick<QuestionView,
     <p className={`callout verdict ${tone}`}>
       <Icon />
       <strong>{isDeepDive ? describeDeepDiveOutcome(result.outcome === 'right') : label}</strong>
-      {result.points > 0 && <span>+{result.points} points</span>}
+      <PointsBadge points={result.points} />
     </p>
   );
 }
@@ -53,12 +51,6 @@ export function Solution({
           <Markdown source={explanation} />
         </div>
       )}
-      {otherOptions.length > 0 && (
-        <>
-          <strong>The other options</strong>
-          <OptionList options={otherOptions} view={view} />
-        </>
-      )}
       {runPath && (
         <p>
           <Link className="button" href={runPath}>
@@ -67,10 +59,19 @@ export function Solution({
         </p>
       )}
       {followUp && <FollowUp text={followUp} />}
+      {otherOptions.length > 0 && (
+        <details>
+          <summary>The other options</summary>
+          <OptionList options={otherOptions} view={view} />
+        </details>
+      )}
       {sources.length > 0 && (
-        <p className="hint sources">
-          Sources: <Markdown source={sources.join(' · ')} isInline />
-        </p>
+        <details>
+          <summary>Sources</summary>
+          <p className="hint sources">
+            <Markdown source={sources.join(' · ')} isInline />
+          </p>
+        </details>
       )}
     </>
   );

@@ -23,11 +23,11 @@ export default function SavedDesignsPage() {
     <Page
       className="saved-designs"
       title="Saved designs"
-      description={
-        <>
-          Designing has moved to <Link href="/problems">the problems</Link>, where each page has a stress
-          test.
-        </>
+      description="Designs from earlier versions are read-only. New ones start from a problem."
+      actions={
+        <Link className="button primary" href="/problems">
+          Choose a problem
+        </Link>
       }
     >
       {id && <SavedDesign id={id} />}
@@ -101,7 +101,6 @@ function SavedDesignList() {
       {saved.length + draftNames.length > 0 && (
         <section className="card stack">
           <h2>Your designs and drafts</h2>
-          <p className="hint">You can read and download these, but no longer edit or run them.</p>
           <ul>
             {draftNames.map(describeDraft).map(({ title, path }) => (
               <li key={path}>

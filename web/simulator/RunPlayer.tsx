@@ -1,6 +1,6 @@
 import './player.css';
 import type { Playback, RunConfig } from '@quorum/sim';
-import { FastForward } from 'lucide-react';
+import { FastForward, ScanSearch } from 'lucide-react';
 import {
   type ReactNode,
   type Ref,
@@ -17,7 +17,7 @@ import { THEME_PALETTES } from '../../src/infra/render/palette.ts';
 import { Tabs } from '../components/Tabs.tsx';
 import { useTheme } from '../lib/theme.ts';
 import { Cluster } from './Cluster.tsx';
-import { EventLog } from './EventLog.tsx';
+import { EventLog, Story } from './EventLog.tsx';
 import { type Fault, Inspector, type InspectorSelection } from './Inspector.tsx';
 import { KeyRings } from './KeyRings.tsx';
 import { NodeTable } from './NodeTable.tsx';
@@ -38,6 +38,8 @@ export interface RunPlayerProps {
   readonly shouldAutoplay?: boolean;
   /** True for a short form that shows one view at a time, as in a lesson. */
   readonly isCompact?: boolean;
+  /** Appears below the headline, and says what to look for. Without it, the narration opens with the run's summary. */
+  readonly introduction?: ReactNode;
   /** True if the player is the whole page, so that its shortcuts work without it having the focus. */
   readonly hasGlobalShortcuts?: boolean;
   /** A longer version of the run. The player switches to it after the user injects a fault, and otherwise offers it. */
@@ -53,14 +55,15 @@ export interface RunPlayerProps {
 }
 
 /**
- * Plays a finished run. It needs neither a worker nor a server. From a width of 820 px, it shows its views side by
- * side and fills its container's height. Below that, it stacks them.
+ * Plays a finished run. It needs neither a worker nor a server. It opens on one picture and the run's key moments, and
+ * Inspect shows every view. From a width of 820 px, they are side by side and fill the container's height.
  */
 export function RunPlayer({
   playback,
   initialTimeUs,
   shouldAutoplay = false,
   isCompact,
+  introduction,
   hasGlobalShortcuts,
   extendedConfig,
   onChange,
@@ -87,8 +90,9 @@ export function RunPlayer({
   // Without messages to watch or a node to crash, the cluster would be a picture of idle boxes.
   const hasCluster = model.messages.length > 1 || model.lanes.some(({ faults }) => faults.length > 0);
   const hasNodeState = model.lanes.some(({ snapshots }) => snapshots.length > 0);
-  const mainView = playback.keyOwnership ? 'keys' : isMostlyCharts || !hasCluster ? 'timeline' : 'cluster';
-  const [tab, setTab] = useState(isCompact ? (playback.transcript ? 'transcript' : mainView) : 'events');
+  const mainView = chooseMainView(playback, hasCluster && !isMostlyCharts);
+  const [tab, setTab] = useState<string>(isCompact ? mainView : 'events');
+  const [isInspecting, setInspecting] = useState(false);
 
   const { config, controls = [] } = playback;
   const hasJustInjected = useRef(false);
@@ -128,20 +132,8 @@ export function RunPlayer({
   const tabs = [
     ...(isCompact && transcript ? [{ id: 'transcript', label: 'Transcript', content: transcript }] : []),
     ...(isCompact && rings ? [{ id: 'keys', label: 'Keys', content: rings }] : []),
-    ...(isCompact && (cluster || nodeTable)
-      ? [
-          {
-            id: 'cluster',
-            label: cluster ? 'Cluster' : 'State',
-            content: (
-              <div className="cluster-and-state">
-                {cluster}
-                {nodeTable}
-              </div>
-            ),
-          },
-        ]
-      : []),
+    ...(isCompact && cluster ? [{ id: 'cluster', label: 'Cluster', content: cluster }] : []),
+    ...(isCompact && nodeTable ? [{ id: 'state', label: 'State', content: nodeTable }] : []),
     ...(isCompact ? [{ id: 'timeline', label: 'Timeline', content: timeline }] : []),
     { id: 'events', label: 'Events', content: <EventLog {...viewProps} /> },
     { id: 'checks', label: 'Checks', content: <Checks model={model} onSeek={seek} /> },
@@ -174,7 +166,19 @@ export function RunPlayer({
             </button>
           )}
           {renderActions?.(time)}
+          {!isCompact && (
+            <button
+              type="button"
+              className="inspect"
+              title="Show the timeline, each node’s state, the events and the checks"
+              aria-pressed={isInspecting}
+              onClick={() => setInspecting(!isInspecting)}
+            >
+              <ScanSearch /> Inspect
+            </button>
+          )}
         </div>
+        {introduction}
         {onChange && controls.length > 0 && (
           <RunControls
             controls={controls}
@@ -188,11 +192,20 @@ export function RunPlayer({
         )}
         <div className="controls">
           <Transport model={model} playhead={playhead} />
-          <Narration model={model} playhead={playhead} />
+          <Narration
+            model={model}
+            playhead={playhead}
+            opening={introduction ? 'Press Play, or step through the run.' : playback.summary}
+          />
         </div>
-        {isCompact ? (
-          details
-        ) : (
+        {isCompact && details}
+        {!isCompact && !isInspecting && (
+          <div className="overview">
+            {{ transcript, keys: rings, cluster, timeline }[mainView]}
+            {!transcript && <Story {...viewProps} />}
+          </div>
+        )}
+        {isInspecting && (
           <div className="panes" data-mostly-charts={isMostlyCharts}>
             {rings}
             {transcript}
@@ -217,13 +230,22 @@ export function RunPlayer({
   );
 }
 
+function chooseMainView({ transcript, keyOwnership }: Playback, hasBusyCluster: boolean) {
+  if (transcript) return 'transcript';
+  if (keyOwnership) return 'keys';
+  return hasBusyCluster ? 'cluster' : 'timeline';
+}
+
 /** Says what has just happened. During playback it leaves out messages, which go by too fast to read. */
 function Narration({
   model,
   playhead: { time, isPlaying },
+  opening,
 }: {
   readonly model: RunModel;
   readonly playhead: Playhead;
+  /** The text to show until something has happened. */
+  readonly opening: string;
 }) {
   const story = useMemo(
     () => model.steps.filter((event) => !['send', 'deliver', 'drop'].includes(event.kind)),
@@ -237,11 +259,7 @@ function Narration({
   const event = isPlaying || notable?.at === latest?.at ? notable : latest;
   const isKeyMoment = moment && moment.at >= (event?.at ?? 0);
   const text =
-    time === 0 || !(event || moment)
-      ? model.playback.summary
-      : isKeyMoment
-        ? moment.text
-        : event && model.describe(event);
+    time === 0 || !(event || moment) ? opening : isKeyMoment ? moment.text : event && model.describe(event);
   return (
     <p className="narration" aria-live={isPlaying ? 'off' : 'polite'} title={text}>
       {text}

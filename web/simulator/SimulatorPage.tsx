@@ -1,5 +1,5 @@
 import './simulator.css';
-import type { RunConfig } from '@quorum/sim';
+import type { Playback, RunConfig } from '@quorum/sim';
 import { BookOpen, ChevronLeft, Server, Share2, SlidersHorizontal } from 'lucide-react';
 import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Link, useLocation, useParams } from 'wouter';
@@ -67,10 +67,10 @@ function Simulator({ id }: { readonly id: string }) {
     savePosition();
     navigate(formatRunUrl(config, playhead.current?.time), { replace });
   };
-  const choosePreset = (preset: string) => {
+  const startOver = (query: string) => {
     savePosition();
     playhead.current?.seek(0);
-    navigate(`${path}?preset=${preset}`);
+    navigate(`${path}?${query}`);
   };
 
   return (
@@ -85,7 +85,7 @@ function Simulator({ id }: { readonly id: string }) {
             <select
               aria-label="Preset"
               value={playback?.config.preset ?? ''}
-              onChange={({ target }) => choosePreset(target.value)}
+              onChange={({ target }) => startOver(`preset=${target.value}`)}
             >
               {!playback && <option value="">Choose a preset</option>}
               {Object.entries(entry.presets).map(([name, { title }]) => (
@@ -100,7 +100,12 @@ function Simulator({ id }: { readonly id: string }) {
             <div className="toolbar">
               {playback &&
                 findMatchingRecordings(recordings, playback.config).map((recording) => (
-                  <button key={recording.id} type="button" onClick={() => setShownRecording(recording)}>
+                  <button
+                    key={recording.id}
+                    type="button"
+                    className="ghost"
+                    onClick={() => setShownRecording(recording)}
+                  >
                     <Server /> <span>{formatRecordingButtonLabel(recording)}</span>
                   </button>
                 ))}
@@ -109,6 +114,7 @@ function Simulator({ id }: { readonly id: string }) {
               </Link>
               <button
                 type="button"
+                className="ghost"
                 disabled={!playback}
                 aria-pressed={showsSettings}
                 onClick={() => setShowsSettings(!showsSettings)}
@@ -117,6 +123,7 @@ function Simulator({ id }: { readonly id: string }) {
               </button>
               <button
                 type="button"
+                className="ghost"
                 disabled={!playback}
                 onClick={() =>
                   playback && setSharedPath(formatRunUrl(playback.config, playhead.current?.time))
@@ -157,6 +164,7 @@ function Simulator({ id }: { readonly id: string }) {
           <RunPlayer
             ref={playhead}
             playback={playback}
+            introduction={<Introduction playback={playback} onCompare={startOver} />}
             initialTimeUs={url.atUs ?? 0}
             shouldAutoplay={url.atUs === undefined && !prefersStillness}
             hasGlobalShortcuts
@@ -178,5 +186,28 @@ function Simulator({ id }: { readonly id: string }) {
         />
       )}
     </div>
+  );
+}
+
+interface IntroductionProps {
+  readonly playback: Playback;
+  /** Called with the query string of the other run. */
+  onCompare(query: string): void;
+}
+
+/** A preset's summary may end by naming another preset or some settings to compare it with, which become a button. */
+function Introduction({ playback: { summary, config }, onCompare }: IntroductionProps) {
+  const [, text = summary, other] = /^(.*)Compare with (\S+|(?:\S+=\S+ ?)+)\.$/.exec(summary) ?? [];
+  const preset = other && findCatalogEntry(config.scenario)?.presets[other];
+  const query = preset ? `preset=${other}` : `preset=${config.preset}&${other?.replaceAll(' ', '&')}`;
+  return (
+    <p className="introduction">
+      {text}
+      {other && (
+        <button type="button" className="time-link" onClick={() => onCompare(query)}>
+          Compare with {preset ? `“${preset.title}”` : other}
+        </button>
+      )}
+    </p>
   );
 }

@@ -93,6 +93,8 @@ export interface QuestionView {
     readonly isUndone: boolean;
   };
   readonly notice?: string;
+  /** Why the answer that was just recorded earned fewer points than usual. */
+  readonly pointsNotice?: string;
 }
 
 export interface QuizRequest {

@@ -38,12 +38,16 @@ export async function buildSessionSummary(
   session: PracticeSession,
   context: SummaryContext,
 ): Promise<SessionSummary> {
-  const { answers, ...summary } = await describeSession(session, context);
+  const { answers, ...summary } = await describeSession(session, context, { showsPoints: true });
   return { ...summary, followUpBlocks: answers.length > 0 ? await buildSetupOffers(session, context) : [] };
 }
 
 /** Returns the summary without its one-time offers, and the answers that it is based on. It writes nothing. */
-export async function describeSession(session: PracticeSession, context: SummaryContext) {
+export async function describeSession(
+  session: PracticeSession,
+  context: SummaryContext,
+  { showsPoints = false } = {},
+) {
   const { store, learning, learner, now } = context;
   const [answers, { lengthDays }, load] = await Promise.all([
     learning.listSessionReviews(session),
@@ -57,7 +61,9 @@ export async function describeSession(session: PracticeSession, context: Summary
         ? 'You’ve started a streak.'
         : `You’re on a **${lengthDays}-day** streak.`;
   const result =
-    session.questions.length > 1 && answers.length > 0 ? formatSessionResult(answers, learning.bank) : '';
+    session.questions.length > 1 && answers.length > 0
+      ? formatSessionResult(answers, learning.bank, showsPoints)
+      : '';
   return {
     markdown: `${result}\n${`${streak} ${formatUpcomingReviews(load)}`.trim()}`.trim(),
     dueCount: load.dueTodayCount,
@@ -65,11 +71,15 @@ export async function describeSession(session: PracticeSession, context: Summary
   };
 }
 
-function formatSessionResult(answers: readonly Review[], { topics }: QuestionBank): string {
+function formatSessionResult(
+  answers: readonly Review[],
+  { topics }: QuestionBank,
+  showsPoints: boolean,
+): string {
   const right = answers.filter(({ score }) => score >= 1);
   const missed = answers.filter(({ score }) => score < 1);
   const points = sumBy(answers, (answer) => answer.points);
-  const tally = `**${right.length} of ${answers.length} correct${points > 0 ? `, ${points} points` : ''}.**`;
+  const tally = `**${right.length} of ${answers.length} correct${showsPoints && points > 0 ? `, ${points} points` : ''}.**`;
   const hardest = Math.max(...right.map(({ level }) => level));
   if (missed.length === 0) return `${tally} You got every question right, up to level ${hardest} of 5.`;
   const countMisses = (topic: string) => missed.filter((answer) => answer.topic === topic).length;

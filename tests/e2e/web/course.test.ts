@@ -54,10 +54,7 @@ describe('the course in the web app', () => {
   it('redirects an alias, opens a comparison and a quiz, and explains an unknown lesson', async () => {
     const page = await workspace.openPage('Ben', '/learn/cache');
     await page.waitForURL('**/learn/caching');
-    await page
-      .getByRole('button', { name: /against=/ })
-      .first()
-      .click();
+    await page.getByRole('button', { name: 'This simulation' }).first().click();
     await page.getByRole('dialog').getByRole('img').waitFor();
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'Start the quiz' }).click();

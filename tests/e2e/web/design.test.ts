@@ -237,7 +237,7 @@ it('answers an old link with its replacement, and shows markup as text in what w
     viewport: VIEWPORTS.phone,
   });
   await page.getByText('No design is saved under this link.').waitFor();
-  await page.getByRole('link', { name: 'the problems' }).click();
+  await page.getByRole('link', { name: 'Choose a problem' }).click();
   await page.getByRole('heading', { name: 'System design problems' }).waitFor();
 
   const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';

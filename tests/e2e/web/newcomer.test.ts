@@ -30,6 +30,7 @@ describe('a newcomer', () => {
       await page.getByText(`Question ${number} of 6`).waitFor();
       if (number === 3) await page.reload();
       await page.locator('.question-card:focus').waitFor();
+      expect(await page.locator('.question-card > header').innerText()).not.toContain('points');
       await page.keyboard.press('1');
       await getButton(/Next question|See results/).press('Enter');
     }

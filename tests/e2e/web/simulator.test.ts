@@ -27,6 +27,9 @@ it('lets a newcomer crash a Raft leader and find its uncommitted entry', async (
   expect(await auditView(page, 'simulator-catalog')).toEqual([]);
   await page.getByRole('link', { name: 'Raft', exact: true }).click();
   await page.getByText('Click a node to crash it').waitFor();
+  await page.getByRole('region', { name: 'What happens' }).getByText('n1 is now leader').waitFor();
+  expect(await page.locator('.run-player .pane h2').allTextContents()).toEqual(['Cluster', 'What happens']);
+  await getButton('Inspect').click();
 
   // The first uncommitted entry is the new leader's no-op. A client's write follows.
   const uncommittedWrite = page.getByRole('img', { name: /^Entry \d+: \w+=.*, uncommitted$/ });
@@ -148,6 +151,12 @@ describe('a run that responds', () => {
     expect(page.url()).toContain('change=add,add,remove:s1');
     expect(await page.getByRole('region', { name: 'Cluster' }).count()).toBe(0);
     expect(await auditView(page, 'simulator-ring')).toEqual([]);
+  });
+
+  it('opens the run that a summary says to compare with', async () => {
+    await page.goto('/simulate/kinesis');
+    await getButton('Compare with shards=4').click();
+    await page.waitForURL(/preset=[\w-]+&shards=4/);
   });
 
   it('switches the isolation level in place', async () => {

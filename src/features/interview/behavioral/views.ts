@@ -136,7 +136,7 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
 export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound): MessageBlock[] {
   const label = state.modelNotice && !partner ? 'See my feedback' : 'Assess my stories';
   return [
-    footnote('Only the candidate can see the assessment. It is also in `/mock history`.'),
+    footnote('Only the candidate can see the assessment, now or in their interview history.'),
     buttons(
       { action: behavioralActions['star-summary'].id({ roundId }), label, style: 'primary' },
       ...(partner

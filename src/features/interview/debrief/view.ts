@@ -77,7 +77,7 @@ export async function buildDebriefBlocks(
   const asked = listAskedTopics(state, problem);
   const notes = [
     listDeepDiveResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
-      'The deep dives that you missed or needed help with will come back in `/review`.',
+      'The deep dives that you missed or needed help with will come back in your reviews.',
     !isCompletedInterview(record) &&
       'An interview counts as completed once you have discussed its central question and half of the agenda.',
   ].filter(Boolean);

@@ -106,11 +106,9 @@ export const quizEndpoints = defineEndpoints<QuizApi, PracticeServices>({
       const item = loaded.review ? loaded : await applyResponse(loaded, response, context);
       if (item.review && item.review.eventKey !== context.eventKey)
         return buildQuestionView(item, context, ALREADY_ANSWERED_MESSAGE);
-      return buildQuestionView(
-        item,
-        context,
-        'pointsNotice' in item && typeof item.pointsNotice === 'string' ? item.pointsNotice : undefined,
-      );
+      const pointsNotice =
+        'pointsNotice' in item && typeof item.pointsNotice === 'string' ? item.pointsNotice : undefined;
+      return { ...(await buildQuestionView(item, context)), pointsNotice };
     },
   },
   'quiz/grade': {
