@@ -40,7 +40,7 @@ function PlacementResults() {
   if (!planQuery.data) return <PendingPage query={planQuery} />;
 
   const { results, questionCount } = placementQuery.data;
-  if (results.length === 0 && questionCount > 0)
+  if (questionCount > 0)
     return (
       <Page title="Placement quiz" className="dashboard narrow" actions={SKIP_LINK}>
         <PlacementOffer questionCount={questionCount} isPrimary />
@@ -48,7 +48,6 @@ function PlacementResults() {
     );
   return (
     <Page title="Placement quiz" className="dashboard narrow">
-      {questionCount > 0 && <PlacementOffer questionCount={questionCount} />}
       {results.length > 0 && (
         <Panel title="Your results">
           <ul className="rows">

@@ -11,6 +11,7 @@ import {
   MessageBlockOverride,
   SelectMenu,
 } from '../chat/MessageBlock.tsx';
+import { useIsWideScreen } from '../lib/media-query.ts';
 import { Dictation } from './Dictation.tsx';
 import { EndButton, MoveButton } from './MoveButton.tsx';
 import { findChecklist, renderChecklistBlock } from './PointChecklist.tsx';
@@ -41,6 +42,7 @@ export const Transcript = memo(function Transcript({
   role,
   status,
 }: Required<ConversationRef> & Partial<Seat>) {
+  const isWide = useIsWideScreen();
   function renderControls(messages: readonly WebChatMessage[]) {
     if (interviewId === undefined || !role || !status) return null;
     if (status === 'over')
@@ -51,6 +53,7 @@ export const Transcript = memo(function Transcript({
     <MessageBlockOverride value={renderBlock}>
       <Conversation
         conversation={{ channel, thread }}
+        autoFocus={isWide && role === 'candidate' && status !== 'over'}
         composerTool={Dictation}
         isTranscript
         isUrgent={({ blocks }) => blocks.some(isControls)}

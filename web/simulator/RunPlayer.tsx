@@ -195,14 +195,15 @@ export function RunPlayer({
           <Narration
             model={model}
             playhead={playhead}
-            opening={introduction ? 'Press Play, or step through the run.' : playback.summary}
+            opening={introduction ? 'Nothing has happened yet.' : playback.summary}
           />
         </div>
         {isCompact && details}
         {!isCompact && !isInspecting && (
           <div className="overview">
             {{ transcript, keys: rings, cluster, timeline }[mainView]}
-            {!transcript && <Story {...viewProps} />}
+            {/* The rings don't change during playback, and a transcript is its own story. */}
+            {mainView === 'keys' ? timeline : !transcript && <Story {...viewProps} />}
           </div>
         )}
         {isInspecting && (
