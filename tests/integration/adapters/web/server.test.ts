@@ -75,6 +75,16 @@ describe('web server access control', () => {
     await expect(startServer({ host })).rejects.toThrow(expectedMessage);
   });
 
+  it('tells a member that they have a group once a second person has joined', async () => {
+    const page = await startServer();
+    const ana = await joinAs(page, 'Ana');
+    const readSession = async () => (await ana.call('/api/start')).json();
+    expect(await readSession()).toMatchObject({ hasGroup: false });
+    await joinAs(page, 'Ben');
+    expect(await readSession()).toMatchObject({ hasGroup: true, unusedChannels: [] });
+    await page.close();
+  });
+
   it('reports which port is in use', async () => {
     const page = await startServer();
     const port = Number(new URL(page.url).port);

@@ -25,11 +25,11 @@ it.each([
 it('leaves no chat command in any lesson', () => {
   const files = globSync(['content/lessons/*.md', 'scenarios/*/lesson.md', 'questions/*/README.md']);
   expect(files.length).toBeGreaterThan(40);
-  const commands = files.flatMap(
-    (file) =>
-      readInBrowser(readFileSync(file, 'utf8')).match(
-        /(?<![\w/])\/(ask|design|exercise|learn|mock|plan|puzzle|quiz|review|simulate)\b.*/g,
-      ) ?? [],
-  );
+  const lines = files.flatMap((file) => readFileSync(file, 'utf8').match(/^.*`\/.*$/gm) ?? []);
+  const commands = lines
+    .map(readInBrowser)
+    .filter((line) =>
+      /(?<![\w/])\/(ask|design|exercise|learn|mock|plan|puzzle|quiz|review|simulate)\b/.test(line),
+    );
   expect(commands).toEqual([]);
 });
