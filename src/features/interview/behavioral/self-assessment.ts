@@ -139,7 +139,7 @@ function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: 
       max: options.length,
     },
     footnote(
-      'Stories aren’t scored. The example shows the level of detail to aim for. In an interview, tell only your own true stories.',
+      'Stories aren’t judged, so there is no score. The example shows the level of detail to aim for. In an interview, tell only your own true stories.',
     ),
   ];
 }
