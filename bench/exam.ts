@@ -31,6 +31,12 @@ const EXAMINEES_PER_PROFILE = 100;
  */
 const BANK_SEEDS = [1, 2, 3, 4];
 
+/** A test of the score's precision, and not of pass or fail, stops at this standard error, in logits. */
+const TARGET_STANDARD_ERROR = 0.45;
+
+const isClassifiedCorrectly = (entry: SimulatedAttempt) =>
+  getFinalEstimate(entry).mean >= EXAM_RULES.passMark === entry.ability >= EXAM_RULES.passMark;
+
 const getMeanLength = (attempts: readonly SimulatedAttempt[]) =>
   mean(attempts.map(({ items }) => items.length));
 
@@ -84,8 +90,6 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
   const pool = await loadExamItemPool();
   const cohorts = BANK_SEEDS.map((bank) => simulateExamCohort(pool, bank, EXAMINEES));
   const attempts = cohorts.flat();
-  const isClassifiedCorrectly = (entry: SimulatedAttempt) =>
-    getFinalEstimate(entry).mean >= EXAM_RULES.passMark === entry.ability >= EXAM_RULES.passMark;
   const isFarFromPassMark = ({ ability }: SimulatedAttempt) => Math.abs(ability - EXAM_RULES.passMark) >= 0.5;
   const presentedItems = attempts.flatMap(({ items }) => items);
   const getHighestExposure = (varies: boolean) =>
@@ -159,8 +163,46 @@ export async function benchmarkAdaptiveExam(): Promise<BenchmarkResult[]> {
     createResult('maximum item exposure', getHighestExposure(false), '%', 100 * EXAM_RULES.maxExposureRate),
     createResult('maximum exposure of a generator whose answer varies', getHighestExposure(true), '%'),
     ...measureContentBalance(pool, attempts),
+    ...compareWithPrecisionRule(pool, attempts),
     ...compareWithFixedTests(pool, attempts),
     ...(await measureCalibration(pool, getElementOrThrow(cohorts, 0))),
+  ];
+}
+
+/** Compares the stopping rule with going on to the target standard error, for 18 to 45 questions. */
+function compareWithPrecisionRule(
+  pool: readonly ExamItem[],
+  attempts: readonly SimulatedAttempt[],
+): BenchmarkResult[] {
+  const precise = BANK_SEEDS.flatMap((bank) =>
+    simulateExamCohort(pool, bank, EXAMINEES, {
+      shouldEnd: ({ length }, _pool, { standardError }) =>
+        length >= 45 || (length >= EXAM_RULES.minAnswers && standardError <= TARGET_STANDARD_ERROR),
+    }),
+  );
+  const getAccuracy = (cohort: readonly SimulatedAttempt[]) =>
+    getPercentMatching(cohort, isClassifiedCorrectly);
+  const clearCases = attempts.filter(({ ability }) => Math.abs(ability - EXAM_RULES.passMark) >= 1);
+  return [
+    createResult('test length a logit or more from the pass mark', getMeanLength(clearCases), 'mean', 25),
+    createResult(
+      'those tests with more than 25 questions',
+      getPercentMatching(clearCases, ({ items }) => items.length > 25),
+      '%',
+    ),
+    createResult(
+      'all tests with more than 25 questions',
+      getPercentMatching(attempts, ({ items }) => items.length > 25),
+      '%',
+    ),
+    createResult('test length when stopping for precision', getMeanLength(precise), 'mean'),
+    createResult('pass/fail accuracy when stopping for precision', getAccuracy(precise), '%'),
+    createResult(
+      'accuracy lost by stopping early',
+      getAccuracy(precise) - getAccuracy(attempts),
+      'points',
+      1,
+    ),
   ];
 }
 
@@ -197,7 +239,7 @@ function compareWithFixedTests(
         (index) =>
           getPercentMatching(
             getReportedStandardErrors(fixed, index),
-            (error) => error > EXAM_RULES.targetStandardError,
+            (error) => error > TARGET_STANDARD_ERROR,
           ),
         5,
       ),

@@ -275,7 +275,7 @@ async function earnCertificate(): Promise<void> {
   const issue = () => user.request('assess/issue-certificate', { name: 'Ana Lima' });
   await user.passAllButDesignExam();
   await assert.rejects(issue(), /design exam/);
-  const task = requireDefined((await user.request('assess/design', {})).task, 'the design task');
+  const task = requireDefined((await user.request('assess/begin-design', {})).task, 'the design task');
   const text = solveVariant(getElementOrThrow(DESIGN_VARIANTS, task.id));
   assert.equal((await user.request('assess/submit-design', { taskId: task.id, text })).status, 'passed');
   const { image, credential } = (await issue()).certificate;

@@ -248,7 +248,7 @@ const survivingWriteQuestion: QuestionGenerator<ClocksParams> = {
       return undefined;
     return {
       until: lostWrite.at - 1,
-      prompt: `${lostWrite.node} stores x=${value} with timestamp ${stamp}. Its own clock reads ${now} when ${reply.to} writes x=${writtenValue}, and it acknowledges the write. What does a read from ${lostWrite.node} return right afterward?`,
+      prompt: `In a store that uses last write wins, ${lostWrite.node} has x=${value} with timestamp ${stamp}. Its own clock reads ${now} when ${reply.to} writes x=${writtenValue}, and it acknowledges the write. What does a read from ${lostWrite.node} return right afterward?`,
       choices: normalizeChoices([
         {
           text: `${value}`,

@@ -23,6 +23,29 @@ const EXPLANATIONS: Readonly<Record<(typeof MODELS)[number], string>> = {
     'every write was seen after its dependencies, but clients saw concurrent writes in different orders',
 };
 
+type CompletedOperation = ReturnType<typeof getCompletedOperations>[number];
+
+/** Lists each client's operations, with as many decimals as it takes to keep apart a response and a request. */
+function formatHistory(history: readonly CompletedOperation[]): string {
+  const formatTime = (us: number, decimals: number) => (us / 1000).toFixed(decimals);
+  const keepsOrder = (decimals: number) =>
+    history.every(({ end }) =>
+      history.every(
+        ({ call }) => call.at === end.at || formatTime(call.at, decimals) !== formatTime(end.at, decimals),
+      ),
+    );
+  const decimals = [0, 1, 2].find(keepsOrder) ?? 3;
+  const formatOperation = ({ call, end }: CompletedOperation) => {
+    const action =
+      call.f === 'put' ? `put ${call.key}=${call.value}` : `get ${call.key} → ${end.value ?? 'nil'}`;
+    return `\`${action}\` (${formatTime(call.at, decimals)}–${formatTime(end.at, decimals)})`;
+  };
+  return [...Map.groupBy(history, ({ call }) => call.process)]
+    .map(([client, operations]) => `- **${client}:** ${operations.map(formatOperation).join(', ')}`)
+    .sort()
+    .join('\n');
+}
+
 /** Shows the whole history and asks for the strongest consistency model that it satisfies. */
 const createStrongestModelQuestion = (id: string, preset: string): QuestionGenerator<ConsistencyParams> => ({
   id,
@@ -30,16 +53,16 @@ const createStrongestModelQuestion = (id: string, preset: string): QuestionGener
   level: 4,
   preset,
   generate(run) {
-    const last = getCompletedOperations(run).at(-1);
-    if (!last) return undefined;
+    const history = getCompletedOperations(run);
+    if (history.length === 0 || history.some(({ end }) => end.outcome !== 'ok')) return undefined;
     const strongestModel = MODELS.find((model) => doesPropertyHold(run, model));
     const violations = MODELS.map(
       (model) => run.verdicts.find((v) => v.property === model && !v.holds)?.detail,
     );
-    const end = Math.max(...getCompletedOperations(run).map(({ end }) => end.at));
+    const end = Math.max(...history.map(({ end }) => end.at));
     return {
       until: Math.min(end + 1, run.durationUs - 1),
-      prompt: `Look only at the ${getCompletedOperations(run).length} client operations and ignore the replicas. What is the strongest consistency model that this history satisfies?`,
+      prompt: `Clients ran these operations on keys that start as nil. Each has its start and end time in ms.\n\n${formatHistory(history)}\n\nIgnore the replicas. What is the strongest consistency model that this history satisfies?`,
       choices: [
         ...MODELS.map((model, i) => ({
           text: ADJECTIVES[model],

@@ -104,17 +104,25 @@ const addWinsQuestion: QuestionGenerator<CrdtParams> = {
       return local.flatMap((remove) => {
         const add = remote.find((u) => u.f === 'add' && u.arg === remove.arg && areConcurrent(u, remove));
         return remove.f === 'remove' && add && !hasElement(merge.valueBefore, add.arg)
-          ? [{ m: merge, add, remove }]
+          ? [{ m: merge, add, remove, known: [...local, ...remote] }]
           : [];
       });
     });
     const chosenCase = pickRandom(cases, rng);
     if (!chosenCase) return undefined;
-    const { m: merge, add, remove } = chosenCase;
+    const { m: merge, add, remove, known } = chosenCase;
     const isPresent = hasElement(merge.valueAfter, add.arg);
+    const laterRemove = known.find(
+      (u) => u.f === 'remove' && u.arg === add.arg && u.observedOps.includes(add.op),
+    );
+    // In this case, an add that the prompt doesn't mention keeps the element in the set.
+    if (isPresent && laterRemove) return undefined;
+    const otherRemoves = laterRemove
+      ? `It also includes a remove of ${add.arg} at ${laterRemove.replica} that happened after that add.`
+      : `Neither state has a remove of ${add.arg} that happened after that add.`;
     return {
       until: merge.atUs - 1,
-      prompt: `In an OR-Set, ${merge.receiverId} has ${merge.valueBefore} after ${remove.replica} removed ${add.arg}. It now receives ${merge.senderId}’s state, which includes an add of ${add.arg} at ${add.replica} that was concurrent with that remove. Does ${merge.receiverId} contain ${add.arg} after the merge?`,
+      prompt: `In an OR-Set, ${merge.receiverId} has ${merge.valueBefore} after ${remove.replica} removed ${add.arg}. It now receives ${merge.senderId}’s state, which includes an add of ${add.arg} at ${add.replica} that was concurrent with that remove. ${otherRemoves} Does ${merge.receiverId} contain ${add.arg} after the merge?`,
       choices: normalizeChoices([
         {
           text: 'Yes, a remove only deletes observed tags',

@@ -80,7 +80,7 @@ const staleReadQuestion: QuestionGenerator<EventSourcingParams> = {
     const balanceText = formatCentsAsEuros(answer.value * 100);
     return {
       until: read.at,
-      prompt: `At ${formatUsAsMs(read.at)}, ${read.process}’s withdrawal is acknowledged and it immediately reads its balance. The event store has a balance of €${stored} for account A, and the projection takes ${Math.round(run.params.apply.mean)} ms per event. What does the client see?`,
+      prompt: `At ${formatUsAsMs(read.at)}, ${read.process}’s withdrawal is acknowledged and it immediately reads its balance from the read model. The withdrawal took the event store’s balance from €${before} to €${stored}, and the projection takes ${Math.round(run.params.apply.mean)} ms per event. What does the client see?`,
       choices: [
         {
           text: balanceText,
@@ -126,7 +126,7 @@ const afterCrashQuestion: QuestionGenerator<EventSourcingParams> = {
     const lastAppliedPosition = checkpoint + duplicates.length;
     return {
       until: resume.at,
-      prompt: `The projection restarts at ${formatUsAsMs(resume.at)}. It has applied events through position ${lastAppliedPosition}, but its checkpoint is ${checkpoint}. Where does it resume, and what happens next?`,
+      prompt: `A projection that stores a version with each row restarts at ${formatUsAsMs(resume.at)}. It has applied events through position ${lastAppliedPosition}, but its checkpoint is ${checkpoint}. Where does it resume, and what happens next?`,
       choices: [
         {
           text: `At ${checkpoint + 1}, skipping events through ${lastAppliedPosition} as duplicates`,

@@ -1,7 +1,8 @@
 import type { QuestionGenerator } from '@quorum/sim';
+import { joinWithAnd } from '@quorum/util';
 import type { IsolationParams } from './params.ts';
 import { findEvents } from './protocol.ts';
-import { formatResult, formatSql, type StatementResult } from './sql.ts';
+import { formatResult, formatRow, formatSql, type StatementResult } from './sql.ts';
 
 interface PredictionSpec extends Omit<QuestionGenerator<IsolationParams>, 'generate' | 'topic'> {
   /** The client and the position of the result to predict among that client's results, counted from 0. */
@@ -32,14 +33,21 @@ const askForResult = ({
       explanation: why,
     }));
     if (!choices.some(({ isCorrect }) => isCorrect)) return undefined;
-    const sql = `\`${formatSql(target.statement, run.params.workload.table)}\``;
+    const { table, rows } = run.params.workload;
+    const sql = `\`${formatSql(target.statement, table)}\``;
     const holder = findEvents(run, 'wait').findLast(({ at }) => at < target.at)?.holder;
     const action = target.hasWaited
       ? `${client} is waiting in ${sql}, and ${holder} now commits`
       : `${client} now runs ${sql}`;
+    const earlier = results.slice(0, results.indexOf(target)).flatMap(({ client, statement, result }) => {
+      // The commit that ends the wait is part of the question.
+      if (!statement || (target.hasWaited && client === holder && statement.kind === 'commit')) return [];
+      return `- ${client}: \`${formatSql(statement, table)}\` → ${formatResult(result)}`;
+    });
+    const setting = `These transactions run at PostgreSQL’s ${run.params.level.replace('-', ' ')} level. The table starts with ${joinWithAnd(rows.map((row) => `\`${formatRow(row)}\``))}. So far, in order:`;
     return {
       until: target.at - 1,
-      prompt: `These transactions run at PostgreSQL’s ${run.params.level.replace('-', ' ')} level. ${action}. What is the statement’s result?`,
+      prompt: `${setting}\n\n${earlier.join('\n')}\n\n${action}. What is the statement’s result?`,
       choices,
       explanation,
     };

@@ -107,7 +107,8 @@ const fastClockQuestion: QuestionGenerator<QuorumParams> = {
   generate(run) {
     const timeline = findWriteAndRead(run);
     const clock = getEventsOfKind(run, 'fault').find((e) => e.fault === 'clock');
-    if (!timeline || clock?.fault !== 'clock') return undefined;
+    const earlier = getEventsOfKind(run, 'invoke').find((e) => e.f === 'write');
+    if (!timeline || !earlier || clock?.fault !== 'clock') return undefined;
     const { write, commit, read, result } = timeline;
     const readValue = Number(result.value);
     const explainValue = (value: number) =>
@@ -116,7 +117,7 @@ const fastClockQuestion: QuestionGenerator<QuorumParams> = {
         : 'The winner is chosen by timestamp, not by which write happened last in real time.';
     return {
       until: getTimeBeforeArrival(run, read.process, read.at),
-      prompt: `Versions are ordered by the writer’s clock, and ${clock.nodes.join()}’s clock is ${clock.offsetMs} ms ahead. After its write, ${write.process} wrote x=${write.value}, which ${run.params.w} replicas acknowledged at ${formatUsAsMs(commit.at)}. What does ${write.process} get when it reads at ${formatUsAsMs(read.at)}?`,
+      prompt: `Versions are ordered by the writer’s clock, and ${clock.nodes.join()}’s clock is ${clock.offsetMs} ms ahead. In real time, ${earlier.process} wrote x=${earlier.value} at ${formatUsAsMs(earlier.at)}. At ${formatUsAsMs(write.at)}, ${write.process} wrote x=${write.value}, which ${run.params.w} replicas acknowledged at ${formatUsAsMs(commit.at)}. What does ${write.process} get when it reads at ${formatUsAsMs(read.at)}?`,
       choices: [
         { text: 'x=1', isCorrect: readValue === 1, explanation: explainValue(1) },
         { text: 'x=2', isCorrect: readValue === 2, explanation: explainValue(2) },
@@ -154,7 +155,7 @@ const sloppyQuorumQuestion: QuestionGenerator<QuorumParams> = {
     const isStale = timeline.result.value !== timeline.write.value;
     return {
       until: getTimeBeforeArrival(run, timeline.read.process, timeline.read.at),
-      prompt: `With N=${n}, R=${r}, and W=${w}, ${timeline.write.process} was partitioned from all the replicas, so the fallback nodes ${standIns} acknowledged its write. The partition has healed, and it now reads from n1 through n${n}. What does the read return?`,
+      prompt: `With N=${n}, R=${r}, and W=${w}, ${timeline.write.process} was partitioned from all the replicas, so the fallback nodes ${standIns} acknowledged its write. The partition has healed, and the fallback nodes have ${isStale ? 'not contacted the replicas yet' : 'since contacted the replicas'}. ${timeline.write.process} now reads from n1 through n${n}. What does the read return?`,
       choices: [
         {
           text: 'The old value',

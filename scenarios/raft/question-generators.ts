@@ -33,9 +33,15 @@ const whoWins: QuestionGenerator<RaftParams> = {
     );
     const until = (winner?.at ?? nextCandidacy?.at ?? 0) - 1;
     if (until <= 0) return undefined;
-    const countVotes = (node: string) =>
-      1 + findEvents(run, 'vote').filter((n) => n.at <= until && n.for === node && n.term === term).length;
+    const votes = findEvents(run, 'vote').filter((vote) => vote.at <= until && vote.term === term);
+    const countVotes = (node: string) => 1 + votes.filter((vote) => vote.for === node).length;
     const majority = Math.floor(run.params.nodes / 2) + 1;
+    // The prompt can't show that a deciding vote arrived too late.
+    if (candidates.find((node) => countVotes(node) >= majority) !== winner?.node) return undefined;
+    const otherVotes =
+      votes.length === 0
+        ? 'No other server votes in that term'
+        : `Of the other servers, ${joinWithAnd(votes.map((vote) => `${vote.node} votes for ${vote.for}`))}`;
     const describeVotes = (node: string) =>
       `${node} has ${countVotes(node)} of ${run.params.nodes} votes, including its own`;
     const describeSplitVote = () => {
@@ -46,7 +52,7 @@ const whoWins: QuestionGenerator<RaftParams> = {
     };
     return {
       until,
-      prompt: `${joinWithAnd(candidates)} are candidates in term ${term}. Which server wins the election?`,
+      prompt: `In a Raft cluster of ${run.params.nodes} servers, ${joinWithAnd(candidates)} are candidates in term ${term}. ${otherVotes}. Which server wins the election?`,
       choices: [
         ...candidates.map((node) => ({
           text: node,

@@ -20,10 +20,11 @@ const afterRefusal: QuestionGenerator<SagaParams> = {
     const refusedStep = SAGA_STEPS.findIndex((s) => s.service === refused.from && s.refusedEvent);
     if (refusedStep < 1) return undefined;
     const forwardOrder = SAGA_STEPS.slice(0, refusedStep).map((_, i) => formatSagaStepTitle(i, 'undo'));
+    const completed = SAGA_STEPS.slice(0, refusedStep).map((_, i) => formatSagaStepTitle(i, 'do'));
     const reverseOrder = [...forwardOrder].reverse();
     return {
       until: getTimeBeforeArrival(run, refused.from, refused.at),
-      prompt: `At ${formatUsAsMs(refused.at)}, the ${refused.from} service rejects ${formatSagaStepTitle(refusedStep, 'do')}. What does the orchestrator send next, and in what order?`,
+      prompt: `A saga has completed ${completed.join(', then ')}. At ${formatUsAsMs(refused.at)}, the ${refused.from} service rejects ${formatSagaStepTitle(refusedStep, 'do')}. What does the orchestrator send next, and in what order?`,
       choices: [
         {
           text: reverseOrder.join(', then '),
@@ -69,7 +70,7 @@ const whenStuck: QuestionGenerator<SagaParams> = {
     const attempts = listSends(run, 'Undo').length;
     return {
       until: stuck.at - 1,
-      prompt: `The orchestrator has requested the refund ${attempts} times with no response. What is the customer told?`,
+      prompt: `A saga charged a card, and then shipping rejected the order. The orchestrator has requested the refund ${attempts} times with no response, and has no retries left. What is the customer told?`,
       choices: [
         {
           text: 'The order is stuck and has been escalated',

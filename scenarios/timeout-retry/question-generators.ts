@@ -11,10 +11,10 @@ const metastableFailureQuestion: QuestionGenerator<TimeoutRetryParams> = {
     const verdict = run.verdicts.find((v) => v.property === 'recovery after the slowdown');
     if (!verdict) return undefined;
     const recovers = verdict.holds;
-    const { triggerUntil, attempts } = run.params;
+    const { triggerUntil, attempts, arrivals, servers, service, timeout } = run.params;
     return {
       until: triggerUntil * 1000 + 1,
-      prompt: `Clients make up to ${attempts} attempts per request, with no backoff. The slowdown has just ended, and the service again has enough capacity for its normal traffic. What happens next?`,
+      prompt: `Clients send ${arrivals.rate} requests per second and make up to ${attempts} attempts at each, with a ${timeout} ms timeout and no backoff. A slowdown has left seconds of work in the service’s FIFO queue, which never drops an attempt. The service can now handle ${Math.round((1000 * servers) / service.mean)} attempts per second again. What happens next?`,
       choices: [
         {
           text: 'The backlog drains and latency returns to normal',

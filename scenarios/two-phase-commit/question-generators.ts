@@ -119,7 +119,7 @@ const mayAbort: QuestionGenerator<TwoPhaseCommitParams> = {
     const { tx } = getElementOrThrow(votes, 0);
     return {
       until: unilateralAbort.at - 1,
-      prompt: `No participant has received a decision on ${tx}. Which of them can safely abort on its own?`,
+      prompt: `${first} and ${second} have voted yes on ${tx}, and ${unilateralAbort.node} has not voted. No participant has received a decision. Which of them can safely abort on its own?`,
       choices: [
         {
           text: `Only ${unilateralAbort.node}`,

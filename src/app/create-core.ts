@@ -100,7 +100,7 @@ export async function createAppCore(
     workers,
     grading: createGradingService(CHAT_GRADING_LIMITS, (view) => workers.run(timelineViewRenderJob, view)),
     learning,
-    readiness: createReadinessSource({ store, scenarios, learning }),
+    readiness: createReadinessSource({ store, scenarios, learning, now }),
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
     onDesignSubmitted: createWeekSubmissionListener({ store, workers }),
     ...(model && { model: createLanguageModelClient(model, now, logModelFailure) }),

@@ -49,7 +49,7 @@ export const getTrueItemDifficulty = ({ id, level }: ExamItem, bank: number) =>
 /**
  * Simulates a group of examinees. `fixed` ranks items independently of the answers, which gives a nonadaptive
  * test with the same blueprint. `stronger` shifts the mean ability, in logits. `answer` replaces the response
- * model with a rule that says whether an item is answered correctly.
+ * model with a rule that says whether an item is answered correctly. `shouldEnd` replaces the stopping rule.
  */
 export function simulateExamCohort(
   pool: readonly ExamItem[],
@@ -59,10 +59,12 @@ export function simulateExamCohort(
     fixed,
     stronger = 0,
     answer,
+    shouldEnd = shouldEndExam,
   }: {
     fixed?: (item: ExamItem) => number;
     stronger?: number;
     answer?: (item: ExamItem, random: () => number) => boolean;
+    shouldEnd?: typeof shouldEndExam;
   } = {},
 ): SimulatedAttempt[] {
   const attempts: SimulatedAttempt[] = [];
@@ -82,7 +84,9 @@ export function simulateExamCohort(
         );
     let [weights, estimate] = [computeAbilityPosterior([]), POPULATION_ABILITY_PRIOR];
     while (
-      fixed ? attempt.items.length < MAX_FIXED_TEST_LENGTH : !shouldEndExam(attempt.items.length, estimate)
+      fixed
+        ? attempt.items.length < MAX_FIXED_TEST_LENGTH
+        : !shouldEnd(attempt.items, availableItems, estimate)
     ) {
       const item = selectNextExamItem(
         availableItems,

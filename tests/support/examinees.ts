@@ -10,10 +10,10 @@ import {
   type GenerateQuestionFunction,
 } from '../../src/content/questions/generated.ts';
 import { getOptionKeys } from '../../src/content/questions/option-keys.ts';
+import type { CertificateView } from '../../src/features/exam/certificate/image.ts';
 import { openCertificateKeyStore } from '../../src/features/exam/certificate/keys.ts';
 import assess from '../../src/features/exam/commands/index.ts';
 import { examImageJob } from '../../src/features/exam/jobs.ts';
-import type { ExamImageView } from '../../src/features/exam/report/index.ts';
 import exercise from '../../src/features/exercises/commands/index.ts';
 import quiz from '../../src/features/practice/commands/quiz/index.ts';
 import review from '../../src/features/practice/commands/review/index.ts';
@@ -57,7 +57,7 @@ export async function createExamFixture() {
     bank,
     generators: createQuestionGeneratorRegistry(scenarios, generateStubQuestion),
   });
-  const views: ExamImageView[] = [];
+  const views: CertificateView[] = [];
   Object.assign(services, { scenarios, learning, issuer, random: createRandomStream(1, 'hall') });
   site.workers.stub(examImageJob, (view) => {
     views.push(view);
@@ -117,6 +117,11 @@ class Examinee extends TestUser {
 
   async getAttempt() {
     return (await this.site().store.exams.listByLearner((await this.learner()).id))[0]!;
+  }
+
+  async beginDesignExam(): Promise<string> {
+    await this.runCommand('/assess design');
+    return this.press('Start design exam');
   }
 
   async beginExam(): Promise<void> {

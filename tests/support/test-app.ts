@@ -72,7 +72,7 @@ export async function createTestApp(
     outbox,
     grading: createGradingService(),
     onDesignSubmitted: createWeekSubmissionListener({ store, workers }),
-    readiness: createReadinessSource({ store, scenarios, learning }),
+    readiness: createReadinessSource({ store, scenarios, learning, now }),
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
   };
   return {

@@ -40,7 +40,7 @@ export function Certificate({ onRevoked }: { onRevoked(): void }) {
       ) : (
         <form className="stack" onSubmit={issue}>
           <p>
-            You’ve earned it! It will show a name that you choose and no other personal information. Anyone
+            You’ve earned it. It will show a name that you choose and no other personal information. Anyone
             with the certificate’s code can see that name.
           </p>
           <div className="toolbar">
@@ -77,7 +77,7 @@ function CertificateFiles({
     <>
       <img src={imageUrl} alt={image.alt} />
       <div className="toolbar">
-        <a className="button" href={imageUrl} download="quorum-certificate.png">
+        <a className="button primary" href={imageUrl} download="quorum-certificate.png">
           <Download /> Image
         </a>
         <a
@@ -90,7 +90,7 @@ function CertificateFiles({
         <a className="button" href={`certificates/${code}`} target="_blank" rel="noreferrer">
           Verification page
         </a>
-        <button type="button" onClick={() => setConfirming(true)}>
+        <button type="button" className="ghost" onClick={() => setConfirming(true)}>
           Revoke
         </button>
       </div>

@@ -1,5 +1,6 @@
 /** The design exam, in the layout and the editor of a problem's page. It has no hints, answer or stress view. */
 import '../problems/problems.css';
+import './exam.css';
 import { ArrowLeft } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
@@ -29,6 +30,14 @@ export default function DesignExamPage() {
   const query = examApi.useQuery('assess/design', {}, ALWAYS_RELOAD);
   if (!query.data) return <PendingPage query={query} />;
   const exam = query.data;
+  if (exam.introduction)
+    return (
+      <Introduction
+        {...exam}
+        source={exam.introduction}
+        onStarted={(started) => query.mutate(started, { revalidate: false })}
+      />
+    );
   return exam.task ? (
     <Workspace
       key={exam.task.id}
@@ -39,6 +48,40 @@ export default function DesignExamPage() {
   ) : (
     <Page title="Design exam">
       <Outcome {...exam} />
+    </Page>
+  );
+}
+
+interface IntroductionProps extends Pick<DesignExam, 'notice'> {
+  readonly source: string;
+  onStarted(exam: DesignExam): unknown;
+}
+
+function Introduction({ source, notice, onStarted }: IntroductionProps) {
+  const [isBusy, setBusy] = useState(false);
+  const [error, setError] = useState<unknown>();
+  async function start() {
+    if (isBusy) return;
+    setBusy(true);
+    setError(undefined);
+    await examApi.callSlow('assess/begin-design', {}).then(onStarted, setError);
+    setBusy(false);
+  }
+  return (
+    <Page title="Design exam" className="exam-page">
+      {notice && <p className="callout info">{notice}</p>}
+      <section className="card stack">
+        <Markdown source={source} />
+        <div className="toolbar">
+          <button type="button" className="primary" aria-disabled={isBusy} onClick={start}>
+            {isBusy ? 'Starting…' : 'Start design exam'}
+          </button>
+          <Link href="/exam" className="button ghost">
+            Not now
+          </Link>
+        </div>
+        {error !== undefined && <ErrorMessage error={error} />}
+      </section>
     </Page>
   );
 }
@@ -148,13 +191,14 @@ function Workspace({ exam, task, onGraded }: WorkspaceProps) {
 }
 
 function Outcome({ status, notice }: DesignExam) {
-  if (status === 'open' && !notice) return null;
+  const hasEnded = status === 'passed' || status === 'failed';
+  if (!hasEnded && !notice) return null;
   return (
     <div className="callout info" role="status">
       <span>
-        {status !== 'open' && <strong>{RESULT_TEXTS[status]} </strong>}
+        {hasEnded && <strong>{RESULT_TEXTS[status]} </strong>}
         {notice && <Markdown source={notice} isInline />}{' '}
-        {status !== 'open' && <Link href="/exam">View your progress</Link>}
+        {hasEnded && <Link href="/exam">View your progress</Link>}
       </span>
     </div>
   );

@@ -2,17 +2,18 @@
 import './exam.css';
 import { formatMinutesAndSeconds, MINUTE_MS } from '@quorum/util';
 import { Timer } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import type { KnowledgeExam } from '../../src/features/exam/api.ts';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { showToast } from '../components/Toasts.tsx';
-import { pollEvery } from '../lib/api.ts';
+import { ALWAYS_RELOAD, pollEvery } from '../lib/api.ts';
 import { useCountdownMs } from '../lib/countdown.ts';
 import { examApi } from './api.ts';
-import { CertificateSections } from './CertificateSections.tsx';
+import { Certificate } from './Certificate.tsx';
 import { ExamQuestion } from './ExamQuestion.tsx';
+import { ExamResult } from './ExamResult.tsx';
+import { Requirements } from './Requirements.tsx';
 
 /** Polling picks up extra time, and answers that were given on another device. */
 const POLL_INTERVAL_MS = 20_000;
@@ -44,7 +45,7 @@ export default function ExamPage() {
     }
   }
 
-  const { rules, flagsNotice, canStart, running, report, notice = answerNotice } = query.data;
+  const { running, notice = answerNotice } = query.data;
   const messages = (
     <>
       {notice && (
@@ -77,27 +78,59 @@ export default function ExamPage() {
     );
   }
   return (
-    <Page title="Exam and certificate" className="exam-page">
+    <Overview
+      exam={query.data}
+      isBusy={isBusy}
+      onStart={() => update(() => examApi.call('assess/begin', {}))}
+    >
       {messages}
-      {report && <Report key={report.attemptId} {...report} />}
+    </Overview>
+  );
+}
+
+interface OverviewProps {
+  readonly exam: KnowledgeExam;
+  readonly isBusy: boolean;
+  onStart(): void;
+  /** Messages about the last request. */
+  readonly children: ReactNode;
+}
+
+function Overview({
+  exam: { rules, flagsNotice, canStart, report },
+  isBusy,
+  onStart,
+  children,
+}: OverviewProps) {
+  const { data: progress, error, mutate } = examApi.useQuery('assess/progress', {}, ALWAYS_RELOAD);
+  const isMainAction = !progress?.isEarned && !report?.lessons.length;
+  return (
+    <Page title="Exam and certificate" description={progress?.verifiers} className="exam-page">
+      {children}
+      {progress?.isEarned && <Certificate onRevoked={() => mutate()} />}
+      {report && <ExamResult key={report.attemptId} {...report} isMainAction={!progress?.isEarned} />}
       {canStart && (
         <section className="card stack">
           <h2>{report ? 'Take the exam again' : 'Knowledge exam'}</h2>
           <Markdown source={rules} />
-          <p className="hint">{flagsNotice}</p>
           <p>
             <button
               type="button"
-              className="primary"
+              className={isMainAction ? 'primary' : undefined}
               aria-disabled={isBusy}
-              onClick={() => update(() => examApi.call('assess/begin', {}))}
+              onClick={onStart}
             >
               {isBusy ? 'Starting…' : 'Start exam'}
             </button>
           </p>
+          <p className="hint">{flagsNotice}</p>
         </section>
       )}
-      <CertificateSections />
+      {progress ? (
+        <Requirements {...progress} />
+      ) : (
+        error && <ErrorMessage error={error} onRetry={() => mutate()} />
+      )}
     </Page>
   );
 }
@@ -120,38 +153,4 @@ function ExamClock({ timeLeftMs, onExpire }: { readonly timeLeftMs: number; onEx
       </span>
     </>
   );
-}
-
-function Report({ attemptId, title, markdown, canRate }: NonNullable<KnowledgeExam['report']>) {
-  const [rating, setRating] = useState<number>();
-  const rate = (stars: number) =>
-    examApi.call('assess/rate', { attemptId, stars }).then(
-      () => setRating(stars),
-      (error) => showToast(getErrorText(error)),
-    );
-  return (
-    <section className="card stack">
-      <h2 tabIndex={-1} ref={focusOnMount}>
-        {title}
-      </h2>
-      <Markdown source={markdown} />
-      {canRate && (
-        <fieldset className="toolbar">
-          <legend className="hint">
-            Was the exam worth your time? Administrators see ratings, but not who gave them.
-          </legend>
-          {['1 (poor)', '2', '3', '4', '5 (great)'].map((label, i) => (
-            <button key={label} type="button" aria-pressed={rating === i + 1} onClick={() => rate(i + 1)}>
-              {label}
-            </button>
-          ))}
-        </fieldset>
-      )}
-    </section>
-  );
-}
-
-/** The report replaces the question that had the focus. */
-function focusOnMount(element: HTMLElement | null): void {
-  element?.focus();
 }

@@ -306,6 +306,7 @@ export interface QuestionGenerator<P, M = NoMetrics> {
          * this very moment has no arrow yet, so use `getTimeBeforeArrival` if the prompt mentions it.
          */
         readonly until: number;
+        /** It states every fact that the answer depends on, because a diagram drops the labels that don't fit. */
         readonly prompt: string;
         readonly choices: readonly {
           readonly text: string;

@@ -44,7 +44,7 @@ const scanQuestion: QuestionGenerator<EvictionParams, EvictionMetrics> = {
     };
     return {
       until: WARMUP_BATCHES * BATCH_US - 1,
-      prompt: `A batch job is about to read through this cache. For every user read, it reads ${SCAN_READS_PER_USER_READ} keys that nobody will read again. Which entry should a full cache evict to give users the highest hit ratio during the job?`,
+      prompt: `Users read a few popular keys far more often than the rest, and a batch job is about to read through the same cache. For every user read, it reads ${SCAN_READS_PER_USER_READ} keys that nobody will read again. Which entry should a full cache evict to give users the highest hit ratio during the job?`,
       choices: POLICIES.map((policy) => ({
         text: victims[policy],
         isCorrect: policy === best,

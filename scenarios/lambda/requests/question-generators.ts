@@ -1,5 +1,5 @@
 import type { NumericQuestionGenerator, QuestionGenerator } from '@quorum/sim';
-import { formatUsAsSeconds } from '@quorum/util';
+import { formatCountWithNoun, formatUsAsSeconds } from '@quorum/util';
 import type { InvocationMetrics } from '../invocations.ts';
 import type { LambdaFunctionParams } from '../params.ts';
 import { findEvents } from './event-data.ts';
@@ -30,7 +30,7 @@ const coldStartQuestion: QuestionGenerator<LambdaFunctionParams> = {
     if (isCold !== (idle === 0)) return undefined;
     return {
       until: chosen.at - 10,
-      prompt: `Request ${chosen.request} arrives at ${formatUsAsSeconds(chosen.at)}. Does it cause a cold start?`,
+      prompt: `Request ${chosen.request} arrives at ${formatUsAsSeconds(chosen.at)}, when a Lambda function has ${formatCountWithNoun(idle + busy, 'execution environment')} and ${formatCountWithNoun(busy, 'other request')} in progress. Does it cause a cold start?`,
       choices: [
         {
           text: 'Yes, because no warm environment is idle',

@@ -21,6 +21,7 @@ export const examActions = defineActions('assess', {
   written: formArgs,
   rate: attemptArgs.extend({ stars: starRatingArg }),
   design: noArgs,
+  'begin-design': noArgs,
   /** `taskId` keeps a form from being graded against a later task. `draftHash` comes from `getFormDraft`. */
   solve: z.object({ taskId: integerArg, draftHash: z.string().optional() }),
   /** These two are on messages from before the judge graded the design exam. */

@@ -29,6 +29,8 @@ export interface KnowledgeExam {
   readonly report?: {
     readonly attemptId: number;
     readonly title: string;
+    /** The lessons behind the missed questions, with the most missed first. */
+    readonly lessons: readonly { readonly id: string; readonly title: string; readonly missCount: number }[];
     readonly markdown: string;
     readonly canRate: boolean;
   };
@@ -38,8 +40,10 @@ export interface KnowledgeExam {
 
 /** The learner's current attempt at the design exam. All of its prose is Markdown. */
 export interface DesignExam {
-  readonly status: 'open' | 'passed' | 'failed';
-  /** It is absent for a result from before the judge graded the exam. */
+  readonly status: 'not-started' | 'open' | 'passed' | 'failed';
+  /** What to know before starting. It is present only until then. */
+  readonly introduction?: string;
+  /** It is absent before the start, and for a result from before the judge graded the exam. */
   readonly task?: {
     readonly id: number;
     readonly statement: string;
@@ -55,10 +59,10 @@ export interface DesignExam {
   readonly notice?: string;
 }
 
-/** Where to go next: a chat command, and the app path of its view if it has one. */
-export interface ExamNextStep {
+/** Where to go next: a chat command, and the app path of its view. */
+interface ExamNextStep {
   readonly command: string;
-  readonly path?: string;
+  readonly path: string;
 }
 
 export interface CertificateProgress {
@@ -70,14 +74,8 @@ export interface CertificateProgress {
   }[];
   /** Whether the learner holds a certificate or meets every requirement for one. */
   readonly isEarned: boolean;
-  /** The areas with at least one answer. `estimate` is on the exam's scale, and needs enough answers. */
-  readonly skills: readonly {
-    readonly title: string;
-    readonly correctCount: number;
-    readonly answerCount: number;
-    readonly estimate?: { readonly score: number; readonly low: number; readonly high: number };
-    readonly next: ExamNextStep;
-  }[];
+  /** A sentence that says who can verify a certificate from this installation. */
+  readonly verifiers: string;
 }
 
 /** A certificate that is in force. */
@@ -104,8 +102,9 @@ export type ExamApi = {
   };
   'assess/rate': { input: { attemptId: number; stars: number }; output: object };
   'assess/progress': { input: object; output: CertificateProgress };
-  /** Begins an attempt, unless the learner has an open one, has passed or has to wait. */
   'assess/design': { input: object; output: DesignExam };
+  /** Begins an attempt, unless the learner has an open one, has passed or has to wait. */
+  'assess/begin-design': { input: object; output: DesignExam };
   'assess/submit-design': { input: { taskId: number; text: string }; output: DesignExam };
   'assess/certificate': { input: object; output: { certificate?: IssuedCertificate } };
   /** Returns the certificate in force, if there is one, whatever the name. */

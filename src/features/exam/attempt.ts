@@ -145,12 +145,12 @@ async function drawNextItem(
 ): Promise<PresentedExamItem | undefined> {
   const { store, learning, random, now } = services;
   const ability = estimateAbility(getScoredResponses(attempt));
-  if (shouldEndExam(attempt.items.length, ability)) return undefined;
   const { excludedIds, usedRuns } = await findUsedItems(attempt, store);
   let pool = filterEligibleExamItems(
     buildExamItemPool(learning, getCachedItemDifficulties(store)),
     excludedIds,
   );
+  if (shouldEndExam(attempt.items, pool, ability)) return undefined;
   for (;;) {
     const item = selectNextExamItem(
       pool,

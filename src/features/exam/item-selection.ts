@@ -11,7 +11,7 @@ import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
 import type { ExamItemKind, PresentedExamItem } from './records.ts';
 
-/** The exam's limits and thresholds. The pass mark and the standard error are in logits. */
+/** The exam's limits and thresholds. The pass mark is in logits. */
 export const EXAM_RULES = {
   timeLimitMs: 60 * 60_000,
   /** The minimum time between the starts of two attempts. */
@@ -23,11 +23,11 @@ export const EXAM_RULES = {
    */
   doubleTapWindowMs: 2000,
   passMark: 0.5,
-  /** The exam ends once the standard error falls to this value. */
-  targetStandardError: 0.45,
   /** With fewer answers, a candidate could stop after a lucky start. */
   minAnswers: 18,
-  maxAnswers: 45,
+  /** Only a result that is too close to call takes more answers than this. */
+  usualMaxAnswers: 25,
+  maxAnswers: 35,
   /** The largest share of the last `exposureWindow` attempts in which one question may appear. */
   maxExposureRate: 0.25,
   exposureWindow: 200,
@@ -57,9 +57,32 @@ const SHORTLIST_SIZE = 2;
 /** The factor that favors a question whose answer depends on its simulation run. */
 const VARYING_ITEM_BOOST = 1.5;
 
-export const shouldEndExam = (answerCount: number, { standardError }: AbilityEstimate): boolean =>
-  answerCount >= EXAM_RULES.maxAnswers ||
-  (answerCount >= EXAM_RULES.minAnswers && standardError <= EXAM_RULES.targetStandardError);
+/**
+ * How many standard errors from the pass mark an estimate must be to end the exam. The first makes the result 95%
+ * certain. The second applies from `usualMaxAnswers` on, when the remaining questions would rarely change it.
+ */
+const STOPPING_MARGINS = { early: 1.645, late: 0.5 };
+
+/**
+ * Ends the exam once pass or fail is clear and every topic has been asked about. This is the confidence interval rule
+ * of adaptive mastery testing (Kingsbury & Weiss 1983).
+ *
+ * @param pool The items that the candidate may be asked.
+ */
+export function shouldEndExam(
+  answered: readonly Pick<ExamItem, 'topic'>[],
+  pool: readonly Pick<ExamItem, 'topic'>[],
+  { mean, standardError }: AbilityEstimate,
+): boolean {
+  const { minAnswers, usualMaxAnswers, maxAnswers, passMark } = EXAM_RULES;
+  if (answered.length < minAnswers) return false;
+  if (answered.length >= maxAnswers) return true;
+  const margin = answered.length < usualMaxAnswers ? STOPPING_MARGINS.early : STOPPING_MARGINS.late;
+  const askedTopics = new Set(answered.map(({ topic }) => topic));
+  return (
+    Math.abs(mean - passMark) >= margin * standardError && pool.every(({ topic }) => askedTopics.has(topic))
+  );
+}
 
 /**
  * Returns the ids that one more attempt would push over the exposure limit. With fewer than eight attempts,

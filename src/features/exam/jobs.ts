@@ -2,11 +2,11 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import { defineRenderJob } from '../../infra/render/jobs.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { CertificateView } from './certificate/image.ts';
 import type { DesignTask, DesignVariant } from './design/variants.ts';
-import type { ExamImageView } from './report/index.ts';
 
-/** Renders a competency report or a certificate. */
-export const examImageJob = defineRenderJob<ExamImageView>('exam-image');
+/** Renders a certificate. */
+export const examImageJob = defineRenderJob<CertificateView>('exam-image');
 
 /** Runs `computeBudget`. */
 export const examBudgetJob: WorkerJobDescriptor<DesignVariant, number> = { name: 'exam-budget' };

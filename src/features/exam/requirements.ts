@@ -1,5 +1,6 @@
 /** The requirements for a certificate, which can be met in any order, and a learner's progress on them. */
 
+import { findPuzzle } from '../../content/puzzles.ts';
 import { listExerciseIds, loadExercise } from '../../grader/index.ts';
 import { findPassedDesignAttempt, findQualifyingAttempt } from './eligibility.ts';
 import type { ExamStore } from './services.ts';
@@ -11,12 +12,15 @@ export interface CertificateRequirementStatus {
   readonly evidence: readonly string[];
   /** The command that starts work on this requirement. */
   readonly command: string;
+  /** The page of the web app that does the same. */
+  readonly path: string;
 }
 
 export async function evaluateCertificateRequirements(
   learner: number,
-  { exams, certificates, exerciseAttempts, bugHuntSolutions }: ExamStore,
+  store: ExamStore,
 ): Promise<CertificateRequirementStatus[]> {
+  const { exams, certificates, exerciseAttempts } = store;
   const passed = (await exerciseAttempts.listPassed(learner)).map((one) => one.exercise);
   const ids = listExerciseIds();
   const solved = await Promise.all(passed.filter((id) => ids.includes(id)).map(loadExercise));
@@ -24,35 +28,61 @@ export async function evaluateCertificateRequirements(
     solved.find((one) => one.topic === topic),
   );
   const third = solved.find((one) => one !== consensus && one !== pattern);
-  const toExerciseRequirement = (title: string, solvedExercise: typeof third, command: string) => ({
+  const toExerciseRequirement = (title: string, solvedExercise: typeof third, suggestedId?: string) => ({
     title,
     isMet: solvedExercise !== undefined,
     evidence: solvedExercise ? [solvedExercise.title] : [],
-    command,
+    command: suggestedId ? `/exercise show ${suggestedId}` : '/exercise show',
+    path: suggestedId ? `/exercises/${suggestedId}` : '/practice?kind=exercise',
   });
-  const exposedFlaws = (await bugHuntSolutions.listSolved(learner)).slice(0, 2).map(({ task }) => task);
+  const puzzles = (await listQualifyingPuzzles(learner, store)).slice(0, 2);
   const hasPassedKnowledge =
     findQualifyingAttempt(await exams.listByLearner(learner), await certificates.listByLearner(learner)) !==
     undefined;
   const hasPassedDesign = findPassedDesignAttempt(await exams.listDesignAttempts(learner)) !== undefined;
   return [
-    { title: 'Pass the knowledge exam', isMet: hasPassedKnowledge, evidence: [], command: '/assess start' },
-    toExerciseRequirement('Solve a consensus exercise', consensus, '/exercise show leader-election'),
-    toExerciseRequirement('Solve a pattern exercise', pattern, '/exercise show circuit-breaker'),
-    toExerciseRequirement('Solve a third exercise of your choice', third, '/exercise show'),
     {
-      title: 'Find two hidden bugs',
-      isMet: exposedFlaws.length === 2,
-      evidence: exposedFlaws,
-      command: '/exercise break',
+      title: 'Pass the knowledge exam',
+      isMet: hasPassedKnowledge,
+      evidence: [],
+      command: '/assess start',
+      path: '/exam',
+    },
+    toExerciseRequirement('Solve a consensus exercise', consensus, 'leader-election'),
+    toExerciseRequirement('Solve a pattern exercise', pattern, 'circuit-breaker'),
+    toExerciseRequirement('Solve a third exercise of your choice', third),
+    {
+      title: 'Find the bug in two puzzles',
+      isMet: puzzles.length === 2,
+      evidence: puzzles,
+      command: '/puzzle',
+      path: '/practice?kind=puzzle',
     },
     {
       title: 'Pass the design exam',
       isMet: hasPassedDesign,
       evidence: [],
       command: '/assess design',
+      path: '/exam/design',
     },
   ];
+}
+
+/**
+ * Names the solved protocol puzzles, and the design puzzles that the learner broke at the first attempt, without an
+ * assistant and before a daily post showed them the attack.
+ */
+async function listQualifyingPuzzles(
+  learner: number,
+  { bugHuntSolutions, puzzlePlays, exams }: ExamStore,
+): Promise<string[]> {
+  const names = (await bugHuntSolutions.listSolved(learner)).map(({ task }) => task);
+  for (const { puzzle, score, finishedAt } of await puzzlePlays.list(learner)) {
+    if (!score || finishedAt === null || score.movesOverPar === null || score.usedAssistant) continue;
+    if (!(await exams.wasPuzzleRevealed(learner, puzzle, finishedAt)))
+      names.push(findPuzzle(puzzle)?.title ?? puzzle);
+  }
+  return names;
 }
 
 /** The exams get no command, because `/assess` has their buttons. */

@@ -13,6 +13,7 @@ import type {
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { BugHuntSolutionRepository, ExerciseAttemptRepository } from '../exercises/index.ts';
 import type { AnswerRepository, LearningService } from '../practice/index.ts';
+import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 import type { CertificateKeyStore } from './certificate/keys.ts';
 import type { CertificateRepository } from './store/certificates.ts';
 import type { ExamRepository } from './store/exams.ts';
@@ -27,6 +28,7 @@ export interface ExamStore extends TransactionalStore {
   readonly answers: AnswerRepository;
   readonly exerciseAttempts: ExerciseAttemptRepository;
   readonly bugHuntSolutions: BugHuntSolutionRepository;
+  readonly puzzlePlays: PuzzlePlayRepository;
   readonly drafts: DraftRepository;
 }
 

@@ -3,6 +3,7 @@
 import { DAY_MS } from '@quorum/util';
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
+import { listExamAnswers } from '../exam/index.ts';
 import type { RankedProblem } from './priorities.ts';
 import type { StudyTask } from './schedule.ts';
 import type { PlanSources } from './services.ts';
@@ -12,7 +13,8 @@ const HISTORY_LENGTH = 200;
 /** The rejected designs that still affect the plan. */
 const RECENT_REJECTIONS = { days: 7, count: 30 };
 
-export async function loadStudyHistory(learner: Learner, { store }: PlanSources, now: number) {
+export async function loadStudyHistory(learner: Learner, sources: PlanSources, now: number) {
+  const { store } = sources;
   const [
     pageViews,
     cards,
@@ -46,6 +48,7 @@ export async function loadStudyHistory(learner: Learner, { store }: PlanSources,
     pageViews,
     cards,
     answers: answers.filter(({ undoneAt }) => undoneAt === undefined),
+    examAnswers: listExamAnswers(await store.exams.listByLearner(learner.id), sources),
     hiddenQuestionIds,
     acceptedDesigns,
     unacceptedDesigns,

@@ -1,7 +1,7 @@
 /** Ranks lessons and problems by what the content says about itself, so new content needs no entry here. */
 
 import type { DesignMistake, Verdict } from '@quorum/judge/verdict';
-import { countBy } from 'es-toolkit/array';
+import { countBy, maxBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../content/frequency.ts';
 import {
@@ -12,6 +12,7 @@ import {
 } from '../../content/problems/index.ts';
 import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Curriculum, Lesson } from '../course/index.ts';
+import type { ExamAnswer } from '../exam/index.ts';
 
 export interface RankedProblem {
   readonly problem: Problem;
@@ -99,4 +100,16 @@ export function rateLesson(
     score >= FREQUENCY_SCORES.sometimes && lessons.includes(lesson) ? score : 0,
   );
   return frequency + demand / (demand + 1) / 2;
+}
+
+/**
+ * Returns what the exam adds to a lesson's rating: 1 if its latest question there was missed, and -0.5 if
+ * all of them were right.
+ */
+export function rateExamResults(lesson: Lesson, examAnswers: readonly ExamAnswer[]): number {
+  const answers = examAnswers.filter((answer) => answer.lesson === lesson);
+  const latest = maxBy(answers, ({ at }) => at);
+  if (!latest) return 0;
+  if (!latest.isRight) return 1;
+  return answers.every(({ isRight }) => isRight) ? -0.5 : 0;
 }

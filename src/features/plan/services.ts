@@ -13,6 +13,7 @@ import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 export interface PlanSources {
   readonly store: TransactionalStore &
     CourseServices['store'] &
+    Pick<ExamServices['store'], 'exams'> &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly ownProblems: OwnProblemRepository;
@@ -23,9 +24,7 @@ export interface PlanSources {
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
-export type PlanServices = PlanSources &
-  CourseServices &
-  DailyServices & { readonly store: Pick<ExamServices['store'], 'exams'> };
+export type PlanServices = PlanSources & CourseServices & DailyServices;
 
 /** What this feature's handlers receive: the request and the services. */
 export type PlanContext = RequestContext & PlanServices;

@@ -18,7 +18,13 @@ import { findDeepDive, isCardLearningOrRelearning } from '../practice/index.ts';
 import { planActions } from './actions.ts';
 import { createBehavioralRounds, trackBehavioralRounds } from './behavioral-tasks.ts';
 import type { StudyHistory, StudyTaskContext, TrackedTask } from './history.ts';
-import { findLessonForResource, findLessonForVerdict, rankProblems, rateLesson } from './priorities.ts';
+import {
+  findLessonForResource,
+  findLessonForVerdict,
+  rankProblems,
+  rateExamResults,
+  rateLesson,
+} from './priorities.ts';
 import { trackProblems, trackPuzzles, trackTutorials } from './problem-tasks.ts';
 import {
   type CompletedStudyTask,
@@ -104,7 +110,12 @@ function rankLessons(context: StudyTaskContext) {
       // The 4 keeps a single miss from raising a lesson by more than a fifth of a step.
       const weakness = missed / (seen + 4);
       const isStarted = history.pageViews.some((reading) => reading.lesson === lesson.id);
-      const raised = rating + weakness + Number(isStarted) / 2 + Number(recommended.includes(lesson));
+      const raised =
+        rating +
+        weakness +
+        Number(isStarted) / 2 +
+        Number(recommended.includes(lesson)) +
+        rateExamResults(lesson, history.examAnswers);
       const priority = rating === 0 && recommended.includes(lesson) ? undefined : getLessonPriority(rating);
       // No result moves a lesson ahead of those that every interview needs. Of these, the ones for all levels lead.
       const essentialRank = Number.MAX_VALUE / (lesson.frequency === 'always' ? 1 : 2);

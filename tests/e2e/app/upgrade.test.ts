@@ -327,7 +327,8 @@ describe('a database created by ac0d28f2, which still had the sandbox', () => {
   it('leads from the old design exam to the current one', async () => {
     const examinee = signIn('examinee');
     await pressAndWait(examinee, 'assess:rehearse:');
-    await expectButtonToShow(examinee, 'assess:design', 'assess:solve:');
+    await expectButtonToShow(examinee, 'assess:design', 'assess:begin-design');
+    await expectButtonToShow(examinee, 'assess:begin-design', 'assess:solve:');
   });
 });
 

@@ -139,6 +139,7 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
     await person.press(end, '4');
     await waitForPrivateReply(/4 out of 5/);
     await person.command('/assess design');
+    await person.press(await waitForPrivateReply(/when you start/), 'Start design exam');
     await submitForm(await waitForPrivateReply(/Speeds and prices/), 'Write design', { design: 'on vote' });
     await waitForPrivateReply(/didn’t use up your attempt/);
     const { learner, scope } = await loadAttempt();
@@ -148,7 +149,7 @@ it('resumes an exam after kill -9 and issues a certificate on Discord, Slack and
     await submitForm(await waitForPrivateReply(/You’ve earned the certificate/), 'Enter name', {
       name: 'Zoë Okafor',
     });
-    const { images: minImages } = await waitForPrivateReply(/Anyone can verify/, 1);
+    const { images: minImages } = await waitForPrivateReply(/Save the .json file/, 1);
     await person.command('/assess verify');
     await submitForm(
       await waitForPrivateReply(/Enter the certificate/),

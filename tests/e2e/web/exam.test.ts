@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { chooseVariantIndex, DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
+import { DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
 import { solveVariant } from '../../support/design-exam.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
 import { auditView, startWorkspace } from '../../support/workspace.ts';
@@ -25,7 +25,10 @@ describe('the exam page', () => {
       await getButton('Submit for grading').click();
     }
 
-    await page.getByRole('link', { name: 'Open: Pass the design exam' }).click();
+    await page.getByRole('link', { name: /Pass the design exam/ }).click();
+    await getButton('Start design exam').waitFor();
+    expect(await store.exams.listDesignAttempts(FIRST_LEARNER_ID)).toEqual([]);
+    await getButton('Start design exam').click();
     await page.getByRole('heading', { name: 'Speeds and prices' }).waitFor();
     expect(await page.getByRole('tab', { name: /stress/i }).count()).toBe(0);
     await submit();
@@ -35,7 +38,8 @@ describe('the exam page', () => {
     await getButton('Text').click();
     await page.locator('.cm-content').click();
     await page.keyboard.press('ControlOrMeta+A');
-    await page.keyboard.insertText(solveVariant(DESIGN_VARIANTS[chooseVariantIndex(FIRST_LEARNER_ID, 0)]!));
+    const [attempt] = await store.exams.listDesignAttempts(FIRST_LEARNER_ID);
+    await page.keyboard.insertText(solveVariant(DESIGN_VARIANTS[attempt!.seed]!));
     await submit();
     await page.getByText('You passed the design exam.').waitFor();
     await page.reload();

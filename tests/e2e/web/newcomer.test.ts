@@ -88,7 +88,7 @@ describe('a newcomer', () => {
     }));
     await page.reload();
     await page.getByText('Time ran out.').waitFor({ timeout: 12_000 });
-    await page.getByRole('heading', { name: 'Your skills' }).waitFor();
+    await page.getByRole('heading', { name: /^Certificate progress/ }).waitFor();
     await getButton('5 (great)').click();
     await page.getByRole('button', { name: '5 (great)', pressed: true }).waitFor();
     await audit('exam-report');

@@ -10,7 +10,6 @@ import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
 import { createAssistantTokens } from '../../../src/features/account/index.ts';
-import { chooseVariantIndex } from '../../../src/features/exam/design/variants.ts';
 import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
@@ -84,6 +83,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
   channel: { 'mock/behavioral-room': { roundId: 1 }, 'mock/room': interview },
   anyone: {
     'assess/begin': NO_INPUT,
+    'assess/begin-design': NO_INPUT,
     'assess/certificate': NO_INPUT,
     'assess/design': NO_INPUT,
     'assess/exam': NO_INPUT,
@@ -213,7 +213,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['help', 'all', ''],
     ['leaderboard', 'period rank rules', 'all:all'],
     ['ask', 'form here', ''],
-    ['assess', 'status start begin design certificate name verify', ''],
+    ['assess', 'status start begin design begin-design certificate name verify', ''],
     ['assess', 'solve', '<examTask>'],
     ['assess', 'hand', '<sandbox>'],
     ['assess', 'rehearse', '<victim>:<sandbox>'],
@@ -583,10 +583,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
 
   /** @param attack An endpoint's name or an action id. */
   async function runAttack(user: GroupMember, attack: string): Promise<Outcome> {
-    const values: Record<string, string> = {
-      ...ids,
-      examTask: String(chooseVariantIndex(await group.getLearnerId(user), 0)),
-    };
+    const [examAttempt] = await group.site.store.exams.listDesignAttempts(await group.getLearnerId(user));
+    const values: Record<string, string> = { ...ids, examTask: String(examAttempt?.seed ?? 0) };
     const fillIn = <Template>(template: Template): Template =>
       JSON.parse(JSON.stringify(template), (_key, value) =>
         typeof value === 'string' ? value.replaceAll(/<(\w+)>/g, (_, name) => values[name]!) : value,

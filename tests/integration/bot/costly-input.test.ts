@@ -10,7 +10,7 @@ const DESIGN = 'users: client, 10/s; api: service; users -> api';
 
 it.each([
   [[], '/design submit payments\ndb: postgres', {}],
-  [['/assess design'], 'assess:solve', { design: DESIGN }],
+  [['/assess design', 'assess:begin-design'], 'assess:solve', { design: DESIGN }],
   [['/mock start checkout'], 'mock:said', { words: 'About 500 requests per second.' }],
   [['/mock start checkout', ...Array(3).fill('mock:next')], 'mock:drawn', { text: DESIGN }],
 ])(

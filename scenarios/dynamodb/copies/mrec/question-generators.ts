@@ -1,5 +1,5 @@
 import type { QuestionGenerator } from '@quorum/sim';
-import { getCompletedOperations, pickRandom } from '@quorum/sim';
+import { getCompletedOperations, pickRandom, US_PER_MS } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { MrecParams } from './params.ts';
@@ -22,6 +22,8 @@ const lastWriterWinsQuestion: QuestionGenerator<MrecParams> = {
     const candidate = pickRandom(candidates, rng);
     if (!candidate) return undefined;
     const { overwrite, losingPut, winningPut } = candidate;
+    // The prompt gives the times of the acknowledgments, so they must be in the order of the timestamps.
+    if (winningPut.end.at - losingPut.end.at < US_PER_MS) return undefined;
     const [loser, winner] = [`x=${losingPut.call.value}`, `x=${winningPut.call.value}`];
     return {
       until: overwrite.at - 1,

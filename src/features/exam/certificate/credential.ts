@@ -16,10 +16,10 @@ import {
 import { createCredentialStatusEntry } from './publication.ts';
 
 const CERTIFICATE_TITLE = 'Distributed Systems, Theory and Practice';
-export const CERTIFICATE_CRITERIA = [
+const CERTIFICATE_CRITERIA = [
   'Passed an adaptive knowledge exam',
   'Passed three coding exercises under faults',
-  'Found hidden bugs in two protocols',
+  'Found hidden bugs in two systems',
   'Built a design that met its SLOs under faults',
 ];
 export const UNPROCTORED_NOTICE = 'Unproctored: the exam was unsupervised, and the name was not verified.';
@@ -88,6 +88,8 @@ export const getCredentialDetails = ({ id, name: title, validFrom, credentialSub
   name: credentialSubject.identifier[0].identityHash,
   title,
   date: validFrom.slice(0, 10),
+  // The criteria have changed over time, and a certificate shows the ones that were signed.
+  criteria: credentialSubject.achievement.criteria.narrative.replace(/\.$/, '').split('. '),
 });
 
 /**
@@ -103,6 +105,14 @@ const formatCertificateCode = (digits: string): string => digits.replace(/.{4}(?
 /** Returns the address of the certificate's public page, or undefined if `PUBLIC_URL` is not set. */
 export const getVerificationPageUrl = ({ url }: CertificateKeyStore, code: string): string | undefined =>
   url && `${url}/certificates/${code}`;
+
+/** Says who will be able to verify a certificate, which depends on whether `PUBLIC_URL` is set. */
+export function describeVerifiers(issuer: CertificateKeyStore | undefined): string {
+  if (!issuer) return 'This installation of Quorum can’t issue certificates.';
+  return issuer.url
+    ? 'Anyone can verify your certificate on its public page.'
+    : 'Only people who can reach this installation of Quorum can verify your certificate, because it has no public address.';
+}
 
 export const generateCertificateCode = (): string => formatCertificateCode(randomBytes(8).toString('hex'));
 

@@ -5,7 +5,6 @@ import { html, raw } from 'hono/html';
 import { LRUCache } from 'lru-cache';
 import type { CertificateRepository } from '../store/certificates.ts';
 import {
-  CERTIFICATE_CRITERIA,
   credentialSchema,
   getCredentialDetails,
   parseCertificateCode,
@@ -44,6 +43,8 @@ interface CertificatePageView {
   readonly status: keyof typeof HEADLINES;
   readonly explanation: string;
   readonly details?: Readonly<Record<string, string>>;
+  /** What the holder of a valid certificate did. */
+  readonly criteria?: readonly string[];
 }
 
 const formatDate = (at: number): string => formatIsoTimestampToSecond(at).slice(0, 10);
@@ -102,6 +103,7 @@ export function createVerificationPageHandler(
       explanation:
         'It was issued here and hasn’t been revoked. Check that these details match the copy you were given.',
       details: { 'Awarded to': signed.name, Title: signed.title, ...details },
+      criteria: signed.criteria,
     };
   };
 
@@ -115,7 +117,12 @@ export function createVerificationPageHandler(
 }
 
 /** The `html` tag escapes every value that is inserted. */
-const renderPage = ({ status, explanation, details = {} }: CertificatePageView) => html`<!doctype html>
+const renderPage = ({
+  status,
+  explanation,
+  details = {},
+  criteria,
+}: CertificatePageView) => html`<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -126,6 +133,6 @@ const renderPage = ({ status, explanation, details = {} }: CertificatePageView) 
 <h1 class="${status}">${HEADLINES[status]}</h1>
 <p>${explanation}</p>
 <dl>${Object.entries(details).map(([label, value]) => html`<dt>${label}</dt><dd><bdi>${value}</bdi></dd>`)}</dl>
-${status === 'valid' ? html`<ul>${CERTIFICATE_CRITERIA.map((one) => html`<li>${one}</li>`)}</ul><p>${UNPROCTORED_NOTICE}</p>` : ''}
+${criteria ? html`<ul>${criteria.map((one) => html`<li>${one}</li>`)}</ul><p>${UNPROCTORED_NOTICE}</p>` : ''}
 </main>
 </html>`;

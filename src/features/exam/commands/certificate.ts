@@ -18,8 +18,8 @@ import type { IssuedCertificate } from '../api.ts';
 import { embedCredentialInPng } from '../certificate/baking.ts';
 import {
   buildSignedCredentialJson,
-  CERTIFICATE_CRITERIA,
   credentialSchema,
+  describeVerifiers,
   generateCertificateCode,
   getCredentialDetails,
   getVerificationPageUrl,
@@ -37,7 +37,7 @@ import { loadCertificateByCode, requireCertificateKeyStore } from './verify.ts';
 
 /** The limit leaves room to correct a misspelled name. */
 const MAX_CERTIFICATES_PER_EXAM = 3;
-const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again with `/assess`.';
+const RETAKE_ADVICE = 'To get a new one, pass the knowledge exam again.';
 
 /** Shows the learner's certificate. If they have earned one and have none yet, it asks for the name. */
 export async function showCertificate(context: ExamContext): Promise<Reply> {
@@ -117,12 +117,10 @@ async function renderCertificate(
   { workers, issuer }: ExamContext,
 ): Promise<IssuedCertificate> {
   const details = getCredentialDetails(credentialSchema.parse(JSON.parse(credential)));
-  const { name, title, date, code } = details;
+  const { name, title, date, code, criteria } = details;
   const pageUrl = issuer && getVerificationPageUrl(issuer, code);
   const { bytes } = await workers.run(examImageJob, {
-    kind: 'certificate',
     ...details,
-    criteria: CERTIFICATE_CRITERIA,
     notice: UNPROCTORED_NOTICE,
     pageUrl,
   });
@@ -131,15 +129,15 @@ async function renderCertificate(
     credential,
     image: {
       png: Buffer.from(embedCredentialInPng(bytes, credential)).toString('base64'),
-      alt: `Certificate awarded to ${name} on ${date}: ${title}. ${CERTIFICATE_CRITERIA.join('. ')}. ${UNPROCTORED_NOTICE}`,
+      alt: `Certificate awarded to ${name} on ${date}: ${title}. ${criteria.join('. ')}. ${UNPROCTORED_NOTICE}`,
     },
     verification: pageUrl
-      ? `Anyone can verify this certificate at ${pageUrl} (the QR code leads there), with \`/assess verify ${code}\` or by uploading the file to an Open Badges 3.0 verifier.`
-      : `Anyone can verify this certificate with \`/assess verify ${code}\` if they can reach this bot. It has no web address or QR code, because the bot has no public address. An Open Badges 3.0 verifier can check the file’s signature, but won’t see a revocation. If the operator sets \`PUBLIC_URL\`, run \`/assess certificate\` again for an image with a QR code.`,
+      ? `Anyone can verify this certificate at ${pageUrl} or with its QR code.`
+      : `${describeVerifiers(issuer)} Others can check the signed file with an Open Badges 3.0 verifier, which won’t see a revocation.`,
   };
 }
 
-function buildCertificateReply({ image, credential, verification }: IssuedCertificate): Reply {
+function buildCertificateReply({ code, image, credential, verification }: IssuedCertificate): Reply {
   return reply(
     {
       kind: 'image',
@@ -154,7 +152,7 @@ function buildCertificateReply({ image, credential, verification }: IssuedCertif
       bytes: Buffer.from(credential),
       title: 'Signed credential',
     },
-    text(verification),
+    text(`${verification} In chat, \`/assess verify ${code}\` checks it.`),
     footnote(
       'Save the .json file. The image also contains the signature, but previews remove it. To change the name, revoke the certificate in `/assess` and request a new one.',
     ),

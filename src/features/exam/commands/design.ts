@@ -18,22 +18,37 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import type { DesignExam } from '../api.ts';
-import { DESIGN_EXAM_CHANGED_NOTICE, openDesignExam, submitExamDesign } from '../design/attempt.ts';
+import {
+  beginDesignExam,
+  DESIGN_EXAM_CHANGED_NOTICE,
+  loadDesignExam,
+  submitExamDesign,
+} from '../design/attempt.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 import { examStatusButton } from './result.ts';
 
 export const showExamDesignTask = async (context: ExamContext): Promise<Reply> =>
-  buildDesignExamReply(await openDesignExam(context), context);
+  buildDesignExamReply(await loadDesignExam(context), context);
 
 const formatList = (title: string, items: readonly string[]) =>
   text([`**${title}**`, ...items.map((item) => `- ${item}`)].join('\n'));
 
 async function buildDesignExamReply(exam: DesignExam, context: ExamContext): Promise<Reply> {
-  const { status, task, submission, notice } = exam;
+  const { status, introduction, task, submission, notice } = exam;
   const verdictBlocks = submission
     ? await buildVerdictBlocks(submission.verdict, context, { designText: submission.text })
     : [];
   const noticeBlocks = notice ? [text(notice)] : [];
+  if (introduction)
+    return privateReply(
+      heading('Design exam'),
+      text(introduction),
+      ...noticeBlocks,
+      buttons(
+        { action: examActions['begin-design'].id(), label: 'Start design exam', style: 'primary' },
+        examStatusButton,
+      ),
+    );
   if (status !== 'open' || !task)
     return privateReply(
       heading(`Design exam: ${status === 'passed' ? 'passed' : 'not passed'}`),
@@ -84,6 +99,11 @@ export const designTaskHandlers = {
     policy: allowAll,
     ackMode: 'private',
     run: (_interaction, context) => showExamDesignTask(context),
+  },
+  'begin-design': {
+    policy: allowAll,
+    ackMode: 'private',
+    run: async (_interaction, context) => buildDesignExamReply(await beginDesignExam(context), context),
   },
   solve: {
     policy: allowAll,

@@ -12,17 +12,16 @@ import {
   type Question,
 } from '../../../content/questions/index.ts';
 import { describeQuestionInput, quizResponseSchema } from '../../practice/index.ts';
-import { toScoreInterval } from '../ability.ts';
 import type { ExamAttemptArgs } from '../actions.ts';
-import type { CertificateProgress, ExamApi, ExamNextStep, KnowledgeExam } from '../api.ts';
+import type { CertificateProgress, ExamApi, KnowledgeExam } from '../api.ts';
 import {
   type ExamAttemptWithOpenQuestion,
   getOrAdvanceExamProgress,
   syncAndFindLatestAttempt,
   syncExamClock,
 } from '../attempt.ts';
-import { computeCompetencies } from '../competency.ts';
-import { openDesignExam, submitExamDesign } from '../design/attempt.ts';
+import { describeVerifiers } from '../certificate/credential.ts';
+import { beginDesignExam, loadDesignExam, submitExamDesign } from '../design/attempt.ts';
 import { evaluateCertificateRequirements } from '../requirements.ts';
 import { getExamDeadline } from '../result.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
@@ -40,7 +39,6 @@ import {
   startExamAttempt,
 } from './knowledge.ts';
 import { buildExamReport, findRetakeTime } from './result.ts';
-import { getShortTitle } from './status.ts';
 import { loadCertificateByCode } from './verify.ts';
 
 const attemptSchema = z.object({ attemptId: z.int32().min(0) });
@@ -114,7 +112,12 @@ export const examEndpoints = defineEndpoints<ExamApi, ExamServices>({
   'assess/design': {
     input: z.object({}),
     policy: allowAll,
-    run: (_input, context) => openDesignExam(context),
+    run: (_input, context) => loadDesignExam(context),
+  },
+  'assess/begin-design': {
+    input: z.object({}),
+    policy: allowAll,
+    run: (_input, context) => beginDesignExam(context),
   },
   'assess/submit-design': {
     input: z.object({ taskId: z.int32().min(0), text: z.string().max(MAX_DESIGN_LENGTH) }),
@@ -190,39 +193,22 @@ function parseResponse(
   return 'That answer doesn’t fit this question. Please reload the page.';
 }
 
-async function loadCertificateProgress(context: ExamContext): Promise<CertificateProgress> {
-  const { store, learner } = context;
-  const [requirements, certificates, competencies] = await Promise.all([
+async function loadCertificateProgress({
+  store,
+  learner,
+  issuer,
+}: ExamContext): Promise<CertificateProgress> {
+  const [requirements, certificates] = await Promise.all([
     evaluateCertificateRequirements(learner.id, store),
     store.certificates.listByLearner(learner.id),
-    computeCompetencies(learner.id, context),
   ]);
   return {
-    requirements: requirements.map(({ command, ...status }) => ({ ...status, next: toNextStep(command) })),
+    requirements: requirements.map(({ command, path, ...status }) => ({
+      ...status,
+      next: { command, path },
+    })),
     isEarned:
       requirements.every(({ isMet }) => isMet) || certificates.some(({ revokedAt }) => revokedAt === null),
-    skills: competencies
-      .filter(({ answerCount }) => answerCount > 0)
-      .map((competency) => ({
-        title: getShortTitle(competency),
-        correctCount: competency.correctCount,
-        answerCount: competency.answerCount,
-        estimate: competency.estimate && toScoreInterval(competency.estimate),
-        next: toNextStep(competency.nextCommand),
-      })),
+    verifiers: describeVerifiers(issuer),
   };
-}
-
-const COMMAND_VIEWS: readonly (readonly [commandPrefix: string, pathPrefix: string])[] = [
-  ['/assess start', '/exam'],
-  ['/assess design', '/exam/design'],
-  ['/exercise show ', '/exercises/'],
-  ['/exercise show', '/exercises'],
-  ['/learn ', '/learn/'],
-  ['/quiz ', '/quiz?topic='],
-];
-
-function toNextStep(command: string): ExamNextStep {
-  const view = COMMAND_VIEWS.find(([prefix]) => command.startsWith(prefix));
-  return { command, path: view && command.replace(...view) };
 }

@@ -46,7 +46,7 @@ const memberOption = z.string().describe('The candidate').meta({ chat: 'member' 
 const assessCommand: Command<ExamServices> = defineCommandGroup({
   name: 'assess',
   synonyms: ['exam', 'test', 'assessment', 'certificate', 'certification'],
-  summary: 'Take the exam, view your skills report and earn a verifiable certificate.',
+  summary: 'Take the exam and earn a certificate.',
   private: true,
   defaultSubcommand: 'status',
   examples: ['/assess', '/assess start', '/assess certificate', '/assess verify'],
@@ -63,7 +63,7 @@ const assessCommand: Command<ExamServices> = defineCommandGroup({
     ),
     status: defineSimpleSubcommand(
       allowAll,
-      'View your certificate progress and your skills by topic and service',
+      'View your progress toward the certificate',
       showCertificationProgress,
     ),
     certificate: defineSimpleSubcommand(

@@ -55,6 +55,7 @@ import {
   syncExamClock,
   toExamAccount,
 } from '../attempt.ts';
+import { describeVerifiers } from '../certificate/credential.ts';
 import { EXAM_CLOCK_RULES } from '../clock.ts';
 import { EXAM_RULES } from '../item-selection.ts';
 import { isUnmanagedPlace } from '../oversight.ts';
@@ -76,14 +77,12 @@ const DOUBLE_TAP_NOTICE =
 const PASS_SCORE = toScaledScore(EXAM_RULES.passMark);
 
 export const EXAM_RULES_TEXT = [
-  `- You have **${EXAM_RULES.timeLimitMs / 60_000} minutes**, and you can’t pause the timer. It stops only if I go offline.`,
-  `- I’ll send you a direct message about ${EXAM_CLOCK_RULES.warningMs / 60_000} minutes before the end, and your result if time runs out.`,
-  `- You’ll get **${EXAM_RULES.minAnswers} to ${EXAM_RULES.maxAnswers} questions** that adapt to your level. Expect them to feel hard. Many people who pass miss a third of them.`,
-  '- At least half of the questions are generated from new simulation runs. There are no hints, you can’t go back, and there is no penalty for guessing.',
-  `- The passing score is **${PASS_SCORE} points**. You can retake the exam after ${formatApproximateDuration(EXAM_RULES.cooldownMs)}.`,
+  `- **${EXAM_RULES.minAnswers} to ${EXAM_RULES.usualMaxAnswers} questions** that adapt to your level, or up to ${EXAM_RULES.maxAnswers} if your result is too close to call. Expect them to feel hard.`,
+  `- **${EXAM_RULES.timeLimitMs / 60_000} minutes**, with no pausing or going back. There is no penalty for guessing.`,
+  `- **${PASS_SCORE} points** to pass. You can retake it after ${formatApproximateDuration(EXAM_RULES.cooldownMs)}.`,
 ].join('\n');
 export const EXAM_FLAGS_NOTICE =
-  'Administrators of the servers and workspaces where you study can see a flag if you answer faster than the questions can be read, if you retake the exam early, or if your written quiz answers match someone else’s. A flag alone does not affect your score.';
+  'Administrators where you study see a flag if you answer faster than anyone can read, retake the exam early, or write quiz answers that match someone else’s.';
 
 export async function showExamIntroOrProgress(context: ExamContext): Promise<Reply> {
   const current = await showRunningExamOrWaitingPeriod(context);
@@ -91,7 +90,10 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
   return reply(
     heading('Knowledge exam'),
     text(EXAM_RULES_TEXT),
-    footnote(`If you leave, use \`/assess\` to return. ${EXAM_FLAGS_NOTICE}`),
+    text(describeVerifiers(context.issuer)),
+    footnote(
+      `If you leave, use \`/assess\` to return. You’ll get a direct message about ${EXAM_CLOCK_RULES.warningMs / 60_000} minutes before the end. ${EXAM_FLAGS_NOTICE}`,
+    ),
     buttons({ action: examActions.begin.id(), label: 'Start exam', style: 'primary' }, examStatusButton),
   );
 }

@@ -1,10 +1,13 @@
 /** Describes an attempt's result and deadline, in replies and in direct messages. */
 
 import { formatCountWithNoun } from '@quorum/util';
+import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { buttons, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
 import { toScaledScore, toScoreInterval } from '../ability.ts';
 import { examActions } from '../actions.ts';
+import { type ExamContent, listExamAnswers, listMissedLessons } from '../answers.ts';
+import type { KnowledgeExam } from '../api.ts';
 import { getWaitingPeriodEnd, isEarlyRetake } from '../eligibility.ts';
 import { EXAM_RULES } from '../item-selection.ts';
 import type { ExamAttempt } from '../records.ts';
@@ -45,7 +48,7 @@ export async function describeRetake(
 /** Summarizes an attempt that has ended. */
 export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamStore): Promise<string> {
   if (attempt.voided)
-    return `${attempt.cooldownWaiver === 'outage' ? 'I was offline for too long during your exam' : 'An administrator reset your exam'}, so this attempt doesn’t count.`;
+    return `${attempt.cooldownWaiver === 'outage' ? 'Quorum was offline for too long during your exam' : 'An administrator reset your exam'}, so this attempt doesn’t count.`;
   const result = computeExamResult(attempt);
   if (!result.isComplete)
     return `You answered ${formatCountWithNoun(result.answerCount, 'question')}, but you need at least ${EXAM_RULES.minAnswers} to get a score.`;
@@ -56,24 +59,22 @@ export async function describeExamResult(attempt: ExamAttempt, { exams }: ExamSt
   return `You scored **${score} points** (likely range: ${low} to ${high}) on ${result.answerCount} questions. The passing score is ${toScaledScore(EXAM_RULES.passMark)}.${earlyNote}`;
 }
 
-/** Returns the title and the Markdown text that report on an attempt that has ended. */
+type ReportServices = Pick<ExamServices, 'store' | 'now'> & ExamContent;
+
+/** Reports on an attempt that has ended. */
 export async function buildExamReport(
   attempt: ExamAttempt,
-  services: Pick<ExamServices, 'store' | 'now'>,
-): Promise<{ readonly title: string; readonly markdown: string }> {
+  services: ReportServices,
+): Promise<Pick<NonNullable<KnowledgeExam['report']>, 'title' | 'lessons' | 'markdown'>> {
   const summary = await describeExamResult(attempt, services.store);
   const retake = await describeRetake(attempt.learner, services);
-  if (attempt.voided) return { title: 'Knowledge exam: voided', markdown: `${summary} ${retake}` };
-  const { isComplete, isBorderline, passed, standardError } = computeExamResult(attempt);
+  if (attempt.voided)
+    return { title: 'Knowledge exam: voided', lessons: [], markdown: `${summary} ${retake}` };
+  const { isComplete, isBorderline, passed } = computeExamResult(attempt);
   const notes = [
     ...(attempt.endedAt === getExamDeadline(attempt) ? ['Time ran out.'] : []),
     ...(attempt.cooldownWaiver === 'outage'
       ? ['An outage ended the exam early, but your answers were enough to pass.']
-      : []),
-    ...(isComplete
-      ? [
-          `The range is a 95% confidence interval, and the standard error is ${Math.round(100 * standardError)} points.`,
-        ]
       : []),
     ...(isComplete && isBorderline
       ? ['Your score was close to the passing score, so another attempt could have a different result.']
@@ -82,16 +83,38 @@ export async function buildExamReport(
   ];
   return {
     title: `Knowledge exam: ${passed ? 'passed' : 'not passed'}`,
-    markdown: `${summary}\n\n${notes.join(' ')}`,
+    lessons: listMissedLessons(listExamAnswers([attempt], services)).map(
+      ({ lesson: { id, title }, missCount }) => ({ id, title, missCount }),
+    ),
+    markdown: [summary, ...notes].join(' '),
   };
+}
+
+/** The rest are named only by their IDs, so that the result fits in one message. */
+const MAX_DESCRIBED_LESSONS = 5;
+
+function formatLessonsToStudy(lessons: NonNullable<KnowledgeExam['report']>['lessons']): string {
+  const others = lessons.slice(MAX_DESCRIBED_LESSONS).map(({ id }) => id);
+  return [
+    '**What to study**',
+    ...lessons
+      .slice(0, MAX_DESCRIBED_LESSONS)
+      .map(({ id, title, missCount }) => `- ${title} (${missCount} missed): \`/learn ${id}\``),
+    ...(others.length > 0 ? [`- Then: ${others.join(', ')}`] : []),
+  ].join('\n');
 }
 
 export async function buildResultBlocks(
   attempt: ExamAttempt,
-  services: Pick<ExamServices, 'store' | 'now'>,
+  services: ReportServices,
 ): Promise<MessageBlock[]> {
-  const { title, markdown } = await buildExamReport(attempt, services);
-  const report = [heading(title), text(markdown)];
+  const { title, lessons, markdown } = await buildExamReport(attempt, services);
+  const report = [
+    heading(title),
+    ...(lessons.length > 0 ? [text(formatLessonsToStudy(lessons))] : []),
+    text(markdown),
+  ];
+  const [firstLesson] = lessons;
   if (attempt.voided)
     return [
       ...report,
@@ -99,7 +122,16 @@ export async function buildResultBlocks(
     ];
   return [
     ...report,
-    buttons({ ...examStatusButton, style: 'primary' }),
+    firstLesson
+      ? buttons(
+          {
+            action: crossFeatureActions.learn.open.id({ lessonId: firstLesson.id }),
+            label: 'Study the first lesson',
+            style: 'primary',
+          },
+          examStatusButton,
+        )
+      : buttons({ ...examStatusButton, style: 'primary' }),
     ...buildRatingPrompt('Was the exam worth your time?', (stars) =>
       examActions.rate.id({ attemptId: attempt.id, stars }),
     ),

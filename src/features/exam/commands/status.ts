@@ -1,23 +1,10 @@
-/** Shows progress toward the certificate and the competency report. */
+/** Shows progress toward the certificate. */
 
-import { formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { createSubcommandButton } from '../../../bot/command-buttons.ts';
-import {
-  buttons,
-  footnote,
-  formatTimeTag,
-  heading,
-  type MessageBlock,
-  type Reply,
-  reply,
-  text,
-} from '../../../chat/index.ts';
-import { toScaledScore, toScoreInterval } from '../ability.ts';
+import { buttons, footnote, formatTimeTag, heading, type Reply, reply, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
 import { syncAndFindLatestAttempt } from '../attempt.ts';
-import { type Competency, computeCompetencies, MIN_COMPETENCY_ANSWERS } from '../competency.ts';
-import { EXAM_RULES } from '../item-selection.ts';
-import { examImageJob } from '../jobs.ts';
+import { describeVerifiers } from '../certificate/credential.ts';
 import type { HeldCertificate } from '../records.ts';
 import { evaluateCertificateRequirements, formatCertificateRequirement } from '../requirements.ts';
 import { getExamDeadline } from '../result.ts';
@@ -47,7 +34,7 @@ export async function showCertificationProgress(context: ExamContext): Promise<R
           ),
         ]
       : []),
-    ...(await buildReportBlocks(await computeCompetencies(learner.id, context), context)),
+    footnote(describeVerifiers(context.issuer)),
     buttons(
       ...(metCount === requirements.length || hasCertificate
         ? [{ action: examActions.certificate.id(), label: 'My certificate', style: 'primary' } as const]
@@ -65,62 +52,4 @@ function formatCertificateStatus({ code, at, revokedAt, isRevokedByHolder }: Hel
   return isRevokedByHolder
     ? `You revoked your certificate \`${code}\` at ${formatTimeTag(revokedAt)}.`
     : `**An administrator revoked your certificate** \`${code}\` at ${formatTimeTag(revokedAt)}. Exams from before then no longer count.`;
-}
-
-export const getShortTitle = ({ title }: Competency) => getElementOrThrow(title.split(':'), 0);
-const formatEvidence = ({ correctCount, answerCount }: Competency) =>
-  answerCount > 0 ? `${correctCount} of ${answerCount} correct` : '';
-
-function formatCompetency(competency: Competency): string {
-  const interval = competency.estimate && toScoreInterval(competency.estimate);
-  const parts = [
-    interval ? `${interval.score} (${interval.low} to ${interval.high})` : 'not enough answers',
-    formatEvidence(competency),
-    competency.passedStageCount > 0
-      ? `${formatCountWithNoun(competency.passedStageCount, 'exercise stage')} passed`
-      : '',
-  ];
-  return `**${getShortTitle(competency)}** ${parts.filter(Boolean).join(', ')} → \`${competency.nextCommand}\``;
-}
-
-async function buildReportBlocks(
-  competencies: readonly Competency[],
-  { workers }: ExamContext,
-): Promise<MessageBlock[]> {
-  const estimated = competencies
-    .flatMap(({ estimate, ...competency }) => (estimate ? [{ ...competency, estimate }] : []))
-    .sort((a, b) => a.estimate.mean - b.estimate.mean);
-  if (estimated.length === 0)
-    return [
-      text(
-        `You haven’t answered enough questions for a skills report yet. Answer at least ${MIN_COMPETENCY_ANSWERS} different questions on a topic in \`/quiz\`, reviews or the exam.`,
-      ),
-    ];
-  const passingCount = estimated.filter((one) => one.estimate.mean >= EXAM_RULES.passMark).length;
-  const headline = `Passing in ${passingCount} of ${formatCountWithNoun(estimated.length, 'area')}. Weakest: ${getShortTitle(getElementOrThrow(estimated, 0))}`;
-  const rows = competencies.map((one) => ({
-    name: getShortTitle(one),
-    group: one.isAwsService ? 'AWS services' : 'Topics',
-    evidence: formatEvidence(one),
-    estimate: one.estimate && toScoreInterval(one.estimate),
-  }));
-  const { bytes, mime } = await workers.run(examImageJob, {
-    kind: 'report',
-    headline,
-    passScore: toScaledScore(EXAM_RULES.passMark),
-    rows,
-  });
-  return [
-    {
-      kind: 'image',
-      name: 'competency.png',
-      bytes,
-      mime,
-      alt: `${headline}. The scores are listed below.`,
-    },
-    text(competencies.map(formatCompetency).join('\n')),
-    footnote(
-      'These scores use your full history. Each question counts once, based on your latest answer given without a hint and at least a week after you last saw it. Your exam score may be lower because the exam uses questions you haven’t practiced.',
-    ),
-  ];
 }

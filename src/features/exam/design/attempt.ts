@@ -22,31 +22,50 @@ import { chooseVariantIndex, DESIGN_VARIANTS, type DesignTask } from './variants
  */
 const MAX_FREE_UNDECIDED = 2;
 
+const ONE_DESIGN_RULE = `One design is graded, and the judge must accept it. If it doesn’t, you get a new task after ${formatApproximateDuration(DESIGN_WAITING_PERIOD_MS)}. There is no time limit.`;
+
 const RULES = [
-  `One design is graded per attempt, and the judge must accept it. If it doesn’t, you get a new task after ${formatApproximateDuration(DESIGN_WAITING_PERIOD_MS)}. There is no time limit.`,
+  ONE_DESIGN_RULE,
   'A design with a notation mistake, or one that fails the Paths test, is returned to you ungraded.',
   'State the instances of every service. The budget is enough to keep everything about two-thirds busy at the peak.',
-  'The stress test of the practice problems is unavailable until your design is graded, or for a day at most.',
 ];
+
+const INTRODUCTION = [
+  'Design the voting system of a talent show, in the notation of the practice problems. You get your own voting rule, load and budget when you start.',
+  '',
+  `- ${ONE_DESIGN_RULE}`,
+  '- Once you start, the practice problems’ stress test and other design aids are off until your design is graded, or for a day at most.',
+].join('\n');
 
 export const DESIGN_EXAM_CHANGED_NOTICE =
   'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
 
-/** Returns the learner's current attempt, and begins one if they have none. */
-export async function openDesignExam(context: ExamContext): Promise<DesignExam> {
+/** Returns the learner's current attempt, or an introduction if they have none. It changes nothing. */
+export async function loadDesignExam(context: ExamContext): Promise<DesignExam> {
   assertSenderCan('take-design-exam', context);
-  const { store, learner, workers, now } = context;
-  const attempts = await store.exams.listDesignAttempts(learner.id);
-  let attempt = findCurrentDesignAttempt(attempts, now());
-  if (!attempt) {
-    const seed = chooseVariantIndex(learner.id, attempts.length);
-    const variant = getElementOrThrow(DESIGN_VARIANTS, seed);
-    const task = { ...variant, monthlyBudget: await workers.run(examBudgetJob, variant) };
-    attempt = await store.exams.startDesignAttempt({ learner: learner.id, at: now(), task, seed });
-  }
-  const previous = attempts.find(({ task, passed }) => task === null || passed !== null);
-  const wasInterrupted = attempt.passed === null && previous?.passed === null;
-  return { ...describeAttempt(attempt), ...(wasInterrupted && { notice: DESIGN_EXAM_CHANGED_NOTICE }) };
+  const attempts = await context.store.exams.listDesignAttempts(context.learner.id);
+  const attempt = findCurrentDesignAttempt(attempts, context.now());
+  if (attempt) return describeAttempt(attempt);
+  const wasInterrupted = attempts[0]?.task === null && attempts[0].passed === null;
+  return {
+    status: 'not-started',
+    introduction: INTRODUCTION,
+    ...(wasInterrupted && { notice: DESIGN_EXAM_CHANGED_NOTICE }),
+  };
+}
+
+/** Begins an attempt. If the learner has a current one, it returns that one instead. */
+export async function beginDesignExam(context: ExamContext): Promise<DesignExam> {
+  const current = await loadDesignExam(context);
+  if (current.status !== 'not-started') return current;
+  const { store, learner, workers, now, random } = context;
+  const previous = (await store.exams.listDesignAttempts(learner.id)).find(({ task }) => task !== null);
+  const seed = chooseVariantIndex(previous?.seed, random);
+  const variant = getElementOrThrow(DESIGN_VARIANTS, seed);
+  const task = { ...variant, monthlyBudget: await workers.run(examBudgetJob, variant) };
+  return describeAttempt(
+    await store.exams.startDesignAttempt({ learner: learner.id, at: now(), task, seed }),
+  );
 }
 
 /**

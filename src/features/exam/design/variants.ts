@@ -43,10 +43,14 @@ export const DESIGN_VARIANTS: readonly DesignVariant[] = Array.from({ length: VA
   };
 });
 
-/** These are coprime to the number of variants, so every variant comes up before any repeats. */
-const LEARNER_STRIDE = 47;
+/** It is coprime to the number of variants, so a learner gets every variant before any repeats. */
 const ATTEMPT_STRIDE = 53;
 
-/** Returns an index into `DESIGN_VARIANTS`. A learner's next attempt has another limit and a very different load. */
-export const chooseVariantIndex = (learnerId: number, earlierAttemptCount: number): number =>
-  (learnerId * LEARNER_STRIDE + earlierAttemptCount * ATTEMPT_STRIDE) % VARIANT_COUNT;
+/**
+ * Returns an index into `DESIGN_VARIANTS`. A learner's first is random, so that nobody can know it in advance. Each
+ * later one has another limit and a very different load.
+ */
+export const chooseVariantIndex = (previousIndex: number | undefined, random: () => number): number =>
+  previousIndex === undefined
+    ? Math.floor(random() * VARIANT_COUNT)
+    : (previousIndex + ATTEMPT_STRIDE) % VARIANT_COUNT;

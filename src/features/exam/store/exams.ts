@@ -6,7 +6,21 @@
 import { createHash } from 'node:crypto';
 import type { Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
-import { and, type Column, desc, eq, gte, inArray, isNull, lt, lte, type SQL, sql } from 'drizzle-orm';
+import {
+  and,
+  type Column,
+  desc,
+  eq,
+  gte,
+  inArray,
+  isNotNull,
+  isNull,
+  lt,
+  lte,
+  or,
+  type SQL,
+  sql,
+} from 'drizzle-orm';
 import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
@@ -28,6 +42,7 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { dailyAnswerTables } from '../../daily/store/daily-answers.ts';
 import { dailyPostTables } from '../../daily/store/daily-posts.ts';
 import { scheduleTables } from '../../daily/store/schedules.ts';
 import { reviewTables } from '../../practice/store/reviews.ts';
@@ -333,6 +348,9 @@ export function createExamRepository(database: Database) {
         ]);
         return results.flat().flatMap((row) => row.question ?? []);
       }),
+    /** Checks whether, by that time, a daily post that the learner could read had shown a puzzle's attack. */
+    wasPuzzleRevealed: (learner: number, puzzle: string, at: number): Promise<boolean> =>
+      database.read((db) => hasRows(selectRevealingPosts(db, learner, puzzle, at))),
     /** Begins a design attempt. If the learner has a current one, it returns that one instead. */
     startDesignAttempt: (
       attempt: Pick<DesignAttempt, 'learner' | 'at' | 'task' | 'seed'>,
@@ -475,6 +493,41 @@ function selectRoundQuestions(
       .from(rounds)
       .where(and(condition, gte(rounds.at, since))),
   );
+}
+
+/**
+ * Finds the closed posts that the learner entered, or that were in a workspace where they had practiced by then. The
+ * answer must not depend on where they finished the puzzle, or change when they join another workspace later.
+ */
+function selectRevealingPosts(db: DatabaseConnection, learner: number, puzzle: string, at: number) {
+  const { schedules } = scheduleTables(db);
+  const { dailyPosts } = dailyPostTables(db);
+  const { dailyAnswers } = dailyAnswerTables(db);
+  const { reviews } = reviewTables(db);
+  const practiceScopes = db
+    .select({ scope: reviews.scope })
+    .from(reviews)
+    .where(and(eq(reviews.learner, learner), lte(reviews.at, at)));
+  const enteredPosts = db
+    .select({ id: dailyAnswers.postId })
+    .from(dailyAnswers)
+    .where(eq(dailyAnswers.learner, learner));
+  return db
+    .select({ id: dailyPosts.id })
+    .from(dailyPosts)
+    .innerJoin(schedules, eq(schedules.id, dailyPosts.schedule))
+    .where(
+      and(
+        eq(dailyPosts.puzzle, puzzle),
+        isNotNull(dailyPosts.messageId),
+        lte(dailyPosts.closesAt, at),
+        or(
+          inArray(dailyPosts.id, enteredPosts),
+          inArray(sql`${schedules.platform} || ':' || ${schedules.workspaceId}`, practiceScopes),
+        ),
+      ),
+    )
+    .limit(1);
 }
 
 async function hashAccounts(db: DatabaseConnection, learner: number): Promise<string[]> {

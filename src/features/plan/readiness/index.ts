@@ -9,17 +9,18 @@ import { DEFAULT_GOAL } from '../goal.ts';
 import type { PlanSources } from '../services.ts';
 import { profileBugs } from './bugs.ts';
 import { chooseNextDesign, measureDesign, measureInterviewing, measureStories } from './interview-skills.ts';
-import { measureKnowledge } from './knowledge.ts';
+import { loadExamEvidence, measureKnowledge } from './knowledge.ts';
 import { loadSolveHistory } from './solves.ts';
 
 /** The most rows that are read from each history. */
 const HISTORY_LENGTHS = { answers: 5000, interviews: 200 };
 
-export const createReadinessSource = (sources: PlanSources): ReadinessSource => ({
+export const createReadinessSource = (sources: PlanSources & { now(): number }): ReadinessSource => ({
   profileBugs: ({ id }) => profileBugs(id, sources),
   loadSolves: ({ id, preferences }) =>
     loadSolveHistory(id, preferences?.goal?.level ?? DEFAULT_GOAL.level, sources),
-  async measure({ id, preferences }, recallByQuestion) {
+  async measure(learner, recallByQuestion) {
+    const { id, preferences } = learner;
     const { store } = sources;
     const level = preferences?.goal?.level ?? DEFAULT_GOAL.level;
     const [answers, passedExercises, designProgress, interviews, rounds] = await Promise.all([
@@ -29,6 +30,7 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
       store.interviews.listByLearner(id, HISTORY_LENGTHS.interviews),
       store.behavioralRounds.listByLearner(id, HISTORY_LENGTHS.interviews),
     ]);
+    const examAnswers = await loadExamEvidence(learner, sources, sources.now());
     const nextDesign = await chooseNextDesign(level, designProgress);
     const completedLevels = interviews.filter(isCompletedInterview).map(({ state }) => state.level);
     const seenIds = [
@@ -39,7 +41,7 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
     return {
       target: preferences?.goal ? LEVEL_NAMES[level] : `${LEVEL_NAMES[level]} (the default level)`,
       areas: [
-        measureKnowledge(level, { answers, passedExercises, recallByQuestion }, sources),
+        measureKnowledge(level, { answers, examAnswers, passedExercises, recallByQuestion }, sources),
         measureDesign(level, designProgress, nextDesign),
         measureInterviewing(level, completedLevels, listDeepDiveAssessments(answers), seenIds),
         measureStories(

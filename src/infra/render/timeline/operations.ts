@@ -86,7 +86,7 @@ export function buildClientRowViews(
       fromUs: Math.max(fromUs, op.at),
       toUs: Math.min(response?.at ?? drawnUntilUs, toUs),
       outcome: response?.outcome ?? 'open',
-      labels: getOperationLabels(op, response, blamed.has(op.op)),
+      labels: getOperationLabels(op, response),
       isInCounterexample: blamed.has(op.op),
     };
     // A client can have several operations in flight, and overlapping ones need extra rows.
@@ -128,13 +128,12 @@ export function buildClientRowViews(
 }
 
 /**
- * Returns labels of decreasing length, such as `get x → 3` and `get x`. An anomalous read is shortened to
- * `→ 3` instead, because its result is what went wrong.
+ * Returns labels of decreasing length, such as `get x → 3`, `x → 3` and `→ 3`. A read keeps its result to the last,
+ * because a history can't be judged without it.
  */
 function getOperationLabels(
   op: TraceEventOfKind<'invoke'>,
   response: TraceEventOfKind<'return'> | undefined,
-  isAnomalous: boolean,
 ): string[] {
   const call = sanitizeLabel(formatOperationCall(op), 60);
   const result = response?.outcome === 'ok' ? response.value : undefined;
@@ -142,7 +141,7 @@ function getOperationLabels(
   if (result === undefined || op.value !== null || (result === null && op.f !== 'get' && op.f !== 'read'))
     return [call, sanitizeLabel(op.f, 20)];
   const resultLabel = `→ ${sanitizeLabel(formatValue(result), 24)}`;
-  return [`${call} ${resultLabel}`, isAnomalous ? resultLabel : call];
+  return [`${call} ${resultLabel}`, `${sanitizeLabel(op.key, 20)} ${resultLabel}`.trim(), resultLabel];
 }
 
 const formatValue = (value: OperationValue): string =>

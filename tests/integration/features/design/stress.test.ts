@@ -67,6 +67,8 @@ it('is available during an interview on another problem', async () => {
 it('is unavailable during the design exam, unless that was abandoned', async () => {
   await submit(RIGHT_DESIGN);
   await ana.runCommand('/assess design');
+  expect(await ana.runCommand('/design stress payments')).toContain('every flow keeps up');
+  await ana.sendEvent({ kind: 'press', action: 'assess:begin-design' });
   expect(await ana.runCommand('/design stress payments')).toContain('unavailable during an exam');
   nowMs += DAY_MS;
   expect(await ana.runCommand('/design stress payments')).toContain('every flow keeps up');

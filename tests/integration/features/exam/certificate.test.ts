@@ -9,10 +9,10 @@ import {
   getCredentialDetails,
 } from '../../../../src/features/exam/certificate/credential.ts';
 import { createCertificateHttpHandler } from '../../../../src/features/exam/certificate/http.ts';
+import { layoutCertificate } from '../../../../src/features/exam/certificate/image.ts';
 import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
 import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/certificate/publication.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
-import { layoutExamImage } from '../../../../src/features/exam/report/index.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { qualifyForCertificate } from '../../../support/exam.ts';
@@ -189,6 +189,9 @@ it('names the holder where Open Badges viewers look, and still verifies an earli
   const earlier = readFileSync('tests/fixtures/upgrade/certificate-0.1.0.json');
   const keys = [JSON.parse(earlier.toString()).issuer.id];
   expect(earlier.toString()).toContain('"ext:name"');
+  expect(getCredentialDetails(JSON.parse(earlier.toString())).criteria).toContain(
+    'Found hidden bugs in two protocols',
+  );
   expect((await verifyCertificateFile(earlier, { keys, revoked: {}, asOf: '' })).status).toBe('valid');
 });
 
@@ -196,11 +199,11 @@ it('draws a QR code that can be scanned from a compressed preview at chat size',
   tags: 'slow',
 }, async () => {
   const { views, code } = await awardCertificate();
-  const view = views.find((one) => one.kind === 'certificate')!;
+  const view = views[0]!;
   expect(view.pageUrl).toBe(`https://quorum.example/certificates/${code}`);
   const longUrl = `https://interview-preparation.engineering.eu-west-1.example.com/quorum/certificates/${code}`;
   for (const pageUrl of [view.pageUrl, longUrl]) {
-    const layout = layoutExamImage({ ...view, pageUrl });
+    const layout = layoutCertificate({ ...view, pageUrl });
     expect(layout.texts.map(({ text }) => text).join('\n')).toMatch(
       new RegExp(`Unproctored.*unsupervised.*\nVerify at ${pageUrl}`),
     );
@@ -215,8 +218,8 @@ it('draws a QR code that can be scanned from a compressed preview at chat size',
 it('says that there is no verification page when the bot has no public address', async () => {
   const { ana, tools, folder, views } = await awardCertificate();
   Object.assign(tools, { issuer: openCertificateKeyStore(folder) });
-  expect(await ana.runCommand('/assess certificate')).toContain('no web address or QR code');
-  expect(JSON.stringify(layoutExamImage(views.at(-1)!).texts)).not.toContain('http');
+  expect(await ana.runCommand('/assess certificate')).toContain('it has no public address');
+  expect(JSON.stringify(layoutCertificate(views.at(-1)!).texts)).not.toContain('http');
 });
 
 it('shows on a public page whether a certificate is valid, revoked or unknown', async () => {

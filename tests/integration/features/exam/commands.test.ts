@@ -11,9 +11,8 @@ const DAY_MS = 86_400_000;
 it('passes strong candidates, fails weak ones, avoids recently seen questions and reports on both attempts', {
   tags: 'slow',
 }, async () => {
-  const { createExaminee, clock, store, tools, views } = await createExamFixture();
+  const { createExaminee, clock, store, tools } = await createExamFixture();
   const ana = createExaminee('Ana');
-  expect(await ana.runCommand('/assess')).toContain('haven’t answered enough questions');
   const seenIds = tools.learning.bank.filter({ topic: 'aws' }).map(({ id }) => id);
   const session = await store.practiceSessions.open({
     learner: (await ana.learner()).id,
@@ -25,7 +24,9 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
   for (const i of seenIds.keys()) await store.practiceSessions.presentItem(session.id, i, clock.now);
 
   const first = await ana.takeExam(2);
-  expect(ana.replyText).toMatch(/not passed\nYou scored \*\*\d+ points\*\* \(likely range: \d+ to \d+\)/);
+  expect(ana.replyText).toMatch(
+    /not passed\n\*\*What to study\*\*\n- .*`\/learn .*\nYou scored \*\*\d+ points\*\* \(likely range: \d+ to \d+\)/s,
+  );
   expect(await ana.sendEvent({ kind: 'press', action: 'assess:begin' })).toContain(
     'retake the exam after 2026-03-09 12:00',
   );
@@ -39,10 +40,31 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
       items.length,
     );
 
-  expect(await ana.press('View progress')).toMatch(
-    /✓ Pass the knowledge exam.*\d+ \(\d+ to \d+\), \d+ of \d+ correct → `\/learn .*S3\*\* not enough answers/s,
-  );
-  expect(views).toHaveLength(1);
+  expect(await ana.press('View progress')).toContain('✓ Pass the knowledge exam');
+});
+
+it.each([
+  ['pass', 5, /^Knowledge exam: passed\nYou scored/],
+  ['failure', 0, /^Knowledge exam: not passed\n\*\*What to study/],
+])('ends a clear %s as early as it can, after asking about every topic', async (_name, level, result) => {
+  const { createExaminee, tools } = await createExamFixture();
+  const ana = createExaminee('Ana');
+  const { items } = await ana.takeExam(level);
+  expect(ana.replyText).toMatch(result);
+  expect(items).toHaveLength(EXAM_RULES.minAnswers);
+  expect(new Set(items.map(({ topic }) => topic)).size).toBe(tools.learning.bank.topics.length);
+});
+
+it('finishes an exam that an earlier version had taken past the current maximum', async () => {
+  const { createExaminee, store } = await createExamFixture();
+  const ana = createExaminee('Ana');
+  await ana.beginExam();
+  await ana.answerQuestion(5);
+  await store.exams.updateAttempt((await ana.getAttempt()).id, ({ items }) => ({
+    items: [...Array(40).fill(items[0]), items[1]],
+  }));
+  expect(await ana.runCommand('/assess start')).toContain('Question 41');
+  expect(await ana.answerQuestion(5)).toMatch(/Knowledge exam: passed.*on 41 questions/s);
 });
 
 it('still offers a full exam to a learner who has seen every question', { tags: 'slow' }, async () => {

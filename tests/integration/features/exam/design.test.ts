@@ -25,11 +25,16 @@ async function createFixture() {
   const ana = fixture.createExaminee('Ana');
   await ana.runCommand('/assess');
   const { id } = await ana.learner();
-  const getVariant = (attemptIndex: number) => DESIGN_VARIANTS[chooseVariantIndex(id, attemptIndex)]!;
+  // The judge's outputs for this variant are recorded.
+  const random = () => 47.5 / DESIGN_VARIANTS.length;
+  Object.assign(fixture.tools, { random });
+  const getIndex = (attemptIndex: number): number =>
+    chooseVariantIndex(attemptIndex > 0 ? getIndex(attemptIndex - 1) : undefined, random);
+  const getVariant = (attemptIndex: number) => DESIGN_VARIANTS[getIndex(attemptIndex)]!;
   const submit = (design: string, attemptIndex = 0) =>
     ana.sendEvent({
       kind: 'submit',
-      action: `assess:solve:${chooseVariantIndex(id, attemptIndex)}`,
+      action: `assess:solve:${getIndex(attemptIndex)}`,
       fields: { design },
     });
   return { ...fixture, workers, ana, id, getVariant, submit };
@@ -39,7 +44,7 @@ it('grades one design per attempt, and gives a new task a day after a failure', 
   tags: 'slow',
 }, async () => {
   const { ana, clock, getVariant, submit } = await createFixture();
-  const task = await ana.runCommand('/assess design');
+  const task = await ana.beginDesignExam();
   expect(task).toContain(`budget is $${createTask(getVariant(0)).monthlyBudget.toLocaleString('en-US')}`);
   const solution = solveVariant(getVariant(0));
   const racy = solution.replace(' and counted = 0', '');
@@ -51,7 +56,7 @@ it('grades one design per attempt, and gives a new task a day after a failure', 
   expect(await ana.runCommand('/assess design')).toContain('Design exam: not passed');
 
   clock.now += DAY_MS;
-  expect(await ana.runCommand('/assess design')).not.toBe(task);
+  expect(await ana.beginDesignExam()).not.toBe(task);
   expect(await submit(solution)).toContain('That attempt has ended');
   await ana.runCommand('/assess design');
   expect(await ana.fill('Edit design', { design: solveVariant(getVariant(1)) })).toContain(
@@ -64,7 +69,7 @@ it('returns the starter, a notation mistake and a design that times out ungraded
   tags: 'slow',
 }, async () => {
   const { ana, workers, getVariant, submit } = await createFixture();
-  await ana.runCommand('/assess design');
+  await ana.beginDesignExam();
   expect(await ana.fill('Write design', {})).toMatch(/Rejected by the Paths test.*didn’t use up/s);
   expect(await submit('users -> api')).toMatch(/the text has mistakes.*didn’t use up/s);
   const solution = solveVariant(getVariant(0));
@@ -80,7 +85,7 @@ it('allows only two guesses at the sizes with a design that the judge cannot dec
   tags: 'slow',
 }, async () => {
   const { ana, getVariant, submit } = await createFixture();
-  await ana.runCommand('/assess design');
+  await ana.beginDesignExam();
   // The table holds more than a copy, so the judge can't derive its hit rate.
   const withHandWrittenCache = setInstances(solveVariant(getVariant(0)), 2).replace(
     /on total:.*/s,
@@ -108,7 +113,7 @@ it.each([
     const { ana, workers, getVariant, submit } = await createFixture();
     const { monthlyBudget } = createTask(getVariant(0));
     workers.stub(examBudgetJob, () => budgetThen ?? monthlyBudget);
-    const task = await ana.runCommand('/assess design');
+    const task = await ana.beginDesignExam();
     workers.stub(examBudgetJob, () => budgetNow ?? monthlyBudget);
     expect(await ana.runCommand('/assess design')).toBe(task);
     expect(await submit(solveVariant(getVariant(0)))).toContain('Design exam: passed');
@@ -118,7 +123,7 @@ it.each([
 it.each([
   ['pass', 1, /Design exam: passed/],
   ['failure', 0, /not passed\nYou can try again with a new task after 2026-03-03/],
-  ['ungraded submission', null, /Speeds and prices.*The design exam has changed/s],
+  ['ungraded submission', null, /when you start.*The design exam has changed/s],
 ])(
   'honors the %s from before the judge graded the exam',
   { tags: 'slow' },
@@ -140,6 +145,32 @@ it.each([
     expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
   },
 );
+
+it('starts and locks nothing until the learner presses Start, and then draws a random task', async () => {
+  const { ana, id, store, clock, tools, workers, createExaminee } = await createFixture();
+  workers.stub(examBudgetJob, () => 1000);
+  expect(await ana.runCommand('/assess design')).not.toContain('Speeds and prices');
+  expect(await store.exams.listDesignAttempts(id)).toEqual([]);
+  expect(await store.exams.isTakingExam(id, clock.now)).toBe(false);
+  const task = await ana.press('Start design exam');
+  expect(await store.exams.isTakingExam(id, clock.now)).toBe(true);
+  Object.assign(tools, { random: () => 0 });
+  expect(await ana.sendEvent({ kind: 'press', action: 'assess:begin-design' })).toBe(task);
+  expect(await createExaminee('Ben').beginDesignExam()).toContain('1,000');
+});
+
+it('keeps an open task that an earlier version chose by the learner’s ID', async () => {
+  const { ana, id, store, clock, tools, getVariant, submit } = await createFixture();
+  await store.exams.startDesignAttempt({
+    learner: id,
+    at: clock.now,
+    task: createTask(getVariant(0)),
+    seed: 47,
+  });
+  Object.assign(tools, { random: () => 0 });
+  expect(await ana.runCommand('/assess design')).toContain('4,290');
+  expect(await submit(solveVariant(getVariant(0)))).toContain('Design exam: passed');
+});
 
 it('takes no design from an assistant', async () => {
   const assistant = (await createFixture()).createExaminee('Ben', {}, 'mcp');

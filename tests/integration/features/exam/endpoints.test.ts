@@ -113,8 +113,11 @@ it('counts one of two simultaneous answers, and tells the sender of the other', 
 });
 
 it('shares the design attempt with chat, and sends no scenario or solution', { tags: 'slow' }, async () => {
-  const { ana, call } = await createApiFixture();
-  const { task } = await call<DesignExam>('design');
+  const { ana, call, tools } = await createApiFixture();
+  // The judge's outputs for this variant are recorded.
+  Object.assign(tools, { random: () => 47.5 / DESIGN_VARIANTS.length });
+  expect(await call('design')).toEqual({ status: 'not-started', introduction: expect.any(String) });
+  const { task } = await call<DesignExam>('begin-design');
   expect(JSON.stringify(task)).not.toMatch(/scenarios|on conflict/);
   const submit = (text: string, userId?: string) =>
     call<DesignExam>('submit-design', { taskId: task!.id, text }, userId);
@@ -126,6 +129,16 @@ it('shares the design attempt with chat, and sends no scenario or solution', { t
   expect(JSON.stringify(await submit(solution, 'Ben'))).toContain('nothing was graded');
   expect(await submit(solution)).toMatchObject({ status: 'passed' });
   expect(await ana.runCommand('/assess design')).toContain('Design exam: passed');
+});
+
+it('says who can verify a certificate before any part is done', async () => {
+  const { ana, call, tools, issuer } = await createApiFixture();
+  expect((await call<CertificateProgress>('progress')).verifiers).toMatch(/^Anyone can verify/);
+  Object.assign(tools, { issuer: { ...issuer, url: undefined } });
+  const { verifiers } = await call<CertificateProgress>('progress');
+  expect(verifiers).toMatch(/^Only people who can reach/);
+  for (const command of ['/assess', '/assess start'])
+    expect(await ana.runCommand(command)).toContain(verifiers);
 });
 
 it('issues a certificate only once it is earned, and lets only its holder revoke it', async () => {

@@ -2,8 +2,7 @@ import { mean } from 'es-toolkit/math';
 import { expect, it } from 'vitest';
 import { ABILITY_GRID, computeAbilityPosterior } from '../../../../src/features/exam/ability.ts';
 import { calibrateExamItemDifficulties } from '../../../../src/features/exam/calibration.ts';
-import { selectInformativeAnswers } from '../../../../src/features/exam/competency.ts';
-import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
+import { EXAM_RULES, shouldEndExam } from '../../../../src/features/exam/item-selection.ts';
 import { computeWilsonInterval } from '../../../../src/features/exam/satisfaction.ts';
 import {
   computeRootMeanSquare,
@@ -78,6 +77,8 @@ it('reports an accurate standard error, follows the blueprint and limits item ex
     mean(group.map(({ estimates }) => Number(estimates.at(-1)!.mean >= EXAM_RULES.passMark)));
   expect(getPassRate(attempts.filter(({ ability }) => ability >= 1.5))).toBeGreaterThan(0.9);
   expect(getPassRate(attempts.filter(({ ability }) => ability <= -0.5))).toBeLessThan(0.03);
+  const clearCases = attempts.filter(({ ability }) => Math.abs(ability - EXAM_RULES.passMark) >= 1);
+  expect(mean(clearCases.map(({ items }) => Number(items.length <= 25)))).toBeGreaterThan(0.93);
   for (const { items } of attempts) {
     expect(new Set(items.map(({ topic }) => topic))).toEqual(new Set(pool.map(({ topic }) => topic)));
     expect(new Set(items.map(({ level }) => Math.sign(level - 3))).size).toBe(3);
@@ -110,24 +111,19 @@ it('calibrates difficulties from a strong cohort without underestimating them', 
   expect(Math.abs(mean(errorsAfter))).toBeLessThan(0.2);
 });
 
-it('does not count a hinted answer or a recently seen solution as evidence of ability', () => {
-  const createResponse = (day: number, right: boolean, helped = false) => ({
-    id: 'q',
-    at: day * 86_400_000,
-    right,
-    wasAssisted: helped,
-  });
-  expect(selectInformativeAnswers([createResponse(0, false), createResponse(1, true)]).get('q')).toBe(false);
-  expect(selectInformativeAnswers([createResponse(0, false), createResponse(9, true, true)]).get('q')).toBe(
-    false,
-  );
-  expect(
-    selectInformativeAnswers([
-      createResponse(0, false),
-      createResponse(1, true),
-      createResponse(9, true),
-    ]).get('q'),
-  ).toBe(true);
+it.each([
+  ['too few answers', 17, 3, ['aws'], false],
+  ['a clear pass', 18, 1.4, ['aws'], true],
+  ['a clear failure', 18, -0.4, ['aws'], true],
+  ['a topic that is left', 18, 3, ['aws', 'clocks'], false],
+  ['a likely pass', 24, 0.9, ['aws'], false],
+  ['a likely pass at the usual maximum', 25, 0.9, ['aws'], true],
+  ['a result that is too close to call', 25, 0.6, ['aws'], false],
+  ['the maximum', 35, 0.5, ['aws', 'clocks'], true],
+])('decides whether to end the exam with %s', (_name, count, estimate, topics, expected) => {
+  const answered = Array(count).fill({ topic: 'aws' });
+  const available = topics.map((topic) => ({ topic }));
+  expect(shouldEndExam(answered, available, { mean: estimate, standardError: 0.5 })).toBe(expected);
 });
 
 it('computes the Wilson score interval', () => {

@@ -128,9 +128,15 @@ it('runs no test on any listed design, because none has the exam’s operations'
   );
 });
 
-it('gives a different load to each learner and to each attempt', () => {
-  const countLoads = (choose: (i: number) => number) =>
-    new Set(DESIGN_VARIANTS.map((_, i) => DESIGN_VARIANTS[choose(i)]!.votesPerSecond)).size;
-  expect(countLoads((learnerId) => chooseVariantIndex(learnerId, 0))).toBe(DESIGN_VARIANTS.length);
-  expect(countLoads((attemptCount) => chooseVariantIndex(7, attemptCount))).toBe(DESIGN_VARIANTS.length);
+it('can start at any variant, and gives a different load to each attempt', () => {
+  const indexes = [...DESIGN_VARIANTS.keys()];
+  expect(indexes.map((i) => chooseVariantIndex(undefined, () => (i + 0.5) / indexes.length))).toEqual(
+    indexes,
+  );
+  let previous = 7;
+  const loads = indexes.map(() => {
+    previous = chooseVariantIndex(previous, () => 0);
+    return DESIGN_VARIANTS[previous]!.votesPerSecond;
+  });
+  expect(new Set(loads).size).toBe(DESIGN_VARIANTS.length);
 });

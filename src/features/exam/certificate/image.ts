@@ -10,7 +10,6 @@ import { measureTextWidth, sanitizeLabel } from '../../../infra/render/text-metr
 import { DIAGRAM_WIDTH_PX } from '../../../infra/render/timeline/frame.ts';
 
 export interface CertificateView {
-  readonly kind: 'certificate';
   readonly title: string;
   readonly name: string;
   /** Four short lines of text. */

@@ -1,0 +1,59 @@
+/**
+ * Presents exam answers to the rest of the learner's record. They are read from the attempts and never copied to the
+ * answer log, where they would become reviews that show the exam's solutions, and would affect the rules for points.
+ */
+import type { ScenarioRegistry } from '@quorum/sim';
+import { getCurriculum, type Lesson } from '../course/index.ts';
+import type { LearningService } from '../practice/index.ts';
+import type { ExamAttempt } from './records.ts';
+
+export interface ExamAnswer {
+  /** The id of the question or of its generator. */
+  readonly question: string;
+  readonly topic: string;
+  /** It is absent if the question has been withdrawn. */
+  readonly lesson?: Lesson;
+  readonly at: number;
+  /** The response, in the format of the answer log. */
+  readonly response: unknown;
+  readonly isRight: boolean;
+}
+
+export interface ExamContent {
+  readonly scenarios: ScenarioRegistry;
+  readonly learning: LearningService;
+}
+
+/** Lists the answers of the attempts that have ended, so that nothing tells a candidate how a running one is going. */
+export function listExamAnswers(attempts: readonly ExamAttempt[], content: ExamContent): ExamAnswer[] {
+  const { bank, generators } = content.learning;
+  const course = getCurriculum(content);
+  const findLesson = (id: string) => {
+    const question = bank.get(id);
+    return question
+      ? course.findLessonForQuestion(question)
+      : course.get(generators.get(id)?.scenarioId ?? '');
+  };
+  return attempts
+    .flatMap(({ endedAt, items }) => (endedAt === null ? [] : items))
+    .flatMap(({ id, topic, answer }) =>
+      answer
+        ? {
+            question: id,
+            topic,
+            lesson: findLesson(id),
+            at: answer.at,
+            response: answer.response,
+            isRight: answer.right,
+          }
+        : [],
+    );
+}
+
+/** Lists the lessons behind the missed questions, with the most missed first. */
+export function listMissedLessons(answers: readonly ExamAnswer[]): { lesson: Lesson; missCount: number }[] {
+  const misses = answers.filter(({ isRight }) => !isRight);
+  return [...Map.groupBy(misses, ({ lesson }) => lesson)]
+    .flatMap(([lesson, { length }]) => (lesson ? { lesson, missCount: length } : []))
+    .sort((a, b) => b.missCount - a.missCount);
+}
