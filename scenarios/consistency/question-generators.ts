@@ -23,10 +23,8 @@ const EXPLANATIONS: Readonly<Record<(typeof MODELS)[number], string>> = {
     'every write was seen after its dependencies, but clients saw concurrent writes in different orders',
 };
 
-type CompletedOperation = ReturnType<typeof getCompletedOperations>[number];
-
 /** Lists each client's operations, with as many decimals as it takes to keep apart a response and a request. */
-function formatHistory(history: readonly CompletedOperation[]): string {
+function formatHistory(history: ReturnType<typeof getCompletedOperations>): string {
   const formatTime = (us: number, decimals: number) => (us / 1000).toFixed(decimals);
   const keepsOrder = (decimals: number) =>
     history.every(({ end }) =>
@@ -35,15 +33,20 @@ function formatHistory(history: readonly CompletedOperation[]): string {
       ),
     );
   const decimals = [0, 1, 2].find(keepsOrder) ?? 3;
-  const formatOperation = ({ call, end }: CompletedOperation) => {
-    const action =
-      call.f === 'put' ? `put ${call.key}=${call.value}` : `get ${call.key} → ${end.value ?? 'nil'}`;
-    return `\`${action}\` (${formatTime(call.at, decimals)}–${formatTime(end.at, decimals)})`;
-  };
-  return [...Map.groupBy(history, ({ call }) => call.process)]
-    .map(([client, operations]) => `- **${client}:** ${operations.map(formatOperation).join(', ')}`)
-    .sort()
-    .join('\n');
+  const rows = history.map(({ call, end }) => ({
+    client: call.process,
+    action: call.f === 'put' ? `put ${call.key}=${call.value}` : `get ${call.key} → ${end.value ?? 'nil'}`,
+    span: `${formatTime(call.at, decimals)}–${formatTime(end.at, decimals)}`,
+  }));
+  const width = Math.max(...rows.map(({ action }) => action.length));
+  const clients = [...new Set(rows.map(({ client }) => client))].sort();
+  const blocks = clients.map((name) =>
+    rows
+      .filter(({ client }) => client === name)
+      .map(({ action, span }) => `${name} ${action.padEnd(width)} ${span}`)
+      .join('\n'),
+  );
+  return ['```', blocks.join('\n\n'), '```'].join('\n');
 }
 
 /** Shows the whole history and asks for the strongest consistency model that it satisfies. */

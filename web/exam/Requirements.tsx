@@ -3,12 +3,16 @@ import { Link } from 'wouter';
 import type { CertificateProgress } from '../../src/features/exam/api.ts';
 
 /** Lists what the certificate needs. Each open part links to its page, except the exam, which is on this one. */
-export function Requirements({ requirements }: Pick<CertificateProgress, 'requirements'>) {
+export function Requirements({
+  requirements,
+  note,
+}: Pick<CertificateProgress, 'requirements'> & { readonly note?: string }) {
   return (
     <section className="card stack">
       <h2>
         Certificate progress: {requirements.filter(({ isMet }) => isMet).length} of {requirements.length}
       </h2>
+      {note && <p className="hint">{note}</p>}
       <ul className="requirements">
         {requirements.map(({ title, isMet, evidence, next }) => {
           const content = (

@@ -3,6 +3,7 @@
  * answer log, where they would become reviews that show the exam's solutions, and would affect the rules for points.
  */
 import type { ScenarioRegistry } from '@quorum/sim';
+import { scoreFrequency } from '../../content/frequency.ts';
 import { getCurriculum, type Lesson } from '../course/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { ExamAttempt } from './records.ts';
@@ -50,10 +51,13 @@ export function listExamAnswers(attempts: readonly ExamAttempt[], content: ExamC
     );
 }
 
-/** Lists the lessons behind the missed questions, with the most missed first. */
+const LOWEST_INTERVIEW_LEVEL = 3;
+
+/** Lists the lessons behind the missed questions, with the most missed first, and then the most needed in interviews. */
 export function listMissedLessons(answers: readonly ExamAnswer[]): { lesson: Lesson; missCount: number }[] {
+  const rate = ({ frequency }: Lesson) => scoreFrequency(frequency, LOWEST_INTERVIEW_LEVEL);
   const misses = answers.filter(({ isRight }) => !isRight);
   return [...Map.groupBy(misses, ({ lesson }) => lesson)]
     .flatMap(([lesson, { length }]) => (lesson ? { lesson, missCount: length } : []))
-    .sort((a, b) => b.missCount - a.missCount);
+    .sort((a, b) => b.missCount - a.missCount || rate(b.lesson) - rate(a.lesson));
 }

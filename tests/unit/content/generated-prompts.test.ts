@@ -26,20 +26,16 @@ function generateQuestions({ scenarioId, id }: (typeof generators)[number], seed
 const readNumbers = (prompt: string, pattern: RegExp) => pattern.exec(prompt)!.slice(1).map(Number);
 
 function findStrongestModel(prompt: string): string {
-  const history = [...prompt.matchAll(/^- \*\*(\w+):\*\* (.*)/gm)]
-    .flatMap(([, process, line]) =>
-      [...line!.matchAll(/`(put|get) (\w+)(?:=| → )(\w+)` \(([\d.]+)–([\d.]+)\)/g)].map(
-        ([, f, key, value, start, end]) => ({
-          process: process!,
-          f: f!,
-          key: key!,
-          value: value === 'nil' ? null : Number(value),
-          outcome: 'ok' as const,
-          invoke: Number(start),
-          return: Number(end),
-        }),
-      ),
-    )
+  const history = [...prompt.matchAll(/^(\w+) (put|get) (\w+)(?:=| → )(\w+) +([\d.]+)–([\d.]+)$/gm)]
+    .map(([, process, f, key, value, start, end]) => ({
+      process: process!,
+      f: f!,
+      key: key!,
+      value: value === 'nil' ? null : Number(value),
+      outcome: 'ok' as const,
+      invoke: Number(start),
+      return: Number(end),
+    }))
     .sort((a, b) => a.invoke - b.invoke)
     .map((operation, op) => ({ ...operation, op }));
   const store = createSequentialSpec('map');

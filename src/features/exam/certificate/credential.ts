@@ -108,10 +108,10 @@ export const getVerificationPageUrl = ({ url }: CertificateKeyStore, code: strin
 
 /** Says who will be able to verify a certificate, which depends on whether `PUBLIC_URL` is set. */
 export function describeVerifiers(issuer: CertificateKeyStore | undefined): string {
-  if (!issuer) return 'This installation of Quorum can’t issue certificates.';
+  if (!issuer) return 'This server can’t issue certificates.';
   return issuer.url
     ? 'Anyone can verify your certificate on its public page.'
-    : 'Only people who can reach this installation of Quorum can verify your certificate, because it has no public address.';
+    : 'Only people who can reach this server can verify your certificate, because it has no public address.';
 }
 
 export const generateCertificateCode = (): string => formatCertificateCode(randomBytes(8).toString('hex'));

@@ -13,6 +13,7 @@ it('passes strong candidates, fails weak ones, avoids recently seen questions an
 }, async () => {
   const { createExaminee, clock, store, tools } = await createExamFixture();
   const ana = createExaminee('Ana');
+  await ana.runCommand('/assess');
   const seenIds = tools.learning.bank.filter({ topic: 'aws' }).map(({ id }) => id);
   const session = await store.practiceSessions.open({
     learner: (await ana.learner()).id,
