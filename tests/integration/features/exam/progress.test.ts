@@ -22,7 +22,7 @@ it('counts exam answers as knowledge once the exam ends, without reviews or poin
   for (let i = 0; i < 10; i++) await ana.answerQuestion(5);
   expect((await measure()).share).toBe(0);
   while (ana.replyText.startsWith('Question')) await ana.answerQuestion(5);
-  const { share, evidence } = await measure();
+  const { share } = await measure();
   expect(share).toBeGreaterThan(0.01);
   const { id } = await ana.learner();
   expect(await store.cards.listByLearner(id)).toEqual([]);

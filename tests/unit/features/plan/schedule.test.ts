@@ -34,6 +34,7 @@ const NO_HISTORY: StudyHistory = {
   pageViews: [],
   cards: [],
   answers: [],
+  examAnswers: [],
   hiddenQuestionIds: new Set(),
   acceptedDesigns: [],
   unacceptedDesigns: [],
