@@ -12,6 +12,7 @@ import type { PuzzlePlayRepository } from '../puzzles/index.ts';
 export interface PlanSources {
   readonly store: TransactionalStore &
     CourseServices['store'] &
+    Pick<ExamServices['store'], 'exams'> &
     Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'meetings'> & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly ownProblems: OwnProblemRepository;

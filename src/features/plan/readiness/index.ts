@@ -9,13 +9,13 @@ import { getTargetLevel } from '../goal.ts';
 import type { PlanSources } from '../services.ts';
 import { profileBugs } from './bugs.ts';
 import { measureDesign, measureInterviewing, measureStories } from './interview-skills.ts';
-import { measureKnowledge } from './knowledge.ts';
+import { loadExamEvidence, measureKnowledge } from './knowledge.ts';
 import { summarizeSolves } from './solves.ts';
 
 /** The most rows that are read from each history. */
 const HISTORY_LENGTHS = { answers: 5000, interviews: 200 };
 
-export const createReadinessSource = (sources: PlanSources): ReadinessSource => ({
+export const createReadinessSource = (sources: PlanSources & { now(): number }): ReadinessSource => ({
   profileBugs: ({ id }) => profileBugs(id, sources),
   summarizeSolves: ({ id }) => summarizeSolves(id, sources),
   async measure(learner, recallByQuestion) {
@@ -29,11 +29,12 @@ export const createReadinessSource = (sources: PlanSources): ReadinessSource => 
       store.interviews.listByLearner(id, HISTORY_LENGTHS.interviews),
       store.behavioralRounds.listByLearner(id, HISTORY_LENGTHS.interviews),
     ]);
+    const examAnswers = await loadExamEvidence(learner, sources, sources.now());
     const completedLevels = interviews.filter(isCompletedInterview).map(({ state }) => state.level);
     return {
       target: LEVEL_NAMES[level],
       areas: [
-        measureKnowledge(level, { answers, passedExercises, recallByQuestion }, sources),
+        measureKnowledge(level, { answers, examAnswers, passedExercises, recallByQuestion }, sources),
         measureDesign(level, designProgress),
         measureInterviewing(level, completedLevels, listDeepDiveAssessments(answers)),
         measureStories(
