@@ -11,7 +11,6 @@ import {
   getLessonSearch,
 } from '../../src/features/course/course.ts';
 import { recognizeRequest } from '../../src/features/course/requests.ts';
-import { selectOtherAnswers } from '../../src/features/course/search-answer.ts';
 import { loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
 import { formatRate, readCaseLines } from './cases.ts';
@@ -59,7 +58,7 @@ export function readAskCases(file: string): AskCase[] {
  * the lesson that it links to. Declining an answerable question, or treating it as a request, counts as a miss.
  *
  * @returns Counts of questions, and each case with the three best lessons (`ranked`) and those that the reply shows
- *   (`offered`), best first. Fewer are shown if one clearly wins.
+ *   (`offered`), best first. A deep dive belongs to no lesson, so it is skipped.
  * @throws Error if a model is given but fails, because the figures would then mix two methods.
  */
 export async function measureAskAccuracy(
@@ -72,14 +71,13 @@ export async function measureAskAccuracy(
   const findLessons = async (question: string): Promise<{ ranked: string[]; offered: string[] }> => {
     const entry = getGlossary(content).findEntry(question);
     if (!entry && (await recognizeRequest(question, content))) return { ranked: [], offered: [] };
-    const { answers, topLessons, method } = await search.ask(question, model);
+    const { answers, topLessons, method } = await search.ask(question, { model, isEligible: () => true });
     if (model && method === 'keywords') throw new Error(`${model.name} failed during the evaluation.`);
     const definedIn = entry?.location?.lesson;
     const first = definedIn ? [definedIn.id] : [];
-    const shown = entry ? selectOtherAnswers(answers, definedIn) : answers;
     return {
       ranked: [...new Set([...first, ...topLessons.map(({ id }) => id)])].slice(0, 3),
-      offered: [...first, ...shown.map(({ passage }) => passage.lesson.id)],
+      offered: [...new Set([...first, ...answers.flatMap(({ lesson }) => lesson?.id ?? [])])],
     };
   };
   const results = [];

@@ -1,35 +1,75 @@
+import './lesson.css';
+import { useState } from 'react';
 import { Link } from 'wouter';
+import type { LessonSearchResult } from '../../src/features/course/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
 import { courseApi, getLessonPath } from './course-api.ts';
+import { Figure } from './Figure.tsx';
 
+/** Shows the answer if one is clear, and the titles of the others, which open in place. */
 export default function SearchResults({ question }: { readonly question: string }) {
   const { data, error, mutate } = courseApi.useQuery('learn/search', { question }, LOAD_ONCE);
   if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
-  const summary = data.isLooseMatch
-    ? 'These are only loose matches, so the course may not cover your question.'
-    : 'These are the closest passages in the lessons.';
+  const best = data.isClear ? data.results[0] : undefined;
+  const others = data.results.filter((result) => result !== best);
   return (
     <section className="search-results stack" aria-label="Search results">
       <p role="status">
-        {data.results.length > 0
-          ? summary
-          : 'No lesson matches. Try a technical term such as “quorum” or “hot partition”.'}{' '}
+        {!best &&
+          (others.length > 0
+            ? 'There’s no clear answer. Is one of these what you mean? '
+            : 'No lesson matches. Try a technical term such as “quorum” or “hot partition”. ')}
         <Link href="/learn">Show all lessons</Link>
       </p>
-      {data.results.map((result, i) => (
-        <article key={i} className="card stack">
+      {best && (
+        <article key={question} className="card stack">
           <header>
-            <p className="hint">{result.lessonTitle}</p>
+            <p className="hint">{best.source}</p>
             <h2>
-              <Link href={getLessonPath(result)}>{result.title}</Link>
+              <Link href={getResultPath(best)}>{best.title}</Link>
             </h2>
           </header>
-          <Markdown source={result.excerpt} />
+          <ResultText result={best} />
         </article>
+      )}
+      {best && others.length > 0 && <h2>See also</h2>}
+      {others.map((result, i) => (
+        <CollapsedResult key={`${question} ${i}`} result={result} />
       ))}
     </section>
+  );
+}
+
+const getResultPath = ({ location, problemId }: LessonSearchResult): string =>
+  location ? getLessonPath(location) : `/problems/${problemId}`;
+
+function CollapsedResult({ result }: { readonly result: LessonSearchResult }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details className="card" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        {result.title} {result.title !== result.source && <span className="hint">· {result.source}</span>}
+      </summary>
+      {isOpen && (
+        <div className="stack">
+          <ResultText result={result} />
+          <Link href={getResultPath(result)}>{result.location ? 'Read the lesson' : 'Open the problem'}</Link>
+        </div>
+      )}
+    </details>
+  );
+}
+
+function ResultText({ result: { markdown, location, figure } }: { readonly result: LessonSearchResult }) {
+  if (!location || !figure) return <Markdown source={markdown} />;
+  return (
+    <>
+      <Markdown source={markdown.slice(0, figure.offset)} />
+      <Figure lessonId={location.lessonId} figureId={figure.id} />
+      <Markdown source={markdown.slice(figure.offset).trim()} />
+    </>
   );
 }

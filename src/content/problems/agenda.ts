@@ -1,7 +1,12 @@
 /** The open questions of an interview. Each text is written once, in `rubric.yaml` or as a heading of `answer.md`. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import * as z from 'zod';
+import { projectRoot } from '../../infra/content-loader.ts';
 import { ContentFileError } from '../body.ts';
+import { parseYamlContent } from '../yaml.ts';
 import type { Problem } from './problem.ts';
-import type { RubricPoint } from './rubric.ts';
+import { agendaSchema, type Rubric, type RubricPoint } from './rubric.ts';
 
 export interface AgendaQuestion {
   /** `api`, `design`, `failure`, `operations` or a deep dive's id. It is permanent. */
@@ -24,29 +29,47 @@ const DESIGN_QUESTION =
  *
  * @throws ContentFileError if the agenda names a point or a deep dive that doesn't exist.
  */
-export function listAgendaQuestions({ id: problemId, rubric, modelAnswer }: Problem): AgendaQuestion[] {
-  function reportMissing(what: string): never {
-    throw new ContentFileError(`content/problems/${problemId}/rubric.yaml`, 1, `the agenda needs ${what}`);
-  }
-  const { api, design, deepDives, failure, operations } = rubric.agenda;
-  const entries = [
+export function listAgendaQuestions(problem: Problem): AgendaQuestion[] {
+  const { agenda, points } = problem.rubric;
+  return listEntries(problem, agenda).map((entry) => ({
+    ...entry,
+    points: entry.points.map(
+      (id) => points.find((point) => point.id === id) ?? reportMissing(problem, `a point with the id ${id}`),
+    ),
+  }));
+}
+
+/**
+ * Like `listAgendaQuestions`, but without the points. It parses only the agenda's part of `rubric.yaml`, because
+ * parsing every problem's whole rubric would take seconds.
+ *
+ * @throws ContentFileError if the agenda is invalid.
+ */
+export function readAgendaAnswers(problem: Problem): Omit<AgendaQuestion, 'points'>[] {
+  const file = getRubricPath(problem);
+  const [source = ''] =
+    /^agenda:.*(?:\r?\n(?![a-z]).*)*/m.exec(readFileSync(join(projectRoot, file), 'utf8')) ?? [];
+  return [...listEntries(problem, parseYamlContent(source, z.object({ agenda: agendaSchema }), file).agenda)];
+}
+
+const getRubricPath = ({ id }: Problem): string => `content/problems/${id}/rubric.yaml`;
+
+function reportMissing(problem: Problem, what: string): never {
+  throw new ContentFileError(getRubricPath(problem), 1, `the agenda needs ${what}`);
+}
+
+const listEntries = (problem: Problem, { api, design, deepDives, failure, operations }: Rubric['agenda']) =>
+  [
     { id: 'api', section: 'api', question: API_QUESTION, ...api },
     { id: 'design', section: 'design', question: DESIGN_QUESTION, ...design },
     ...Object.entries(deepDives).map(([id, entry]) => ({
       id,
       section: 'dive' as const,
       question:
-        modelAnswer['Deep dives'].find(({ deepDiveId }) => deepDiveId === id)?.title ??
-        reportMissing(`a heading in answer.md that ends with <!-- ${id} -->`),
+        problem.modelAnswer['Deep dives'].find(({ deepDiveId }) => deepDiveId === id)?.title ??
+        reportMissing(problem, `a heading in answer.md that ends with <!-- ${id} -->`),
       ...entry,
     })),
     { id: 'failure', section: 'failure', ...failure },
     { id: 'operations', section: 'failure', ...operations },
   ] as const;
-  return entries.map((entry) => ({
-    ...entry,
-    points: entry.points.map(
-      (id) => rubric.points.find((point) => point.id === id) ?? reportMissing(`a point with the id ${id}`),
-    ),
-  }));
-}

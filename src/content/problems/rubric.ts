@@ -126,6 +126,15 @@ const agendaEntrySchema = z.strictObject({
   answer: textSchema.max(750),
 });
 
+export const agendaSchema = z.strictObject({
+  api: agendaEntrySchema,
+  design: agendaEntrySchema,
+  /** By the permanent id on each one's heading in `answer.md`. The first is the problem's central question. */
+  deepDives: z.record(slugSchema.max(24), agendaEntrySchema),
+  failure: agendaEntrySchema.extend({ question: textSchema }),
+  operations: agendaEntrySchema.extend({ question: textSchema }),
+});
+
 /** Returns the schema of a rubric, whose references are checked against the problem's fact sheet. */
 export const createRubricSchema = (factSheet: FactSheet) =>
   z.strictObject({
@@ -144,14 +153,7 @@ export const createRubricSchema = (factSheet: FactSheet) =>
         (points) => INTERVIEW_STAGE_IDS.every((id) => points.some(({ stage }) => stage === id)),
         `points for each of the stages ${INTERVIEW_STAGE_IDS.join(', ')}`,
       ),
-    agenda: z.strictObject({
-      api: agendaEntrySchema,
-      design: agendaEntrySchema,
-      /** By the permanent id on each one's heading in `answer.md`. The first is the problem's central question. */
-      deepDives: z.record(slugSchema.max(24), agendaEntrySchema),
-      failure: agendaEntrySchema.extend({ question: textSchema }),
-      operations: agendaEntrySchema.extend({ question: textSchema }),
-    }),
+    agenda: agendaSchema,
   });
 export type Rubric = z.output<ReturnType<typeof createRubricSchema>>;
 

@@ -21,4 +21,9 @@ export const learnActions = {
   }),
 };
 
-export const askActions = defineActions('ask', { form: noArgs, here: noArgs });
+export const askActions = defineActions('ask', {
+  form: noArgs,
+  here: noArgs,
+  /** Quotes an answer that a reply offered by its title. */
+  show: z.object({ answerId: z.string() }),
+});

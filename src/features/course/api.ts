@@ -87,14 +87,24 @@ export interface ReadingProgress {
   readonly next?: LessonLocation & { readonly label: string; readonly reason: string };
 }
 
+export interface LessonSearchResult {
+  /** Plain text. */
+  readonly title: string;
+  /** The name of the lesson or problem that it comes from. */
+  readonly source: string;
+  readonly markdown: string;
+  /** A result has either a lesson or a problem. */
+  readonly location?: LessonLocation;
+  readonly problemId?: string;
+  /** The figure of its lesson to which the text refers, and the position in `markdown` where it belongs. */
+  readonly figure?: { readonly id: string; readonly offset: number };
+}
+
 export interface LessonSearchResults {
-  /** Excerpts in Markdown, best first. */
-  readonly results: readonly (LessonLocation & {
-    readonly title: string;
-    readonly lessonTitle: string;
-    readonly excerpt: string;
-  })[];
-  readonly isLooseMatch: boolean;
+  /** Best first. */
+  readonly results: readonly LessonSearchResult[];
+  /** Whether the first result clearly answers the question. */
+  readonly isClear: boolean;
 }
 
 export interface Placement {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { chunk } from 'es-toolkit/array';
 import { projectRoot } from '../../infra/content-loader.ts';
-import type { PhraseLookup } from './lesson-ranking.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';
+import type { PhraseLookup } from './text-index.ts';
 
 /** Occurrences per million spoken words, by stem. The rarest stems are absent. */
 export type EverydayRates = ReadonlyMap<string, number>;

@@ -4,16 +4,17 @@ import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import * as z from 'zod';
 import type { LanguageModel } from '../../infra/llm/index.ts';
-import type { LessonPassage } from './passages.ts';
+import type { Answer } from './answers.ts';
 
 interface GeneratedAnswer {
   /** One line without links, mentions or headings. */
   readonly text: string;
   /** One supplied passage for each page that the model cited. There is at least one. */
-  readonly citations: readonly LessonPassage[];
+  readonly citations: readonly Answer[];
 }
 
-const MAX_PASSAGE_LENGTH = 1200;
+const MAX_PASSAGES = 4;
+const MAX_PASSAGE_LENGTH = 1600;
 const MAX_ANSWER_LENGTH = 700;
 const MAX_CITATIONS = 3;
 
@@ -38,14 +39,14 @@ const DOTTED_NAME_PATTERN = /[\p{L}\p{N}-]+(?:\.\p{L}[\p{L}\p{N}-]+)+/gu;
 export async function generateAnswer(
   model: LanguageModel,
   question: string,
-  sources: readonly LessonPassage[],
+  sources: readonly Answer[],
 ): Promise<GeneratedAnswer | undefined> {
-  const supplied = sources.filter(({ page }) => page !== undefined);
+  const supplied = sources.filter(({ page }) => page !== undefined).slice(0, MAX_PASSAGES);
   if (supplied.length === 0) return undefined;
-  const passages = supplied.map(({ lesson, markdown }, i) => ({
+  const passages = supplied.map(({ source, title, markdown }, i) => ({
     number: i + 1,
-    lesson: lesson.title,
-    text: truncateAtWord(stripMarkdown(markdown), MAX_PASSAGE_LENGTH),
+    lesson: source,
+    text: truncateAtWord(stripMarkdown(`${title}\n${markdown}`), MAX_PASSAGE_LENGTH),
   }));
   const reply = await model.ask(INSTRUCTIONS, { question, passages }, replySchema);
   if (!reply) return undefined;

@@ -5,9 +5,10 @@
  * Reading order:
  * 1. `course.ts` caches the lessons and the glossary, which `src/content/lessons` loads.
  * 2. `progress.ts` works out where a learner is and what to recommend next, from what `load-progress.ts` reads.
- * 3. `search.ts` scores the passages from `passages.ts`, which `terms.ts` tokenizes. `semantic-search.ts` adds the local
- *    model's scores, `lesson-ranking.ts` ranks the lessons, and `search-answer.ts` picks what to quote. `generated-answer.ts`
- *    lets a language model answer from the passages, and `requests.ts` recognizes messages that ask for an action instead.
+ * 3. `search.ts` scores the passages from `passages.ts` in a `text-index.ts`. `semantic-search.ts` adds the local model's
+ *    scores, and `lesson-ranking.ts` ranks the lessons. `answer-ranking.ts` then picks what to quote from `answers.ts`, and
+ *    `learner-search.ts` withholds what would be cheating. `generated-answer.ts` lets a language model answer instead,
+ *    and `requests.ts` recognizes messages that ask for an action.
  * 4. `embedded-run.ts` shows a simulation inside a lesson, and `figures.ts` a hand-drawn figure.
  * 5. `article.ts` presents a whole lesson to the web app, whose contract is in `api.ts`.
  * 6. `commands/` has the two commands, and `store/` records which pages a learner has read.

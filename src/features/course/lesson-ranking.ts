@@ -3,9 +3,9 @@
 import { getElementOrThrow, getOrThrow } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
-import type { LessonPassage } from './passages.ts';
-import type { PassageSearchHit } from './search-answer.ts';
+import type { LessonPassage, PassageSearchHit } from './passages.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';
+import type { ConceptWeigher, PhraseLookup } from './text-index.ts';
 
 /** The weights with which a lesson's best passages add to its score, in rank order. */
 const TOP_PASSAGE_WEIGHTS = [1, 0.4, 0.25, 0.15, 0.1];
@@ -25,10 +25,8 @@ interface LessonMatch {
   readonly termWeights: number[];
 }
 
-interface RankedLesson {
+export interface RankedLesson {
   readonly lesson: Lesson;
-  /** The stems of the name by which the question mentions the lesson. It is empty if the question doesn't. */
-  readonly matchedNameStems: readonly string[];
   /** Whether the question is nothing but the lesson's name. */
   readonly matchesWholeQuery: boolean;
   readonly score: number;
@@ -65,7 +63,6 @@ export function rankLessons(
         name.length > 0 && concepts.every(([own]) => name.includes(own?.terms[0] ?? ''));
       return {
         lesson,
-        matchedNameStems: isOverview && !matchesWholeQuery ? [] : name,
         matchesWholeQuery,
         score: getSupport(lesson) / bestSupport + scoreWholeLesson(lesson),
       };
@@ -113,21 +110,3 @@ export function createLessonMatcher(
     return matches;
   };
 }
-
-/** Returns the inverse document frequency of a phrase that occurs in `matchCount` passages. */
-export const computeRarity = (matchCount: number, passageCount: number): number =>
-  Math.log(1 + passageCount / (matchCount + 1));
-
-/** Returns the rarity of the user's own word or, if no passage has it, of the first synonym that one has. */
-export const computeConceptRarity = (
-  variants: readonly SearchTermVariant[],
-  find: PhraseLookup,
-  passageCount: number,
-): number =>
-  computeRarity(variants.map(({ terms }) => find(terms).size).find((size) => size > 0) ?? 0, passageCount);
-
-/** Returns how much a word of the question, given as its variants, says about the subject, from 0 to 1. */
-export type ConceptWeigher = (variants: readonly SearchTermVariant[]) => number;
-
-/** Returns the scores of the passages that contain these stems consecutively, keyed by passage index. */
-export type PhraseLookup = (terms: readonly string[]) => ReadonlyMap<number, number>;

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sumBy } from 'es-toolkit/math';
 import { projectRoot } from '../../infra/content-loader.ts';
-import type { PhraseLookup } from './lesson-ranking.ts';
 import { extractSearchStems, toBigrams } from './terms.ts';
+import type { PhraseLookup } from './text-index.ts';
 
 /** A term counts half if this many of the course's passages use it too. */
 const HALF_WEIGHT_PASSAGES = 8;

@@ -1,16 +1,12 @@
-/** The passages of text that the lesson search indexes. */
+/** The short passages by which the search finds a question's lesson. What it quotes is in `answers.ts`. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
-import {
-  extractSimulateCommands,
-  formatSimulateCommand,
-  type LessonPage,
-  splitPageIntoQuotableParts,
-} from '../../content/lessons/pages.ts';
+import { type LessonPage, splitPageIntoQuotableParts } from '../../content/lessons/pages.ts';
 import type { Question, QuestionBank } from '../../content/questions/index.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import type { SearchHit } from './text-index.ts';
 
 /**
  * A paragraph of a `page`, the explanation of a `question` or, if both are absent, the description of a
@@ -26,9 +22,9 @@ export interface LessonPassage {
   readonly searchWeight: number;
   readonly heading: string;
   readonly markdown: string;
-  /** The `/simulate` commands that the passage mentions. */
-  readonly runCommands: readonly string[];
 }
+
+export type PassageSearchHit = SearchHit<LessonPassage>;
 
 export const collectLessonPassages = (
   lesson: Lesson,
@@ -53,14 +49,13 @@ export const collectDefinitionPassages = (lesson: Lesson, { entries }: Glossary)
       searchWeight: 1,
       heading: [term, ...synonyms].join(', '),
       markdown: definition,
-      runCommands: [],
     }));
 
 /**
  * Lessons put a term in bold where they define it, and start a list item with the question that it answers in
  * italics.
  */
-const EMPHASIS_PATTERN = /\*\*[^*]+\*\*|^\*[^*]+\*/g;
+export const EMPHASIS_PATTERN = /\*\*[^*]+\*\*|^\*[^*]+\*/g;
 
 /**
  * Matches pages that only touch on subjects taught elsewhere. On other pages, the first paragraph explains
@@ -78,7 +73,6 @@ const getParagraphPassages = (lesson: Lesson): LessonPassage[] =>
         page,
         heading: [page.title, ...(markdown.match(EMPHASIS_PATTERN) ?? [])].join(' '),
         markdown,
-        runCommands: extractSimulateCommands(markdown),
       })),
     );
 
@@ -90,7 +84,6 @@ function getPresetPassages(lesson: Lesson): LessonPassage[] {
     searchWeight: 1,
     heading: `${name} ${title}`,
     markdown: `${description} ${presetHeadlines.get(name) ?? ''}`,
-    runCommands: [formatSimulateCommand(scenarioId, name)],
   }));
 }
 
@@ -109,25 +102,11 @@ function readPresetHeadlines(scenario: string): Map<string, string> {
   return new Map([...matches].map(([, preset = '', headline = '']) => [preset, headline]));
 }
 
-function createExplanationPassage(question: Question, lesson: Lesson): LessonPassage {
-  const { id, run, explanation: markdown } = question;
-  const options = Object.entries({
-    preset: run?.preset,
-    seed: run?.seed,
-    ...run?.settings,
-    against: run?.mutant,
-  })
-    .filter(([, value]) => value !== undefined)
-    .map(([name, value]) => `${name}=${value}`);
-  return {
-    lesson,
-    question,
-    // An explanation ranks lower because it was written for a different question.
-    searchWeight: 0.7,
-    heading: id,
-    markdown,
-    runCommands: run ? [['/simulate', run.scenario, ...options].join(' ')] : [],
-  };
-}
-
-export const isPresetPassage = ({ page, question }: LessonPassage): boolean => !page && !question;
+const createExplanationPassage = (question: Question, lesson: Lesson): LessonPassage => ({
+  lesson,
+  question,
+  // An explanation ranks lower because it was written for a different question.
+  searchWeight: 0.7,
+  heading: question.id,
+  markdown: question.explanation,
+});

@@ -27,7 +27,7 @@ interface RelevanceEvidence {
 
 /**
  * The weights of two logistic regressions on the tuning sets in `tests/fixtures/search-queries`. Each `minLogOdds` is
- * below zero, because declining a real question is worse than answering a stray one with a warning.
+ * below zero, because declining a real question is worse than offering titles for a stray one.
  */
 const REGRESSIONS = {
   keywords: {
@@ -63,7 +63,7 @@ const isJargon = ({ everydayRate }: WordUsage) => everydayRate < 1;
 const isRare = ({ passageCount, everydayRate }: WordUsage) => passageCount < 6 && everydayRate < 30;
 const isFiller = ({ keyness, everydayRate }: WordUsage) => keyness < 0 && everydayRate > 100;
 
-/** A `loose` match gets an answer with a warning. */
+/** A `loose` match needs a better answer than a `close` one before that answer is quoted. */
 export function rateRelevance(evidence: RelevanceEvidence): 'close' | 'loose' | 'none' {
   const weights = evidence.similarity === undefined ? REGRESSIONS.keywords : REGRESSIONS.meaning;
   const logOdds =

@@ -2,6 +2,8 @@
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { type CourseContent, getLessonSearch } from './course.ts';
 
+export const MAX_QUESTION_LENGTH = 400;
+
 /** `subject` is what the learner wants to work on, in their own words. It is empty if they didn't say. */
 export type LearnerRequest =
   | {

@@ -1,68 +1,59 @@
 /**
- * Finds the lessons that answer a plain-language question. SQLite's FTS5 scores each phrase with BM25.
- * Synonyms count once, and a lesson is scored both by its best passages and as a whole. With the local model,
- * both are also scored by meaning. `npm run -s eval -- ask` measures the accuracy.
+ * Finds what answers a plain-language question, in two steps. Short passages show whether the course covers it, and
+ * which lessons do. With the local model, they are also scored by meaning. The whole answers that can be quoted are
+ * then ranked with that evidence. `npm run -s eval -- ask` measures the accuracy.
  *
- * The index lives on the main thread, beside the lessons that it points to. A search therefore reads a bounded number of
+ * The indexes live on the main thread, beside the lessons that they point to. A search therefore reads a bounded number of
  * words, and yields to the event loop after each small step.
  */
 import { setImmediate } from 'node:timers/promises';
-import { computeEditDistance, getElementOrThrow, getOrThrow } from '@quorum/util';
-import Database from 'better-sqlite3';
+import { computeEditDistance, getElementOrThrow } from '@quorum/util';
+import { uniq, uniqBy } from 'es-toolkit/array';
+import { once } from 'es-toolkit/function';
 import { sum } from 'es-toolkit/math';
-import { LRUCache } from 'lru-cache';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
 import type { Glossary } from '../../content/lessons/glossary.ts';
 import { getWordStem, isOneEditAway, type QuestionBank } from '../../content/questions/index.ts';
 import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
+import { createAnswerIndex, type RankedAnswer } from './answer-ranking.ts';
+import type { Answer } from './answers.ts';
 import { createKeynessMeasure, loadEverydayRates, toSubjectWeight } from './everyday-english.ts';
-import {
-  type ConceptWeigher,
-  computeConceptRarity,
-  computeRarity,
-  createLessonMatcher,
-  type PhraseLookup,
-  rankLessons,
-} from './lesson-ranking.ts';
+import { createLessonMatcher, rankLessons } from './lesson-ranking.ts';
 import { loadOtherSubjects } from './other-subjects.ts';
 import { collectDefinitionPassages, collectLessonPassages, type LessonPassage } from './passages.ts';
 import { rateRelevance } from './relevance.ts';
-import {
-  getLessonIntroduction,
-  type LessonSearchAnswer,
-  MAX_ANSWERS,
-  type PassageSearchHit,
-  selectBestLessonPassage,
-} from './search-answer.ts';
 import { blendHits, createSemanticIndex } from './semantic-search.ts';
+import { createSynonymExpander, extractSearchStems, toBigrams, tokenizeForSearch } from './terms.ts';
 import {
-  createSynonymExpander,
-  extractSearchStems,
-  type SearchTermVariant,
-  toBigrams,
-  tokenizeForSearch,
-} from './terms.ts';
+  type ConceptWeigher,
+  createTextIndex,
+  type PhraseLookup,
+  scorePassages,
+  stripCommandsAndUrls,
+} from './text-index.ts';
 
-interface LessonSearchResult {
-  /**
-   * One answer for each of the best three lessons, best first, or only one if its lesson clearly wins. There are none
-   * if the course doesn't cover the question.
-   */
-  readonly answers: readonly LessonSearchAnswer[];
-  /** The best three lessons, even if one clearly wins. It is empty if `answers` is. */
+export interface LessonSearchResult {
+  /** Up to five answers, best first. There are none if the course doesn't cover the question. */
+  readonly answers: readonly Answer[];
+  /** Whether the first answer is good enough to quote. Otherwise, the learner should choose among the titles. */
+  readonly isClear: boolean;
+  /** The lessons of the best three answers that come from different ones. It is empty if `answers` is. */
   readonly topLessons: readonly Lesson[];
-  /** The best passages of the lessons in `answers`, starting with the answers' own. */
-  readonly sources: readonly LessonPassage[];
   /** The words of the question that no lesson uses. */
   readonly unknownWords: readonly string[];
   /** It is `keywords` if there is no model, or if the model or the passages' vectors weren't ready. */
   readonly method: 'keywords' | 'meaning and keywords';
-  /** Whether even the best answer may be about something else. */
-  readonly isLooseMatch?: boolean;
+}
+
+interface SearchOptions {
+  readonly model?: EmbeddingModel;
+  /** Other answers are left out. By default, only those on a lesson's pages are eligible. */
+  readonly isEligible?: (answer: Answer) => boolean;
 }
 
 export interface LessonSearch {
-  ask(question: string, model?: EmbeddingModel): Promise<LessonSearchResult>;
+  ask(question: string, options?: SearchOptions): Promise<LessonSearchResult>;
+  findAnswer(id: string): Promise<Answer | undefined>;
   /** Embeds the passages ahead of time. Otherwise, the first question with a model starts this in the background. */
   prepare(model: EmbeddingModel): Promise<void>;
   /** Returns the eligible passage that is most similar to the query. */
@@ -75,30 +66,25 @@ export interface LessonSearch {
 
 /** Any further words of a question are ignored. */
 const MAX_QUERY_WORDS = 40;
-/** A single question looks up each of its phrases several times. The cache has room for those of the costliest one. */
-const MAX_CACHED_SCORES = 80_000;
-/** A phrase that no passage has takes about as much memory as this many scores. */
-const PHRASE_OVERHEAD = 10;
-const MAX_SOURCES = 8;
-/** A lesson clearly wins if no other reaches this fraction of its score. */
-const MIN_RUNNER_UP_RATIO = 0.5;
+const MAX_ANSWERS = 5;
+/** The runners-up would otherwise all be variations on the first answer. */
+const MAX_ANSWERS_PER_SOURCE = 3;
+/**
+ * The score that an answer needs in order to be quoted, by how well the question matches the course. On the tuning sets,
+ * about half of the answers just below `close` and `loose` were wrong.
+ */
+const MIN_SCORES = { close: 7.5, loose: 9, everyday: 11.3 };
 const MAX_TYPO_CANDIDATES = 5;
 /** Per million spoken words. */
 const MIN_REAL_WORD_RATE = 1;
 const MIN_LENGTH_FOR_TWO_EDITS = 9;
 /** A word has this weight if the course uses it about 30 times as often as conversation does. */
 const MIN_TECHNICAL_TERM_WEIGHT = 0.98;
-const BIGRAM_WEIGHT = 0.5;
 /** How much a lesson as a whole adds to the score of its best passages, which is at most 1. */
 const WHOLE_LESSON_WEIGHTS = {
   keywords: { vocabulary: 1.2, meaning: 0 },
   'meaning and keywords': { vocabulary: 0.8, meaning: 0.5 },
 };
-/**
- * FTS5 has no setting for how strongly BM25 favors short texts. Adding this padding to every passage halves
- * the effect.
- */
-const PADDING = 'the '.repeat(50);
 
 export async function createLessonSearch(
   course: Curriculum,
@@ -115,16 +101,17 @@ export async function createLessonSearch(
   const weighConcept: ConceptWeigher = (variants) => toSubjectWeight(measureKeyness(variants));
   const matchLessons = createLessonMatcher(passages, find, weighConcept);
   const expandSynonyms = createSynonymExpander();
-  const isIndexed = (variants: readonly SearchTermVariant[]) =>
-    variants.some(({ terms }) => find(terms).size > 0);
-  const findUnknownWords = (words: readonly string[]) =>
+  const getAnswerIndex = once(() => createAnswerIndex(course, bank, glossary, weighConcept));
+  const findUnknownWords = (words: readonly string[], lookups = [find]) =>
     expandSynonyms(words.map(getWordStem)).flatMap((variants, i) =>
-      isIndexed(variants) ? [] : getElementOrThrow(words, i),
+      variants.some(({ terms }) => lookups.some((lookUp) => lookUp(terms).size > 0))
+        ? []
+        : getElementOrThrow(words, i),
     );
   const searchStems = (stems: readonly string[], bigrams = toBigrams(stems)) =>
     scorePassages(expandSynonyms(stems), bigrams, find, passages, weighConcept);
-  /** Queries the index for one phrase at a time, so that scoring finds them all in the cache. */
-  const prefetch = (stems: readonly string[], bigrams: readonly string[] = []) =>
+  /** Queries the indexes for one phrase at a time, so that scoring finds them all in the cache. */
+  const prefetch = (stems: readonly string[], bigrams: readonly string[] = [], lookups = [find]) =>
     mapYielding(
       [
         ...expandSynonyms(stems)
@@ -132,7 +119,7 @@ export async function createLessonSearch(
           .map(({ terms }) => terms),
         ...bigrams.map((bigram) => [bigram]),
       ],
-      find,
+      (terms) => lookups.map((lookUp) => lookUp(terms)),
     );
   return {
     hasWord: (word) => findUnknownWords(tokenizeForSearch(word).slice(0, MAX_QUERY_WORDS)).length === 0,
@@ -148,17 +135,18 @@ export async function createLessonSearch(
       );
     },
     prepare: semanticIndex.prepare,
-    async ask(question, model) {
+    findAnswer: async (id) => (await getAnswerIndex()).answers.get(id),
+    async ask(question, { model, isEligible = ({ page }) => page !== undefined } = {}) {
       const similarities = model && (await semanticIndex.compare(question, model));
       const method = similarities ? 'meaning and keywords' : 'keywords';
-      const addMeaning = (hits: PassageSearchHit[]) =>
-        similarities ? blendHits(hits, similarities.passageSimilarities) : hits;
       const typedWords = tokenizeForSearch(question).slice(0, MAX_QUERY_WORDS);
-      await prefetch(typedWords.map(getWordStem));
+      const answerIndex = await getAnswerIndex();
+      const lookups = [find, answerIndex.find];
+      await prefetch(typedWords.map(getWordStem), [], lookups);
       const queryWords = typedWords
         // An unfamiliar quantity, such as "50GB", says nothing about the subject.
         .filter((word) => !/^\d/.test(word) || findUnknownWords([word]).length === 0);
-      const unknownWords = findUnknownWords(queryWords);
+      const unknownWords = findUnknownWords(queryWords, lookups);
       const corrections = await mapYielding(queryWords, (word, i) =>
         // A real word, such as "poem", is not a typo just because no lesson uses it.
         unknownWords.includes(word) && !isRealWord(getWordStem(word))
@@ -166,18 +154,21 @@ export async function createLessonSearch(
           : [word],
       );
       const words = corrections.flat();
-      const unknown = [...new Set(findUnknownWords(words))];
+      const unknown = [...new Set(findUnknownWords(words, lookups))];
       const stems = words.filter((word) => !unknown.includes(word)).map(getWordStem);
       const comparedSides = question.split(/\b(?:vs|versus|or)\b/i);
       const bigrams =
         comparedSides.length > 1
           ? comparedSides.flatMap((side) => toBigrams(extractSearchStems(side))).slice(0, MAX_QUERY_WORDS)
           : toBigrams(stems);
-      await prefetch(stems, bigrams);
-      const keywordHits = searchStems(stems, bigrams);
-      const hits = addMeaning(keywordHits);
+      await prefetch(stems, bigrams, lookups);
+      // A word that only an answer has would lower every passage's score.
+      const absentFromPassages = findUnknownWords(words);
+      const passageStems = words.filter((word) => !absentFromPassages.includes(word)).map(getWordStem);
+      const keywordHits = searchStems(passageStems, bigrams);
+      const hits = similarities ? blendHits(keywordHits, similarities.passageSimilarities) : keywordHits;
       await setImmediate();
-      const concepts = expandSynonyms(stems);
+      const concepts = expandSynonyms(passageStems);
       const matches = matchLessons(concepts);
       const bestVocabularyScore = Math.max(0, ...[...matches.values()].map((match) => match.vocabulary));
       const weights = WHOLE_LESSON_WEIGHTS[method];
@@ -192,62 +183,57 @@ export async function createLessonSearch(
       const [best] = ranking;
       const noAnswer: LessonSearchResult = {
         answers: [],
+        isClear: false,
         topLessons: [],
-        sources: [],
         unknownWords: unknown,
         method,
       };
-      if (!best) return noAnswer;
+      const otherTerms = otherSubjects.countTerms(words.map(getWordStem));
       const measuredRelevance = rateRelevance({
-        words: stems.map((stem, i) => ({
+        words: passageStems.map((stem, i) => ({
           keyness: measureKeyness(getElementOrThrow(concepts, i)),
           passageCount: find([stem]).size,
           everydayRate: everydayRates.get(stem) ?? 0,
         })),
         passageScore: keywordHits[0]?.score ?? 0,
         vocabulary: bestVocabularyScore,
-        termWords: sum(matches.get(best.lesson)?.termWeights ?? []),
-        otherTerms: otherSubjects.countTerms(words.map(getWordStem)),
+        termWords: sum((best && matches.get(best.lesson)?.termWeights) ?? []),
+        otherTerms,
         similarity: similarities && Math.max(...similarities.passageSimilarities.values()),
       });
-      const relevance = best.matchesWholeQuery && unknown.length === 0 ? 'close' : measuredRelevance;
-      if (relevance === 'none') return noAnswer;
-      const leaders = ranking.slice(0, MAX_ANSWERS);
-      const hasClearWinner =
-        relevance === 'close' &&
-        leaders.slice(1).every(({ score }) => score < MIN_RUNNER_UP_RATIO * best.score);
-      const answers = await mapYielding(
-        hasClearWinner ? [best] : leaders,
-        ({ lesson, matchedNameStems, matchesWholeQuery }) => {
-          // Within a lesson, the lesson's own name does not help to tell paragraphs apart.
-          const rest = stems.filter((stem) => !matchedNameStems.includes(stem));
-          const remainingBigrams = bigrams.filter((bigram) =>
-            bigram.split(' ').some((stem) => rest.includes(stem)),
-          );
-          return (
-            (matchesWholeQuery
-              ? undefined
-              : selectBestLessonPassage(
-                  lesson,
-                  matchedNameStems.length > 0 ? addMeaning(searchStems(rest, remainingBigrams)) : hits,
-                )) ?? getLessonIntroduction(lesson, passages)
-          );
-        },
+      const relevance = best?.matchesWholeQuery && unknown.length === 0 ? 'close' : measuredRelevance;
+      const ranked = answerIndex.rank(
+        { text: question, concepts: expandSynonyms(stems), bigrams, passageHits: hits, lessons: ranking },
+        isEligible,
       );
-      const quoted = answers.map(({ passage }) => passage);
-      const supporting = hits
-        .map(({ passage }) => passage)
-        .filter((passage) => passage.page && quoted.some(({ lesson }) => lesson === passage.lesson));
+      const [first] = ranked;
+      // A question in everyday words, such as "what should I draw first?", can still be one that a section answers.
+      const minScore =
+        unknown.length === 0 && otherTerms === 0 ? MIN_SCORES.everyday : Number.POSITIVE_INFINITY;
+      if (!first || (relevance === 'none' && first.score < minScore)) return noAnswer;
       return {
-        answers,
-        topLessons: leaders.map(({ lesson }) => lesson),
-        sources: [...new Set([...quoted, ...supporting])].slice(0, MAX_SOURCES),
+        answers: selectVariedAnswers(ranked),
+        isClear: first.score >= MIN_SCORES[relevance === 'close' ? 'close' : 'loose'],
+        topLessons: uniq(ranked.flatMap(({ answer }) => answer.lesson ?? [])).slice(0, 3),
         unknownWords: unknown,
         method,
-        isLooseMatch: relevance === 'loose',
       };
     },
   };
+}
+
+function selectVariedAnswers(ranked: readonly RankedAnswer[]): Answer[] {
+  // A section and its self-check would be offered under the same title.
+  const answers = uniqBy(
+    ranked.map(({ answer }) => answer),
+    ({ source, title }) => `${source} ${title}`,
+  );
+  return answers
+    .filter(
+      ({ source }, i) =>
+        answers.slice(0, i).filter((other) => other.source === source).length < MAX_ANSWERS_PER_SOURCE,
+    )
+    .slice(0, MAX_ANSWERS);
 }
 
 /** Like `map`, but lets other requests run before each item. */
@@ -266,40 +252,18 @@ async function mapYielding<T, R>(
 async function buildIndex(course: Curriculum, bank: QuestionBank, glossary: Glossary) {
   const passages: LessonPassage[] = [];
   const vocabulary = new Map<string, number>();
-  // Each process builds the index in memory from the project's files. It is independent of the main database.
-  const index = new Database(':memory:');
-  index.exec("create virtual table passages using fts5(name, heading, body, padding, content='')");
-  const add = index.prepare(
-    `insert into passages (rowid, name, heading, body, padding) values (?, ?, ?, ?, '${PADDING}')`,
-  );
-  const match = index
-    .prepare<[string], [number, number]>(
-      'select rowid, -bm25(passages, 1, 2, 1, 0) from passages where passages match ?',
-    )
-    .raw();
+  const { add, find } = createTextIndex();
   for (const lesson of course.lessons)
     for (const passage of [
       ...collectLessonPassages(lesson, course, bank),
       ...collectDefinitionPassages(lesson, glossary),
     ]) {
-      const body = passage.markdown.replace(/\/simulate \S+|\b(?:preset|set|against|seed)=|\(http\S+\)/g, '');
-      add.run(
-        BigInt(passages.length),
-        ...[`${lesson.id} ${lesson.title}`, passage.heading, `${body} ${passage.question?.prompt ?? ''}`].map(
-          (words) => extractSearchStems(words).join(' '),
-        ),
-      );
+      const body = stripCommandsAndUrls(passage.markdown);
+      add(`${lesson.id} ${lesson.title}`, passage.heading, `${body} ${passage.question?.prompt ?? ''}`);
       for (const word of tokenizeForSearch(body)) vocabulary.set(word, (vocabulary.get(word) ?? 0) + 1);
       // Yield to the event loop so that other requests are served in the meantime.
       if (passages.push(passage) % 10 === 0) await setImmediate();
     }
-  const phraseCache = new LRUCache<string, ReturnType<PhraseLookup>>({
-    maxSize: MAX_CACHED_SCORES,
-    sizeCalculation: (scores) => scores.size + PHRASE_OVERHEAD,
-    memoMethod: (phrase) => new Map(match.all(phrase)),
-  });
-  // Stems contain only letters and digits, so they cannot close the quotation.
-  const find: PhraseLookup = (terms) => phraseCache.memo(`"${terms.join(' ')}"`);
   return { passages, find, vocabulary: [...vocabulary].sort((a, b) => b[1] - a[1]).map(([word]) => word) };
 }
 
@@ -334,44 +298,4 @@ function correctTypo(
     Math.abs(other.length - word.length) <= 2 &&
     computeEditDistance(word, other) <= 2;
   return [candidates[0] ?? vocabulary.find(isTwoEditsAway) ?? word];
-}
-
-function scorePassages(
-  concepts: readonly SearchTermVariant[][],
-  bigrams: readonly string[],
-  find: PhraseLookup,
-  passages: readonly LessonPassage[],
-  weighConcept: ConceptWeigher,
-): PassageSearchHit[] {
-  const hits = passages.map((passage): PassageSearchHit => ({ passage, score: 0, queryCoverage: 0 }));
-  let totalWeight = 0;
-  for (const variants of concepts) {
-    const matches = variants.map(({ terms, weight }) => ({ weight, scores: find(terms) }));
-    const conceptWeight = computeConceptRarity(variants, find, passages.length);
-    const subjectWeight = weighConcept(variants);
-    totalWeight += subjectWeight * conceptWeight;
-    for (const id of new Set(matches.flatMap(({ scores }) => [...scores.keys()]))) {
-      const passageMatches = matches.filter(({ scores }) => scores.has(id));
-      // A rare synonym must not score higher than the common word that it stands for.
-      const hit = getElementOrThrow(hits, id);
-      hit.score +=
-        subjectWeight *
-        Math.max(
-          ...passageMatches.map(
-            ({ weight, scores }) =>
-              weight *
-              getOrThrow(scores, id) *
-              Math.min(1, conceptWeight / computeRarity(scores.size, passages.length)),
-          ),
-        );
-      hit.queryCoverage += subjectWeight * conceptWeight * getElementOrThrow(passageMatches, 0).weight;
-    }
-  }
-  for (const bigram of bigrams)
-    for (const [id, score] of find([bigram])) getElementOrThrow(hits, id).score += BIGRAM_WEIGHT * score;
-  for (const hit of hits) {
-    hit.queryCoverage /= totalWeight;
-    hit.score *= hit.queryCoverage * hit.passage.searchWeight;
-  }
-  return hits.filter((hit) => hit.score > 0).sort((a, b) => b.score - a.score);
 }

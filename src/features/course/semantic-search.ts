@@ -3,8 +3,7 @@
 import { getElementOrThrow, stripMarkdown } from '@quorum/util';
 import type { Lesson } from '../../content/lessons/curriculum.ts';
 import { cosineSimilarity, type EmbeddingModel } from '../../infra/embeddings/index.ts';
-import type { LessonPassage } from './passages.ts';
-import type { PassageSearchHit } from './search-answer.ts';
+import type { LessonPassage, PassageSearchHit } from './passages.ts';
 
 /** The cosine similarity between a question and each passage. */
 export type PassageSimilarities = ReadonlyMap<LessonPassage, number>;

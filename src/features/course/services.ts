@@ -26,6 +26,13 @@ interface CourseStore extends RunViewStore, SessionSummaryStore {
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;
   readonly practiceSessions: PracticeSessionRepository;
+  /** The features that own these build on this one. */
+  readonly exams: { isTakingExam(learner: number, now: number): Promise<boolean> };
+  readonly interviews: {
+    findActive(learner: number): Promise<{ readonly state: { readonly problem: string } } | undefined>;
+  };
+  readonly dailyPosts: { listOpenQuestions(now: number): Promise<readonly string[]> };
+  readonly weeks: { listOpenProblems(now: number): Promise<readonly string[]> };
 }
 
 /** The plan feature builds on this one, so what the home screen needs from it is described here. */

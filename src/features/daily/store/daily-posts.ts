@@ -346,6 +346,16 @@ export function createDailyPostRepository(database: Database) {
       );
       return rows.map(({ post, channelRef }) => ({ post: toPost(post), channelRef }));
     },
+    /** Returns the ids of the questions that can still be answered in any channel. */
+    async listOpenQuestions(now: number): Promise<readonly string[]> {
+      const rows = await database.read((db) =>
+        db
+          .selectDistinct({ question: dailyPosts.question })
+          .from(dailyPosts)
+          .where(and(isNull(dailyPosts.revealedAt), isPosted, gt(dailyPosts.closesAt, now))),
+      );
+      return rows.flatMap(({ question }) => question ?? []);
+    },
     /** Marks a post as up to date, or as due again at `retryAt`, unless it has changed since it was read. */
     async finishRefresh({ id, refreshAt = 0 }: DailyPost, retryAt?: number): Promise<void> {
       await database.write((db) =>

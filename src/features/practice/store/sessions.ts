@@ -1,4 +1,4 @@
-import { and, eq, sql } from 'drizzle-orm';
+import { and, eq, gte, sql } from 'drizzle-orm';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
 import {
   buildInsertSelectList,
@@ -184,6 +184,16 @@ export function createPracticeSessionRepository(database: Database) {
     },
     getItem: (session: number, position: number): Promise<PracticeSessionItem | undefined> =>
       database.read((db) => getItem(db, session, position)),
+    /** Returns the questions of the sessions that a learner has opened since a time, whether or not they were shown. */
+    async listQuestionsSince(learner: number, since: number): Promise<readonly string[]> {
+      const rows = await database.read((db) =>
+        db
+          .select({ questions: practiceSessions.questions })
+          .from(practiceSessions)
+          .where(and(eq(practiceSessions.learner, learner), gte(practiceSessions.at, since))),
+      );
+      return rows.flatMap(({ questions }) => questions);
+    },
     markHinted: (session: number, position: number): Promise<void> =>
       updateItem(session, position, { hinted: true }),
     shareDraft: (session: number, position: number, sharedChannel: string): Promise<void> =>

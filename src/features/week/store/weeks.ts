@@ -5,6 +5,7 @@ import {
   desc,
   eq,
   getTableColumns,
+  gt,
   inArray,
   isNotNull,
   isNull,
@@ -177,6 +178,16 @@ export function createWeekRepository(database: Database) {
     /** Returns the week whose results this week's problem post carries, if there is one. */
     findRecappedWeek: (week: Week): Promise<Week | undefined> =>
       database.read((db) => selectRecappedWeek(db, week)),
+    /** Returns the ids of the problems that are open in any workspace. */
+    async listOpenProblems(now: number): Promise<readonly string[]> {
+      const rows = await database.read((db) =>
+        db
+          .selectDistinct({ problem: weeks.problem })
+          .from(weeks)
+          .where(and(isNull(weeks.closedAt), gt(weeks.closesAt, now))),
+      );
+      return rows.map(({ problem }) => problem);
+    },
     /** Returns a schedule's latest two weeks, newest first. Only the newest can be open. */
     listLatest: (schedule: number): Promise<readonly Week[]> =>
       database.read((db) =>

@@ -168,6 +168,6 @@ async function findSubject(
     course.get(getOverviewLessonId(id)) ??
     getGlossary(context).findEntry(subject)?.location?.lesson;
   if (lesson) return { lesson };
-  const [best] = (await (await getLessonSearch(context)).ask(subject, context.embeddings)).answers;
-  return { lesson: best?.passage.lesson, run: best?.runCommand };
+  const [best] = (await (await getLessonSearch(context)).ask(subject, { model: context.embeddings })).answers;
+  return { lesson: best?.lesson, run: best?.runCommand };
 }

@@ -6,10 +6,11 @@ import { TRAFFIC_FACTORS } from '../../../../load-simulator/model/run-config.ts'
 import { toQuizItemArgs } from '../../../practice/index.ts';
 import type { CourseApi, LessonSearchResults, ReadingProgress } from '../../api.ts';
 import { buildArticle, drawFigure, summarizeLesson } from '../../article.ts';
-import { getCurriculum, getGlossary, getLessonSearch, type Lesson, type LessonPage } from '../../course.ts';
+import { getCurriculum, getGlossary, type Lesson } from '../../course.ts';
+import { searchForLearner } from '../../learner-search.ts';
 import { loadCourseProgress } from '../../load-progress.ts';
 import { getUnreadPages, recommendNextReading } from '../../progress.ts';
-import { MAX_QUESTION_LENGTH, selectOtherAnswers } from '../../search-answer.ts';
+import { MAX_QUESTION_LENGTH } from '../../requests.ts';
 import type { CourseContext, CourseServices } from '../../services.ts';
 import { describePlacement, openPlacementQuiz } from './placement.ts';
 
@@ -111,38 +112,26 @@ async function loadReadingProgress(context: CourseContext): Promise<ReadingProgr
   };
 }
 
-/** Searches as `/ask` does: the glossary first, and then the lessons. */
+/** Searches as `/ask` does: the glossary first, and then the course. */
 async function searchLessons(question: string, context: CourseContext): Promise<LessonSearchResults> {
-  const search = await getLessonSearch(context);
-  const entry = getGlossary(context).findEntry(question);
-  const { answers, isLooseMatch } = await search.ask(question, context.embeddings);
-  const toResult = (lesson: Lesson, page: LessonPage, title: string, excerpt: string) => ({
-    lessonId: lesson.id,
-    pageId: page.id,
-    lessonTitle: lesson.title,
+  const { answers, isClear } = await searchForLearner(question, context);
+  const results = answers.map(({ title, source, markdown, lesson, page, pictureOffset, problem }) => ({
     title,
-    excerpt,
-  });
-  const definedIn = entry?.location?.lesson;
-  const shownAnswers = definedIn
-    ? [
-        ...answers.filter(({ passage }) => passage.lesson === definedIn),
-        ...selectOtherAnswers(answers, definedIn),
-      ]
-    : answers;
-  const passageResults = shownAnswers.flatMap(({ passage: best }) => {
-    // A practice question's explanation gives away its answer, so the closest paragraph of its lesson stands in for it.
-    const passage = best.page
-      ? best
-      : search.findMostSimilar(question, ({ lesson, page }) => lesson === best.lesson && page !== undefined);
-    return passage?.page && passage.markdown !== entry?.definition
-      ? toResult(passage.lesson, passage.page, passage.page.title, passage.markdown)
-      : [];
-  });
-  if (!entry?.location) return { results: passageResults, isLooseMatch: Boolean(isLooseMatch) };
+    source,
+    markdown,
+    location: lesson && { lessonId: lesson.id, pageId: page?.id },
+    problemId: problem?.id,
+    figure: page && pictureOffset !== undefined ? { id: page.id, offset: pictureOffset } : undefined,
+  }));
+  const entry = getGlossary(context).findEntry(question);
+  if (!entry?.location) return { results, isClear };
   const { lesson, page } = entry.location;
+  const location = { lessonId: lesson.id, pageId: page.id };
   return {
-    results: [toResult(lesson, page, entry.term, entry.definition), ...passageResults],
-    isLooseMatch: false,
+    results: [
+      { title: entry.term, source: lesson.title, markdown: entry.definition, location },
+      ...results.slice(0, 4),
+    ],
+    isClear: true,
   };
 }

@@ -156,10 +156,10 @@ async function showTopicOrLesson(input: string, context: CourseContext): Promise
         input,
         [...topics, ...lessons].map(({ id }) => id),
       );
-  const passage = suggestion === undefined ? (await search.ask(input)).answers[0]?.passage : undefined;
-  if (passage)
+  const answer = suggestion === undefined ? (await search.ask(input)).answers[0] : undefined;
+  if (answer?.lesson)
     return renderAndBookmarkLessonPage(
-      await resolveLessonPage({ lessonId: passage.lesson.id, pageId: passage.page?.id }, context),
+      await resolveLessonPage({ lessonId: answer.lesson.id, pageId: answer.page?.id }, context),
       context,
     );
   throw new UserError(

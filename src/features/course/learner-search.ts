@@ -1,0 +1,41 @@
+/** Searches for a learner, without giving away an answer that counts toward a ranking or a certificate. */
+import { DAY_MS } from '@quorum/util';
+import type { Answer } from './answers.ts';
+import { getLessonSearch } from './course.ts';
+import type { LessonSearchResult } from './search.ts';
+import type { CourseContext } from './services.ts';
+
+export async function searchForLearner(
+  question: string,
+  context: CourseContext,
+): Promise<LessonSearchResult> {
+  const search = await getLessonSearch(context);
+  return search.ask(question, { model: context.embeddings, isEligible: await loadAnswerPolicy(context) });
+}
+
+/**
+ * Returns whether the learner may see an answer now. The lessons are always open.
+ *
+ * An open daily question or problem of the week is withheld from everyone, because a member of its group could ask
+ * from an account that isn't linked.
+ */
+export async function loadAnswerPolicy({
+  store,
+  learner,
+  now,
+}: CourseContext): Promise<(answer: Answer) => boolean> {
+  const at = now();
+  const [isTakingExam, interview, dailyQuestions, quizQuestions, weeklyProblems] = await Promise.all([
+    store.exams.isTakingExam(learner.id, at),
+    store.interviews.findActive(learner.id),
+    store.dailyPosts.listOpenQuestions(at),
+    store.practiceSessions.listQuestionsSince(learner.id, at - DAY_MS),
+    store.weeks.listOpenProblems(at),
+  ]);
+  const questions = new Set([...dailyQuestions, ...quizQuestions]);
+  const problems = new Set([...weeklyProblems, interview?.state.problem]);
+  return ({ question, problem }) => {
+    if (question) return !isTakingExam && !questions.has(question.id);
+    return !problem || (!isTakingExam && !problems.has(problem.id));
+  };
+}
