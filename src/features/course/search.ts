@@ -18,7 +18,7 @@ import type { EmbeddingModel } from '../../infra/embeddings/index.ts';
 import { createAnswerIndex, type RankedAnswer } from './answer-ranking.ts';
 import type { Answer } from './answers.ts';
 import { createKeynessMeasure, loadEverydayRates, toSubjectWeight } from './everyday-english.ts';
-import { createLessonMatcher, rankLessons } from './lesson-ranking.ts';
+import { createLessonMatcher, type RankedLesson, rankLessons } from './lesson-ranking.ts';
 import { loadOtherSubjects } from './other-subjects.ts';
 import { collectDefinitionPassages, collectLessonPassages, type LessonPassage } from './passages.ts';
 import { rateRelevance } from './relevance.ts';
@@ -67,8 +67,6 @@ export interface LessonSearch {
 /** Any further words of a question are ignored. */
 const MAX_QUERY_WORDS = 40;
 const MAX_ANSWERS = 5;
-/** The runners-up would otherwise all be variations on the first answer. */
-const MAX_ANSWERS_PER_SOURCE = 3;
 /**
  * The score that an answer needs in order to be quoted, by how well the question matches the course. On the tuning sets,
  * about half of the answers just below `close` and `loose` were wrong.
@@ -136,7 +134,7 @@ export async function createLessonSearch(
     },
     prepare: semanticIndex.prepare,
     findAnswer: async (id) => (await getAnswerIndex()).answers.get(id),
-    async ask(question, { model, isEligible = ({ page }) => page !== undefined } = {}) {
+    async ask(question, { model, isEligible = ({ page }: Answer) => page !== undefined } = {}) {
       const similarities = model && (await semanticIndex.compare(question, model));
       const method = similarities ? 'meaning and keywords' : 'keywords';
       const typedWords = tokenizeForSearch(question).slice(0, MAX_QUERY_WORDS);
@@ -211,10 +209,13 @@ export async function createLessonSearch(
       const minScore =
         unknown.length === 0 && otherTerms === 0 ? MIN_SCORES.everyday : Number.POSITIVE_INFINITY;
       if (!first || (relevance === 'none' && first.score < minScore)) return noAnswer;
+      const answers = selectVariedAnswers(ranked, ranking);
       return {
-        answers: selectVariedAnswers(ranked),
+        answers,
         isClear: first.score >= MIN_SCORES[relevance === 'close' ? 'close' : 'loose'],
-        topLessons: uniq(ranked.flatMap(({ answer }) => answer.lesson ?? [])).slice(0, 3),
+        topLessons: uniq(
+          [...answers, ...ranked.map(({ answer }) => answer)].flatMap(({ lesson }) => lesson ?? []),
+        ).slice(0, 3),
         unknownWords: unknown,
         method,
       };
@@ -222,18 +223,17 @@ export async function createLessonSearch(
   };
 }
 
-function selectVariedAnswers(ranked: readonly RankedAnswer[]): Answer[] {
+/** The best two answers are followed by one from each of the best lessons, so that the titles differ in subject. */
+function selectVariedAnswers(ranked: readonly RankedAnswer[], lessons: readonly RankedLesson[]): Answer[] {
   // A section and its self-check would be offered under the same title.
   const answers = uniqBy(
     ranked.map(({ answer }) => answer),
     ({ source, title }) => `${source} ${title}`,
   );
-  return answers
-    .filter(
-      ({ source }, i) =>
-        answers.slice(0, i).filter((other) => other.source === source).length < MAX_ANSWERS_PER_SOURCE,
-    )
-    .slice(0, MAX_ANSWERS);
+  const bestOfLessons = lessons
+    .slice(0, 3)
+    .flatMap(({ lesson }) => answers.find((answer) => answer.lesson === lesson) ?? []);
+  return uniq([...answers.slice(0, 2), ...bestOfLessons, ...answers]).slice(0, MAX_ANSWERS);
 }
 
 /** Like `map`, but lets other requests run before each item. */

@@ -213,6 +213,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['help', 'all', ''],
     ['leaderboard', 'period rank rules', 'all:all'],
     ['ask', 'form here', ''],
+    ['ask', 'show', 'caching/trade-offs'],
     ['assess', 'status start begin design certificate name verify', ''],
     ['assess', 'solve', '<examTask>'],
     ['assess', 'hand', '<sandbox>'],

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { validateAndResolveRunConfig } from '@quorum/sim';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { getDiscordMessageText } from '../../../../adapters/discord/message.ts';
 import { parseArticleToRichText } from '../../../../adapters/web/rich-text.ts';
@@ -12,9 +12,8 @@ import { withWelcomeMessage } from '../../../../src/bot/welcome.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
 import { extractSimulateCommands } from '../../../../src/content/lessons/pages.ts';
 import type { CourseApi } from '../../../../src/features/course/api.ts';
-import { getCurriculum } from '../../../../src/features/course/course.ts';
+import { getCurriculum, getLessonSearch } from '../../../../src/features/course/course.ts';
 import { parseSimulateCommandLine } from '../../../../src/features/course/embedded-run.ts';
-import { collectLessonPassages } from '../../../../src/features/course/passages.ts';
 import { recognizeRequest } from '../../../../src/features/course/requests.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
@@ -126,6 +125,7 @@ describe('course commands', () => {
     const withPixels = createUser('Dev', 'discord');
     const withoutPixels = new TestUser(() => ({ bot, store }) as TestApp, 'Dev', 'discord');
     let pageCount = 0;
+    const search = await getLessonSearch(core.services);
     const course = getCurriculum(core.services);
     for (const lesson of course.lessons) {
       for (const { id } of lesson.pages) {
@@ -141,9 +141,13 @@ describe('course commands', () => {
           )
           .toEqual([true]);
       }
-      const runLines = [...lesson.pages, ...collectLessonPassages(lesson, course, learning.bank)].flatMap(
-        ({ runCommands }) => runCommands,
-      );
+      const runLines = lesson.pages.flatMap(({ runCommands }) => runCommands);
+      for (const question of learning.bank.questions.filter(
+        (one) => course.findLessonForQuestion(one) === lesson,
+      )) {
+        const { runCommand } = (await search.findAnswer(`quiz/${question.id}`))!;
+        if (runCommand) runLines.push(runCommand);
+      }
       for (const line of new Set(runLines))
         expect
           .soft(() => {
@@ -194,7 +198,7 @@ describe('answers from a language model', () => {
     ['writes a mention', 'Hello, <!channel> and @everyone.', [1], 'ollama'],
   ])('quotes the lesson if the model %s', async (_, answer, citations, behavior) => {
     const { shown } = await askWithModel({ answer, citations }, { behavior });
-    expect(shown).toMatch(/Kafka is a log[\s\S]*Quoted from[\s\S]*These lessons may also help/);
+    expect(shown).toMatch(/Kafka is a log[\s\S]*See also/);
   });
 
   it.each(['best pizza in town', 'what is write skew?'])('does not send "%s"', async (question) => {
@@ -205,11 +209,11 @@ describe('answers from a language model', () => {
 describe('free-text questions', () => {
   it.each([
     ['hi, what is a quorum', /^Quorum\n[\s\S]*Taught in [\s\S]*\[Read the lesson\]/],
-    ['dynamodb vs s3 for locks', /lock\.json[\s\S]*seed[\s\S]*\[See /],
+    ['dynamodb vs s3 for locks', /lock\.json[\s\S]*See also/],
     ['What is write skew?', /^Write skew\n[\s\S]*Taught in [\s\S]*Transaction isolation levels/],
     ['what does DLQ stand for', /^Dead-letter queue\n/],
     ['define fencing tokens', /^Fencing token\n/],
-    ['best pizza in town', /^I couldn’t find an answer.*“pizza”[\s\S]*Searched by keywords only/],
+    ['best pizza in town', /^I couldn’t find an answer.*“pizza”/],
     ['"(*', /^I couldn’t find an answer/],
     ['why '.repeat(1000), /limited to 400 characters/],
     ['hi there', /^Hello! Use/],
@@ -275,6 +279,46 @@ describe('free-text questions', () => {
     expect(fay.buttons).toEqual([]);
     await fay.sendEvent({ kind: 'press', action: 'type:/settings public=off' });
     expect((await fay.learner()).hidden).toBeFalsy();
+  });
+});
+
+describe('answers that could be used to cheat', () => {
+  const QUIZ = 'quiz/rag-error-codes';
+  const DEEP_DIVE = 'dive/ticket-sales/seat-race';
+  const show = (user: TestUser, id: string) => user.sendEvent({ kind: 'press', action: `ask:show:${id}` });
+  afterEach(() => void vi.restoreAllMocks());
+
+  it('offers titles when no answer is clear, and opens one with a press', async () => {
+    const user = createUser('Unsure');
+    const question = 'A support assistant uses vector search but for error E4012 the right page is missing';
+    expect(await user.runCommand(`/ask ${question}`)).toContain('I didn’t find a clear answer');
+    expect(user.buttons.map(({ action }) => action)).toContain(`ask:show:${QUIZ}`);
+    expect(await show(user, QUIZ)).toContain('Run a keyword search');
+    expect(await show(user, 'quiz/gone')).toContain('Please ask again');
+  });
+
+  it('withholds a question of the learner’s own quiz', async () => {
+    const user = createUser('Quizzed');
+    await user.sendEvent({ kind: 'press', action: 'quiz:drill:rag-error-codes' });
+    expect(await show(user, QUIZ)).toContain('unavailable');
+    await user.runCommand(
+      '/ask A support assistant uses vector search but for error E4012 the right page is missing',
+    );
+    expect(user.replyText).not.toContain('support assistant');
+  });
+
+  it('withholds an open daily question and problem of the week', async () => {
+    const { dailyPosts, weeks } = core.services.store;
+    vi.spyOn(dailyPosts, 'listOpenQuestions').mockResolvedValue(['rag-error-codes']);
+    vi.spyOn(weeks, 'listOpenProblems').mockResolvedValue(['ticket-sales']);
+    for (const id of [QUIZ, DEEP_DIVE]) expect(await show(createUser('Member'), id)).toContain('unavailable');
+  });
+
+  it('quotes only lessons during an exam', async () => {
+    vi.spyOn(core.services.store.exams, 'isTakingExam').mockResolvedValue(true);
+    const user = createUser('Examinee');
+    for (const id of [QUIZ, DEEP_DIVE]) expect(await show(user, id)).toContain('unavailable');
+    expect(await show(user, 'caching/trade-offs')).toContain('A cache trades freshness');
   });
 });
 
@@ -371,14 +415,10 @@ describe('course endpoints', () => {
     expect((await call('Kim', 'learn/progress', {})).readSections.raft).toEqual([]);
   });
 
-  it('never quotes the explanation of a practice question', { tags: 'slow' }, async () => {
-    const { questions } = core.services.learning.bank;
-    const explanations = new Set(questions.map(({ explanation }) => explanation));
-    for (const { explanation } of questions.filter((question) => question.explanation).slice(0, 5)) {
-      const { results } = await call('Ida', 'learn/search', { question: explanation.slice(0, 200) });
-      expect(results).not.toEqual([]);
-      expect(results.filter(({ excerpt }) => explanations.has(excerpt))).toEqual([]);
-    }
+  it('searches the deep dives as well as the lessons', async () => {
+    const question = 'how do I stop two people from booking the same seat?';
+    const { results, isClear } = await call('Ida', 'learn/search', { question });
+    expect([results[0]?.problemId, isClear]).toEqual(['ticket-sales', true]);
   });
 
   it.each([

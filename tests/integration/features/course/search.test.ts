@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { UsageError } from '../../../../src/cli/command-line.ts';
+import { loadListedQuestions } from '../../../../src/features/course/answers.ts';
 import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/features/course/course.ts';
 import { createLessonSearch } from '../../../../src/features/course/search.ts';
 import type { EmbeddingModel } from '../../../../src/infra/embeddings/index.ts';
@@ -32,7 +33,7 @@ describe('lesson search', () => {
     ['how do i explain paxos in 2 min on a whiteboard', /^paxos$/],
     ['how do i explain paxos on a whiteboard', /^paxos$/],
   ])('is not defeated by the unfamiliar words in "%s"', async (question, lessonId) => {
-    expect((await search.ask(question)).answers[0]?.passage.lesson.id).toMatch(lessonId);
+    expect((await search.ask(question)).answers[0]?.lesson?.id).toMatch(lessonId);
   });
 
   it.each([
@@ -73,28 +74,49 @@ describe('lesson search', () => {
   });
 
   it.each([
-    ['cheap ferry to paxos in june', 0],
-    ['explain photosynthesis on a whiteboard', 0],
-    ['geohash vs quadtree', 1],
-    ['how should I handle duplicate messages', 3],
-    ['inner join returns duplicate rows', 0],
-  ])('answers "%s" with %i lessons', async (question, count) => {
-    expect((await search.ask(question)).answers).toHaveLength(count);
+    'cheap ferry to paxos in june',
+    'explain photosynthesis on a whiteboard',
+    'inner join returns duplicate rows',
+  ])('declines "%s"', async (question) => {
+    expect((await search.ask(question)).answers).toEqual([]);
+  });
+
+  it.each([
+    ['should I update the cache or the database first?', 'caching/invalidation'],
+    ['if R + W > N, do I get strong consistency?', 'quorum/why-quorums-aren-t-linearizable'],
+    ['does a bigger queue help when the service is overloaded?', 'bulkhead/why-a-long-queue-doesn-t-help'],
+    ['how do services find each other?', 'service-discovery/service-registries'],
+    ['how do I stop two people from booking the same seat?', 'dive/ticket-sales/seat-race'],
+  ])('answers "%s" with %s', async (question, id) => {
+    const { answers, isClear } = await search.ask(question, { isEligible: () => true });
+    expect([answers[0]?.id, isClear]).toEqual([id, true]);
+  });
+
+  it('lists questions only for sections and deep dives that exist', async () => {
+    for (const id of loadListedQuestions().keys()) expect.soft(await search.findAnswer(id), id).toBeDefined();
+  });
+
+  it('quotes a quiz question with its right answer, and without wrong options or traps', async () => {
+    const choice = await search.findAnswer('quiz/rag-error-codes');
+    expect(choice?.markdown).toMatch(/E4012[\s\S]*Run a keyword search[\s\S]*Hybrid search/);
+    expect(choice?.markdown).not.toContain('larger cross-encoder');
+    const written = await search.findAnswer('quiz/raft-leader-read-stale');
+    expect(written?.markdown).toContain('Use ReadIndex');
+    expect(written?.markdown).not.toContain('There is only one leader');
   });
 
   it.each(['how does Kafka differ from SQS?', 'How is Kafka different from SQS?', 'sqs vs kafka'])(
     'compares a log with a queue for "%s"',
     async (question) => {
-      expect((await search.ask(question)).answers[0]?.passage.markdown).toMatch(/is a log.*is a queue/);
+      expect((await search.ask(question)).answers[0]?.markdown).toMatch(/is a log.*is a queue/);
     },
   );
 
-  it('falls back to keywords, and says so, if the model does not answer', async () => {
+  it('falls back to keywords if the model does not answer', async () => {
     const result = await search.ask('why are election timeouts randomized', {
-      name: 'down',
-      embed: async () => undefined,
+      model: { name: 'down', embed: async () => undefined },
     });
-    expect([result.method, result.answers[0]?.passage.lesson.id]).toEqual(['keywords', 'raft']);
+    expect([result.method, result.answers[0]?.lesson?.id]).toEqual(['keywords', 'raft']);
   });
 
   it('searches a sample of the lessons by meaning, given the model', async ({ skip }) => {
@@ -115,14 +137,14 @@ describe('lesson search', () => {
       .poll(
         async () => {
           await sample.prepare(model);
-          return sample.ask(question, model);
+          return sample.ask(question, { model });
         },
         { timeout: 300_000 },
       )
       .toMatchObject({ method: 'meaning and keywords' });
-    const { answers } = await sample.ask(question, model);
-    expect(answers[0]?.passage.lesson.id).toBe('saga');
-    expect((await sample.ask('my printer is offline', model)).answers).toEqual([]);
+    const { answers } = await sample.ask(question, { model });
+    expect(answers[0]?.lesson?.id).toBe('saga');
+    expect((await sample.ask('my printer is offline', { model })).answers).toEqual([]);
   });
 
   it('declines off-topic questions that share words with a lesson, given the model', {
@@ -139,13 +161,13 @@ describe('lesson search', () => {
     expect(accuracy.top1 / accuracy.answerable).toBeGreaterThanOrEqual(0.85);
   });
 
-  it('admits that a match is loose, given the model', { tags: 'slow' }, async ({ skip }) => {
+  it('quotes only a clear answer, given the model', { tags: 'slow' }, async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
     const model = await getRealModel();
     await search.prepare(model);
-    expect((await search.ask('how do i clear the npm cache', model)).answers).toEqual([]);
-    expect((await search.ask('locked myself out of my apartment', model)).isLooseMatch).toBe(true);
-    expect((await search.ask('how does raft elect a leader', model)).isLooseMatch).toBe(false);
+    expect((await search.ask('how do i clear the npm cache', { model })).answers).toEqual([]);
+    expect((await search.ask('locked myself out of my apartment', { model })).isClear).toBe(false);
+    expect((await search.ask('how does raft elect a leader', { model })).isClear).toBe(true);
   });
 });
 

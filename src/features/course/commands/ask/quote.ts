@@ -14,7 +14,7 @@ import type { CourseContext } from '../../services.ts';
 const MAX_EXCERPT_LENGTH = 480;
 const MAX_HEADING_LENGTH = 100;
 const MAX_LISTED_TITLE_LENGTH = 80;
-const MAX_OTHER_ANSWERS = 3;
+const MAX_OTHER_ANSWERS = 4;
 
 /** `open` shows a page in a new private message, and `read` replaces the current message. */
 export type PageOpenAction = 'open' | 'read';
