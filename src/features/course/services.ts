@@ -25,6 +25,13 @@ interface CourseStore extends RunViewStore, SessionSummaryStore {
   readonly cards: CardRepository;
   readonly questionReports: QuestionReportRepository;
   readonly practiceSessions: PracticeSessionRepository;
+  /** The features that own these build on this one. */
+  readonly exams: { isTakingExam(learner: number, now: number): Promise<boolean> };
+  readonly interviews: {
+    findActive(learner: number): Promise<{ readonly state: { readonly problem: string } } | undefined>;
+  };
+  readonly dailyPosts: { listOpenQuestions(now: number): Promise<readonly string[]> };
+  readonly weeks: { listOpenProblems(now: number): Promise<readonly string[]> };
 }
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
