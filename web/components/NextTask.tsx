@@ -1,24 +1,40 @@
+import { compact, uniqBy } from 'es-toolkit/array';
 import { ArrowRight } from 'lucide-react';
+import { useId } from 'react';
+import useSWR from 'swr';
 import { Link } from 'wouter';
 import type { PlanApi, PlanTask } from '../../src/features/plan/api.ts';
 import type { StudyScope } from '../../src/features/practice/api.ts';
-import { ALWAYS_RELOAD, createApiClient } from '../lib/api.ts';
+import { createApiClient } from '../lib/api.ts';
+import { isTransientError } from '../lib/http.ts';
 
 const planApi = createApiClient<Pick<PlanApi, 'plan/next'>>();
 
 /** Loads the task to suggest. Every page asks this one source, so that no two of them disagree. */
-export const useNextTask = (scope: StudyScope = 'all') =>
-  planApi.useQuery('plan/next', { scope }, ALWAYS_RELOAD);
+export function useNextTask(scope: StudyScope = 'all') {
+  // Each use has a cache entry of its own, because an earlier answer may be the task that has just been finished.
+  return useSWR(['plan/next', scope, useId()], () => planApi.call('plan/next', { scope }), {
+    shouldRetryOnError: isTransientError,
+  });
+}
+
+interface NextTaskLinksProps {
+  /** More of what the page has, such as a problem's follow-up. It is offered beside the next task. */
+  readonly more?: { readonly label: string; readonly path: string };
+}
 
 /** Leads on from a finished piece of work. */
-export function NextTaskLink({ isPrimary = true }: { readonly isPrimary?: boolean }) {
-  const { data, isValidating } = useNextTask();
-  // What was loaded earlier may be the task that has just been finished.
-  const task = isValidating ? undefined : data?.task;
-  return (
-    <Link className={`button next-task-link ${isPrimary ? 'primary' : ''}`} href={task?.path ?? '/'}>
-      <span>{task ? `Next: ${task.title}` : 'Next'}</span> <ArrowRight />
-    </Link>
+export function NextTaskLinks({ more }: NextTaskLinksProps) {
+  const { data, error } = useNextTask();
+  const task = data?.task && { label: `Next: ${data.task.title}`, path: data.task.path };
+  if (!data && !error) return null;
+  const links = uniqBy(compact([more?.path === task?.path ? more : task, more]), ({ path }) => path);
+  return (links.length > 0 ? links : [{ label: 'More practice', path: '/practice' }]).map(
+    ({ label, path }, i) => (
+      <Link key={path} className={`button next-task-link ${i === 0 ? 'primary' : ''}`} href={path}>
+        <span>{label}</span> {i === 0 && <ArrowRight />}
+      </Link>
+    ),
   );
 }
 

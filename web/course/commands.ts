@@ -16,8 +16,8 @@ export const isCommandElement = (element: RichTextElement): element is CommandEl
 /** Each name is a singular noun phrase, as the command is in its sentence. The first match wins. */
 const COMMANDS: readonly { pattern: RegExp; name: string; path?: string; needsServer?: boolean }[] = [
   { pattern: /^\/simulate .+/, name: 'this simulation' },
-  { pattern: /^\/design submit$/, name: 'the problem catalog', path: '/problems' },
-  { pattern: /^\/design stress\b.*/, name: 'a problem’s stress test', path: '/problems' },
+  { pattern: /^\/design submit$/, name: 'the problem catalog', path: '/practice?kind=problem' },
+  { pattern: /^\/design stress\b.*/, name: 'a problem’s stress test', path: '/practice?kind=problem' },
   {
     pattern: /^\/mock start format=behavioral$/,
     name: 'a behavioral interview',

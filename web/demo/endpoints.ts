@@ -17,10 +17,8 @@ const readOutput = <Name extends keyof PublishedApi>(name: Name, input: Publishe
 
 /** The endpoints that need more than their file. */
 const endpoints: Partial<LocalEndpoints<PublishedApi>> = {
-  /** The demo has no plan, so it leads on to the list of everything. */
-  'plan/next': async () => ({
-    task: { kind: 'practice', title: 'More practice', minutes: 0, path: '/practice' },
-  }),
+  /** The demo has no plan, so each page offers only more of its own kind. */
+  'plan/next': async () => ({}),
   'learn/progress': loadReadingProgress,
   async 'learn/read'({ lessonId, pageId }) {
     const { sections } = await readOutput('learn/lesson', { id: lessonId });

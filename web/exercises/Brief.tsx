@@ -26,7 +26,7 @@ export function Brief({ exercise }: ExerciseProps) {
   const status = STATUSES[getStatus(exercise)];
   return (
     <article className="panel stack brief">
-      <Link href="/exercises" className="back">
+      <Link href="/practice?kind=exercise" className="back">
         <ChevronLeft /> All exercises
       </Link>
       <h1>{title}</h1>

@@ -10,7 +10,6 @@ import {
   Lock,
   TriangleAlert,
 } from 'lucide-react';
-import { Link } from 'wouter';
 import type {
   AttemptSummary,
   ExampleRun,
@@ -20,6 +19,7 @@ import type {
 import type { GradeReport, GradingProblem } from '../../src/grader/report-types.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
+import { NextTaskLinks } from '../components/NextTask.tsx';
 import { PointsBadge } from '../components/PointsBadge.tsx';
 import { LocalTime } from '../components/RichText.tsx';
 import {
@@ -197,8 +197,11 @@ function Outcome({ result: { report, attempt, notice } }: { readonly result: Sub
           <p>
             Your solution passed{' '}
             {report.checks.some(({ skipReason }) => skipReason) ? 'every check that ran' : 'all checks'} in{' '}
-            {formatCountWithNoun(runCount, 'run')}. <Link href="/exercises">Choose another exercise</Link>
+            {formatCountWithNoun(runCount, 'run')}.
           </p>
+          <div className="toolbar">
+            <NextTaskLinks />
+          </div>
         </>
       )}
       {notice && (

@@ -120,7 +120,7 @@ function ProblemEditor({ saved }: { readonly saved: OwnProblem | undefined }) {
   async function remove() {
     if (saved) await designApi.call('design/delete-problem', { id: saved.id });
     draft.clear();
-    navigate('/problems', { replace: true });
+    navigate('/practice?kind=problem', { replace: true });
   }
 
   const panels = [

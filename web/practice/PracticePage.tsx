@@ -44,7 +44,9 @@ export default function PracticePage() {
     const text = [item.title, item.label, item.summary, item.keywords].join(' ').toLowerCase();
     return (
       [item.kind, ''].includes(kind) &&
-      (['difficulty', 'status'] as const).every((name) => !params.get(name) || params.get(name) === item[name]) &&
+      (['difficulty', 'status'] as const).every(
+        (name) => !params.get(name) || params.get(name) === item[name],
+      ) &&
       words.every((word) => text.includes(word))
     );
   });

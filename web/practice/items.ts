@@ -56,15 +56,19 @@ export interface PracticeItem {
   readonly notes?: readonly string[];
 }
 
-const describePuzzle = ({ id, title, level, story, status, score }: PuzzleSummary): PracticeItem => ({
-  kind: 'puzzle',
-  label: 'Design puzzle',
-  title,
-  path: `/puzzles/${id}`,
-  summary: score ? formatPuzzleScore(score) : story,
-  difficulty: level,
-  status: status === 'not-started' ? status : score?.movesOverPar == null ? 'attempted' : 'solved',
-});
+function describePuzzle({ type, title, path, level, story, status, score }: PuzzleSummary): PracticeItem {
+  // A design puzzle can be finished by giving up on the attack.
+  const isBroken = status === 'finished' && score?.movesOverPar !== null;
+  return {
+    kind: 'puzzle',
+    label: type === 'design' ? 'Design puzzle' : 'Protocol puzzle',
+    title,
+    path,
+    summary: score ? formatPuzzleScore(score) : story,
+    difficulty: level,
+    status: status === 'not-started' ? status : isBroken ? 'solved' : 'attempted',
+  };
+}
 
 function describeSubmissions({ status, recheckState, startedFollowUps }: JudgedProblemSummary) {
   const { length } = startedFollowUps.filter((followUp) => isSolved(followUp.status));

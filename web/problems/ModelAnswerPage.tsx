@@ -63,7 +63,7 @@ function Article({ problem, answer }: ArticleProps) {
       <article ref={element}>
         <header>
           <p className="breadcrumb">
-            <Link href="/problems">Problems</Link> /{' '}
+            <Link href="/practice?kind=problem">Problems</Link> /{' '}
             <Link href={`/problems/${problem.id}`}>{problem.title}</Link>
           </p>
           <h1>{problem.title}</h1>

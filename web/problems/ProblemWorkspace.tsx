@@ -1,8 +1,8 @@
 import { createFollowUpStarter } from '@quorum/judge/notation';
-import { ArrowRight, TriangleAlert } from 'lucide-react';
+import { TriangleAlert } from 'lucide-react';
 import { useState } from 'react';
 import type { KeyedMutator } from 'swr';
-import { Link, useSearchParams } from 'wouter';
+import { useSearchParams } from 'wouter';
 import type {
   DesignSubmission,
   JudgedProblemDetails,
@@ -24,6 +24,7 @@ import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
+import { NextTaskLinks } from '../components/NextTask.tsx';
 import { useDocumentTitle } from '../components/Page.tsx';
 import { SplitPanes } from '../components/SplitPanes.tsx';
 import { Tabs } from '../components/Tabs.tsx';
@@ -304,19 +305,15 @@ interface NextStepsProps extends Pick<ProblemWorkspaceProps, 'judged' | 'nextTut
 
 function NextSteps({ judged, nextTutorial, onShowAnswer }: NextStepsProps) {
   const nextFollowUp = judged.followUps[judged.followUp];
-  const next = nextTutorial
-    ? { label: `Next: ${nextTutorial.title}`, href: `/problems/${nextTutorial.id}` }
-    : nextFollowUp
-      ? {
-          label: judged.followUp > 0 ? 'Try the next follow-up' : 'Try the follow-up',
-          href: `/${getTargetPath({ problem: judged.problem, followUp: nextFollowUp.followUp })}`,
-        }
-      : { label: 'Choose another problem', href: '/problems' };
+  const more = nextTutorial
+    ? { label: `Next tutorial: ${nextTutorial.title}`, path: `/problems/${nextTutorial.id}` }
+    : nextFollowUp && {
+        label: judged.followUp > 0 ? 'Try the next follow-up' : 'Try the follow-up',
+        path: `/${getTargetPath({ problem: judged.problem, followUp: nextFollowUp.followUp })}`,
+      };
   return (
     <>
-      <Link href={next.href} className="button primary">
-        {next.label} <ArrowRight />
-      </Link>
+      <NextTaskLinks more={more} />
       <button type="button" className="ghost" onClick={onShowAnswer}>
         See accepted designs
       </button>

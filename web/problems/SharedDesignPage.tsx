@@ -43,7 +43,7 @@ function Refusal({ error }: { readonly error: unknown }) {
     <Page title="Can’t open this design">
       <ErrorMessage error={error} />
       <p>
-        <Link href="/problems">See all problems</Link>
+        <Link href="/practice?kind=problem">See all problems</Link>
       </p>
     </Page>
   );

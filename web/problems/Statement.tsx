@@ -37,7 +37,7 @@ export function Statement({ problem, judged, notice }: StatementProps) {
     <div className="problem-text">
       <header className="stack">
         <Link
-          href={judged?.followUp ? getWorkspacePath({ ...judged, followUp: 0 }) : '/problems'}
+          href={judged?.followUp ? getWorkspacePath({ ...judged, followUp: 0 }) : '/practice?kind=problem'}
           className="back hint"
         >
           <ArrowLeft /> {judged?.followUp ? 'The original problem' : 'All problems'}

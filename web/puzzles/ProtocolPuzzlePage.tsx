@@ -12,6 +12,7 @@ import { getConversationKey } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { DifficultyBadge } from '../components/DifficultyBadge.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { NextTaskLinks } from '../components/NextTask.tsx';
 import { Loading, Page, PendingPage } from '../components/Page.tsx';
 import { useSession } from '../lib/session.ts';
 import { puzzlesApi } from './api.ts';
@@ -27,7 +28,7 @@ export default function ProtocolPuzzlePage() {
   if (!puzzle)
     return (
       <Page title="There is no such puzzle">
-        <Link href="/puzzles">See all puzzles</Link>
+        <Link href="/practice?kind=puzzle">See all puzzles</Link>
       </Page>
     );
   return (
@@ -100,9 +101,9 @@ function Game({ id }: { readonly id: string }) {
           {isSolved && <h2>You broke it.</h2>}
           {game && renderBlocks(game, ({ kind }) => kind !== 'image' && kind !== 'heading')}
           {isSolved && (
-            <Link className="button primary" href="/puzzles">
-              More puzzles
-            </Link>
+            <div className="toolbar">
+              <NextTaskLinks />
+            </div>
           )}
           {reply && (
             <div key={reply.id} ref={reveal} className="body card">

@@ -1,6 +1,6 @@
 import './pages.css';
 import { formatPuzzleScore, type PuzzleView } from '@quorum/judge/puzzle-play';
-import { ArrowRight, BookOpen } from 'lucide-react';
+import { BookOpen } from 'lucide-react';
 import { lazy } from 'react';
 import { Link, useParams } from 'wouter';
 import type { PuzzleRequest, PuzzleState } from '../../src/features/puzzles/api.ts';
@@ -8,6 +8,7 @@ import { matchesLoopbackHost } from '../../src/lib/loopback.ts';
 import { CopyField } from '../components/CopyField.tsx';
 import { DifficultyBadge } from '../components/DifficultyBadge.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { NextTaskLinks } from '../components/NextTask.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
@@ -85,9 +86,6 @@ function Ending({
   result,
   onReplay,
 }: EndingProps) {
-  const nextId = puzzlesApi.useQuery('design/puzzles', {}, ALWAYS_RELOAD).data?.nextId;
-  // A list that was loaded before the puzzle ended may still suggest it.
-  const hasNext = nextId && nextId !== id;
   // No one else could open a link to this computer.
   const invitation = matchesLoopbackHost(location.hostname)
     ? ''
@@ -95,9 +93,7 @@ function Ending({
   return (
     <>
       <div className="toolbar">
-        <Link className="button primary" href={hasNext ? `/puzzles/${nextId}` : '/puzzles'}>
-          {hasNext ? 'Next puzzle' : 'All puzzles'} <ArrowRight />
-        </Link>
+        <NextTaskLinks more={{ label: 'Next puzzle', path: '/puzzles/next' }} />
         <Link className="button" href={`/learn/${result.kind.lesson}#${result.kind.section}`}>
           <BookOpen /> Read the lesson
         </Link>

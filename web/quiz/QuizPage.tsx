@@ -2,10 +2,12 @@
  * With `topic`, `lesson`, `mode`, `level`, `count` or `from`, `/quiz` starts a session
  * and adds `session` and `question` to the URL, so that a reload resumes it. Without `question`, it shows the results.
  */
+
 import { useEffect, useState } from 'react';
 import { Link, useSearchParams } from 'wouter';
 import type { QuizApi } from '../../src/features/practice/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { NextTaskLinks } from '../components/NextTask.tsx';
 import { Loading, Page } from '../components/Page.tsx';
 import OldListPage from '../practice/OldListPage.tsx';
 import { startQuiz } from './api.ts';
@@ -37,7 +39,7 @@ export default function QuizPage() {
     <Page
       title={TITLES.get(params.get('mode') ?? '') ?? 'Quiz'}
       className="quiz-page"
-      actions={<Link href="/quiz">Choose another quiz</Link>}
+      actions={<Link href="/practice?kind=quiz">Choose another quiz</Link>}
     >
       {!params.has('session') ? (
         <QuizStarter key={request} request={request} />
@@ -45,14 +47,13 @@ export default function QuizPage() {
         <ErrorMessage error="This link is incomplete: `session` and `question` must be whole numbers." />
       ) : position < 0 ? (
         <QuizResults sessionId={sessionId} onOpen={open}>
-          {!REVIEW_MODES.includes(params.get('mode') ?? '') && (
-            <Link className="button primary" href={`/quiz?${request || 'mode=quiz'}`}>
-              More questions
-            </Link>
-          )}
-          <Link className="button" href="/">
-            Back to the dashboard
-          </Link>
+          <NextTaskLinks
+            more={
+              REVIEW_MODES.includes(params.get('mode') ?? '')
+                ? undefined
+                : { label: 'More questions', path: `/quiz?${request || 'mode=quiz'}` }
+            }
+          />
         </QuizResults>
       ) : (
         <>

@@ -25,7 +25,7 @@ export default function SavedDesignsPage() {
       title="Saved designs"
       description="Designs from earlier versions are read-only. New ones start from a problem."
       actions={
-        <Link className="button primary" href="/problems">
+        <Link className="button primary" href="/practice?kind=problem">
           Choose a problem
         </Link>
       }

@@ -44,22 +44,29 @@ async function rankUnplannedTasks(learner: Learner, sources: PlanSources, now: n
     now,
   );
   const shares: Partial<Record<StudyTask['kind'], number>> = TIME_SHARES[level];
-  const getTurn = ({ kind, priority }: StudyTask) => {
-    if (priority === 'urgent') return -1;
+  const getTurn = ({ kind, priority, note }: StudyTask) => {
+    // An urgent task with a note explains a bug in the learner's own design.
+    if (priority === 'urgent') return note ? -2 : -1;
     const share = shares[kind];
     return share ? sumMinutes(completedTasks.filter((done) => done.kind === kind)) / share : Infinity;
   };
 
   const isDone = (kind: StudyTask['kind'], id: string) =>
     completedTasks.some((done) => done.kind === kind && done.id === id);
-  const isStarted = ({ kind, id }: StudyTask) =>
-    kind === 'lesson'
-      ? history.pageViews[0]?.lesson === id
-      : kind === 'design' && history.unacceptedDesigns[0]?.problem === id;
-  const missedLessonIds = history.cards
+  const lastPuzzleAt = Math.max(0, ...history.finishedPuzzles.map(({ at }) => at));
+  const isStarted = ({ kind, id }: StudyTask) => {
+    if (kind === 'lesson') return history.pageViews[0]?.lesson === id;
+    if (kind === 'tutorial') return history.acceptedDesigns.some(({ at }) => at > lastPuzzleAt);
+    return kind === 'design' && history.unacceptedDesigns[0]?.problem === id;
+  };
+  const missedQuizLessonIds = history.cards
     .filter(isCardLearningOrRelearning)
     .flatMap(({ question }) => sources.learning.bank.get(question) ?? [])
     .map((question) => getCurriculum(sources).findLessonForQuestion(question)?.id);
+  const missedLessonIds = [
+    ...missedQuizLessonIds,
+    ...history.examAnswers.flatMap(({ isRight, lesson }) => (isRight ? [] : lesson?.id)),
+  ];
   const countMisses = ({ kind, id }: StudyTask) =>
     kind === 'lesson' ? missedLessonIds.filter((missed) => missed === id).length : 0;
   const isWorthDoing = (task: StudyTask) => {
@@ -67,7 +74,9 @@ async function rankUnplannedTasks(learner: Learner, sources: PlanSources, now: n
     // A problem that the learner has met makes a poor interview, and only a plan can space the repeats.
     if (task.kind === 'repeat') return false;
     if (task.kind === 'mock' && (isDone('mock', task.id) || isDone('design', task.id))) return false;
-    return task.priority !== 'excluded' || isStarted(task) || countMisses(task) > 0;
+    return (
+      task.priority !== 'excluded' || (task.kind !== 'tutorial' && isStarted(task)) || countMisses(task) > 0
+    );
   };
   return sortBy(
     [...openTasks.filter(isWorthDoing), getBehavioralRound(Infinity, [])],

@@ -4,6 +4,7 @@ import type { TransactionalStore } from '../../infra/db/index.ts';
 import type { CourseServices } from '../course/index.ts';
 import type { DailyServices } from '../daily/index.ts';
 import type { DesignSubmissionRepository, OwnProblemRepository } from '../design/index.ts';
+import type { ExamServices } from '../exam/index.ts';
 import type { InterviewServices } from '../interview/index.ts';
 import type { LearningService } from '../practice/index.ts';
 import type { PuzzlePlayRepository } from '../puzzles/index.ts';

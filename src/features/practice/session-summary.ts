@@ -83,11 +83,11 @@ function formatSessionResult(
   const hardest = Math.max(...right.map(({ level }) => level));
   if (missed.length === 0) return `${tally} You got every question right, up to level ${hardest} of 5.`;
   const countMisses = (topic: string) => missed.filter((answer) => answer.topic === topic).length;
-  const { topic, level } = getElementOrThrow(
+  const { topic } = getElementOrThrow(
     [...missed].sort((a, b) => countMisses(b.topic) - countMisses(a.topic) || a.level - b.level),
     0,
   );
-  const gain = `Focus next on *${topics.find(({ id }) => id === topic)?.title ?? topic}*, starting at level ${level}.`;
+  const gain = `You missed the most in *${topics.find(({ id }) => id === topic)?.title ?? topic}*.`;
   return `${tally} ${right.length > 0 ? `The hardest question you got right was level ${hardest} of 5. ` : ''}${gain}`;
 }
 

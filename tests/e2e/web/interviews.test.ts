@@ -181,7 +181,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await waitForText(page, 'Nothing handles');
   await replaceDesign(page, readListedDesign('follow-up/1-refund-from-both-sides'));
   await getButton(page, 'Submit').click();
-  await page.getByRole('link', { name: 'Choose another problem' }).waitFor();
+  await page.getByRole('link', { name: /^Next: / }).waitFor();
   expect(await auditView(page, 'problem-follow-up-accepted')).toEqual([]);
   await page.goto('/problems?status=solved');
   await page

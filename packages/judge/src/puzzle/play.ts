@@ -14,7 +14,6 @@ export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];
 /** No attack needs this many moves, but a timer or a retry can go on forever. */
 export const MAX_ATTACK_MOVES = 40;
 
-
 export interface PuzzleAnswer {
   /** The index of the requirement that `design` can break. */
   readonly requirement: number;

@@ -273,7 +273,12 @@ async function buildShownVerdictBlocks(
   const bug = findBug(verdict);
   const details = [
     ...(isAbridged || omitsScope
-      ? [{ action: attackActions.trace.id({ submissionId: submission.id }), label: isAbridged ? 'Show all steps' : 'What was tested' }]
+      ? [
+          {
+            action: attackActions.trace.id({ submissionId: submission.id }),
+            label: isAbridged ? 'Show all steps' : 'What was tested',
+          },
+        ]
       : []),
     ...(bug
       ? [

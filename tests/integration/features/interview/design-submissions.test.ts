@@ -94,7 +94,7 @@ it('checks the text without submitting it, names the first bug, and marks the re
   expect(await enterDesign(REJECTED)).toMatch(/Rejected by the \w+ test/);
   expect(await writeInThread(ana, `Here is my fix.\n\`\`\`\n${ACCEPTED}\`\`\``)).toMatch(/Accepted/);
   expect((await loadOwnInterview(ana)).state.topic).toBe('design');
-  expect(await openDebrief()).toMatch(/earlier design was rejected.*last design was accepted/s);
+  expect(await openDebrief()).toMatch(/earlier design was rejected for this bug: \*\*Dual write.*last design was accepted/s);
   expect(await site.store.designSubmissions.listProgress((await ana.learner()).id)).toMatchObject([
     { problem: PROBLEM_ID, status: 'solved' },
   ]);
