@@ -42,7 +42,6 @@ interface AnswerQuery {
 
 export interface RankedAnswer {
   readonly answer: Answer;
-  /** It is at most about 17. */
   readonly score: number;
 }
 
@@ -74,6 +73,8 @@ const WEIGHTS = {
   lesson: 2.1,
   passage: 0.7,
 };
+/** A question that only names a lesson is answered by that lesson's introduction. */
+const INTRODUCTION_SCORE = 4;
 /** What was written for a narrower question must match better than a section does. */
 const KIND_SCORES: Readonly<Record<AnswerKind, number>> = {
   section: 0,
@@ -164,6 +165,7 @@ export async function createAnswerIndex(
       const hits = scorePassages(concepts, bigrams, find, entries, weighConcept)
         .filter(({ passage }) => isEligible(passage.answer))
         .slice(0, MAX_CANDIDATES);
+      const namedLesson = lessons.find(({ matchesWholeQuery }) => matchesWholeQuery)?.lesson;
       const matchPhrasings = createPhrasingMatcher(query);
       return hits
         .map((hit): RankedAnswer => {
@@ -171,6 +173,7 @@ export async function createAnswerIndex(
           const { similarity, phrasingCoverage, wording } = matchPhrasings(hit.passage);
           const score =
             KIND_SCORES[answer.kind] +
+            (namedLesson && answer.page === namedLesson.pages[0] ? INTRODUCTION_SCORE : 0) +
             WEIGHTS.keywords * findRelativeScore(hits, (one) => one === hit) +
             WEIGHTS.similarity * similarity +
             WEIGHTS.phrasingCoverage * phrasingCoverage +

@@ -66,6 +66,8 @@ export interface LessonSearch {
 
 /** Any further words of a question are ignored. */
 const MAX_QUERY_WORDS = 40;
+/** A duration says nothing about the subject, and its "min" is not that of a count-min sketch. */
+const DURATION_PATTERN = /\b\d+ ?min\b/gi;
 const MAX_ANSWERS = 5;
 /**
  * The score that an answer needs in order to be quoted, by how well the question matches the course. On the tuning sets,
@@ -137,7 +139,7 @@ export async function createLessonSearch(
     async ask(question, { model, isEligible = ({ page }: Answer) => page !== undefined } = {}) {
       const similarities = model && (await semanticIndex.compare(question, model));
       const method = similarities ? 'meaning and keywords' : 'keywords';
-      const typedWords = tokenizeForSearch(question).slice(0, MAX_QUERY_WORDS);
+      const typedWords = tokenizeForSearch(question.replace(DURATION_PATTERN, '')).slice(0, MAX_QUERY_WORDS);
       const answerIndex = await getAnswerIndex();
       const lookups = [find, answerIndex.find];
       await prefetch(typedWords.map(getWordStem), [], lookups);
