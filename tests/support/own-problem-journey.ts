@@ -105,7 +105,7 @@ export async function reviseProblem(page: Page): Promise<void> {
   await click(page, 'Delete');
   await click(page, 'Delete problem');
   await expect
-    .poll(async () => (await page.locator('.own-problems strong').allTextContents()).sort())
+    .poll(async () => (await page.getByRole('listitem').filter({ hasText: 'Your problem' }).getByRole('link').allTextContents()).sort())
     .toEqual(['Seat holds', 'Untitled problem']);
   expect.soft(await auditView(page, 'own-problems')).toEqual([]);
 

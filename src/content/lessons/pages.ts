@@ -96,7 +96,7 @@ function parsePage(section: string, file: string): LessonPage {
   };
 }
 
-export const formatSimulateCommand = (scenario: string, preset: string): string =>
+const formatSimulateCommand = (scenario: string, preset: string): string =>
   `/simulate ${scenario} preset=${preset}`;
 
 /** Returns the `/simulate` commands in a text, in order and without duplicates. */

@@ -25,7 +25,7 @@ export {
 } from './design-cache.ts';
 export { designJob, outlineJob, reviewTranslationJob, rightSizeJob } from './jobs.ts';
 export { presentListedDesign } from './judge/listed-designs.ts';
-export { formatTargetTitle, getWorkspacePath, normalizeDesign } from './judge/rules.ts';
+export { normalizeDesign } from './judge/rules.ts';
 export {
   assertNotInterviewedOn,
   prepareSubmission,

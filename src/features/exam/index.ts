@@ -17,5 +17,4 @@
 export { type ExamAnswer, listExamAnswers } from './answers.ts';
 export { createCertificateHttpHandler } from './certificate/http.ts';
 export { type CertificateKeyStore, openCertificateKeyStore } from './certificate/keys.ts';
-export { listExamScores } from './result.ts';
 export type { ExamServices } from './services.ts';

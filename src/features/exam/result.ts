@@ -33,10 +33,3 @@ export function computeExamResult(attempt: ExamAttempt): ExamResult {
     isBorderline: Math.abs(mean - EXAM_RULES.passMark) < standardError,
   };
 }
-
-/** Returns the scaled score of each attempt that has one, with its start time in epoch milliseconds. */
-export const listExamScores = (attempts: readonly ExamAttempt[]) =>
-  attempts.flatMap((attempt) => {
-    const { isComplete, mean, passed } = computeExamResult(attempt);
-    return isComplete ? [{ at: attempt.at, score: toScaledScore(mean), passed }] : [];
-  });

@@ -102,13 +102,38 @@ export interface StudySchedule {
   readonly omittedTasks: readonly StudyTask[];
 }
 
-const COMMON_SHARES = { behavioral: 0.26, mock: 0.19, lesson: 0.21, repeat: 0.07, exercise: 0.02 };
-/** How the time is divided. Most goes to designs and interviews, and higher levels spend more on changed requirements. */
+/** How the time is divided. Higher levels spend more of it on changed requirements. */
 export const TIME_SHARES = {
-  3: { ...COMMON_SHARES, design: 0.22, 'follow-up': 0.03 },
-  4: { ...COMMON_SHARES, design: 0.18, 'follow-up': 0.07 },
-  5: { ...COMMON_SHARES, design: 0.15, 'follow-up': 0.1 },
+  3: {
+    behavioral: 0.26,
+    mock: 0.18,
+    lesson: 0.23,
+    design: 0.2,
+    'follow-up': 0.03,
+    repeat: 0.07,
+    exercise: 0.03,
+  },
+  4: {
+    behavioral: 0.28,
+    mock: 0.17,
+    lesson: 0.22,
+    design: 0.16,
+    'follow-up': 0.08,
+    repeat: 0.06,
+    exercise: 0.03,
+  },
+  5: {
+    behavioral: 0.28,
+    mock: 0.17,
+    lesson: 0.22,
+    design: 0.14,
+    'follow-up': 0.1,
+    repeat: 0.06,
+    exercise: 0.03,
+  },
 } as const;
+/** Once the essential lessons are done, further ones get only this much of their share, and practice gets the rest. */
+const FURTHER_LESSON_FACTOR = 0.7;
 /** In a plan with `minMinutes` for tasks, exercises get this share until there are as many as readiness asks for. */
 const NEEDED_EXERCISES = { share: 0.16, minMinutes: 40 * 60 };
 const MAX_PER_DAY = {
@@ -467,7 +492,8 @@ class Scheduler {
           kind === 'exercise' && this.#needsExercise()
             ? NEEDED_EXERCISES.share
             : TIME_SHARES[this.#input.level][kind];
-        return { task, turn: this.#getMinutesAfter(task) / share };
+        const factor = kind === 'lesson' && task.priority !== 'essential' ? FURTHER_LESSON_FACTOR : 1;
+        return { task, turn: this.#getMinutesAfter(task) / (share * factor) };
       })
       .sort((a, b) => a.turn - b.turn);
     // A mock interview on a fixed day can't wait for its lessons, so after the first week they go first in the days before it.

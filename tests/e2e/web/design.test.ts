@@ -252,7 +252,7 @@ it('answers an old link with its replacement, and shows markup as text in what w
   });
   await page.getByText('No design is saved under this link.').waitFor();
   await page.getByRole('link', { name: 'Choose a problem' }).click();
-  await page.getByRole('heading', { name: 'System design problems' }).waitFor();
+  await page.getByRole('heading', { name: 'Practice' }).waitFor();
 
   const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
   const saveDraft = (name: string, version: string, content: object) =>
@@ -290,14 +290,14 @@ it('answers an old link with its replacement, and shows markup as text in what w
 it('shows how a solution from an earlier judge fails, until another design passes', async () => {
   const page = await workspace.openPage('Vi', '/problems');
   const { me } = await (await page.request.get('/api/start')).json();
-  await page.getByRole('heading', { name: 'System design problems' }).waitFor();
+  await page.getByRole('heading', { name: 'Practice' }).waitFor();
   const store = await openStore(DATABASE_URL);
   const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
   await store.designSubmissions.save(learner!.id, 'old', createVersion1Solution());
   await store.close();
 
   await page.reload();
-  const row = page.getByRole('row', { name: /Solved\s+No longer passes/ });
+  const row = page.getByRole('listitem').filter({ hasText: 'No longer passes' });
   await row.waitFor();
   expect(await auditView(page, 'problems-no-longer-passing')).toEqual([]);
   await row.getByRole('link').click();

@@ -54,13 +54,13 @@ async function submitCode(source: string): Promise<void> {
 }
 
 it('filters the list and opens an exercise with its starter, hints and locked stages', async () => {
-  await waitForHeading('Coding exercises');
+  await waitForHeading('Practice');
   expect(await auditView(page, 'exercise-list')).toEqual([]);
   await page.getByLabel('Difficulty').selectOption('Easy');
   await page.getByRole('searchbox').fill('clock');
   await page.reload();
-  await waitForHeading('Coding exercises');
-  expect(await page.getByRole('rowheader').allTextContents()).toEqual(['Vector clocks']);
+  await waitForHeading('Practice');
+  expect(await page.getByRole('listitem').getByRole('link').allTextContents()).toEqual(['Vector clocks']);
   await page.getByRole('link', { name: 'Vector clocks' }).click();
   await getEditor().getByText('let counter = 0;').waitFor();
   await press('Show hint 1 of 2');
@@ -156,7 +156,8 @@ it('explains each interruption of grading, and shares a pass with a second tab',
   await waitForHeading('Solved');
   await waitForHeading('Solved', secondTab);
   await secondTab.getByRole('img', { name: 'Passed' }).nth(2).waitFor();
-  await page.getByRole('link', { name: 'Choose another exercise' }).click();
-  await page.getByText(/^1 of \d+ solved/).waitFor();
+  await page.getByRole('link', { name: /^Next: / }).waitFor();
+  await page.goto('/practice?kind=exercise');
+  await page.getByRole('img', { name: 'Solved' }).waitFor();
   expect(workspace.pageErrors).toEqual([]);
 });

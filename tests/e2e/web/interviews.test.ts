@@ -81,7 +81,7 @@ const readListedDesign = (name: string) =>
 
 it('solves a problem from its starter through two rejections, and keeps the text after bad input', async () => {
   const page = await workspace.openPage('Eva', '/problems');
-  await waitForText(page, 'Start with the tutorials');
+  await waitForText(page, 'Write a design, and the judge');
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
   await getEditor(page).waitFor();
@@ -185,7 +185,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   expect(await auditView(page, 'problem-follow-up-accepted')).toEqual([]);
   await page.goto('/problems?status=solved');
   await page
-    .getByRole('row', { name: /Solved/ })
+    .getByRole('listitem')
     .locator('a[href$="/problems/payments"]')
     .waitFor();
   await page.context().close();

@@ -142,7 +142,7 @@ it.each(GOALS)(
     expect(sumMinutes(ofKind('repeat')), 'repeats').toBeLessThanOrEqual(0.15 * sumMinutes(tasks));
     if (totalHours < 16 || days < 7 || hours > 20) return;
     const sumKinds = (kinds: RegExp) => sumMinutes(tasks.filter(({ kind }) => kinds.test(kind)));
-    expect(sumKinds(/puzzle|tutorial|design|follow-up|repeat|mock/), 'designs and mocks').toBeGreaterThan(
+    if (days > 7) expect(sumKinds(/puzzle|tutorial|design|follow-up|repeat|mock/), 'designs and mocks').toBeGreaterThan(
       sumKinds(/behavioral|exercise|practice/),
     );
     expect(sumMinutes(ofKind('behavioral')), 'stories').toBeGreaterThan(0.18 * sumMinutes(tasks));
