@@ -91,9 +91,6 @@ function parsePage(section: string, file: string): LessonPage {
   };
 }
 
-export const formatSimulateCommand = (scenario: string, preset: string): string =>
-  `/simulate ${scenario} preset=${preset}`;
-
 /** Returns the `/simulate` commands in a text, in order and without duplicates. */
 export const extractSimulateCommands = (markdown: string): string[] => [
   ...new Set(markdown.match(/(?<=`)\/simulate [^`\n]+(?=`)/g)),
