@@ -105,11 +105,19 @@ export async function reviseProblem(page: Page): Promise<void> {
   await click(page, 'Delete');
   await click(page, 'Delete problem');
   await expect
-    .poll(async () => (await page.getByRole('listitem').filter({ hasText: 'Your problem' }).getByRole('link').allTextContents()).sort())
+    .poll(async () =>
+      (
+        await page
+          .getByRole('listitem')
+          .filter({ hasText: 'Your problem' })
+          .getByRole('link')
+          .allTextContents()
+      ).sort(),
+    )
     .toEqual(['Seat holds', 'Untitled problem']);
   expect.soft(await auditView(page, 'own-problems')).toEqual([]);
 
-  await follow(page, 'Seat holds Unproven');
+  await follow(page, 'Seat holds');
   await openTab(page, 'Verdict');
   await page.getByText('The problem has changed since this verdict.').waitFor();
   expect(await page.getByRole('button', { name: 'Deep check' }).count()).toBe(0);

@@ -96,9 +96,6 @@ function parsePage(section: string, file: string): LessonPage {
   };
 }
 
-const formatSimulateCommand = (scenario: string, preset: string): string =>
-  `/simulate ${scenario} preset=${preset}`;
-
 /** Returns the `/simulate` commands in a text, in order and without duplicates. */
 export const extractSimulateCommands = (markdown: string): string[] => [
   ...new Set(markdown.match(/(?<=`)\/simulate [^`\n]+(?=`)/g)),

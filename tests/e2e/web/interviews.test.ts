@@ -184,10 +184,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await page.getByRole('link', { name: /^Next: / }).waitFor();
   expect(await auditView(page, 'problem-follow-up-accepted')).toEqual([]);
   await page.goto('/problems?status=solved');
-  await page
-    .getByRole('listitem')
-    .locator('a[href$="/problems/payments"]')
-    .waitFor();
+  await page.getByRole('listitem').locator('a[href$="/problems/payments"]').waitFor();
   await page.context().close();
 }, 240_000);
 

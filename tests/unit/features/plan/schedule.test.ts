@@ -142,9 +142,10 @@ it.each(GOALS)(
     expect(sumMinutes(ofKind('repeat')), 'repeats').toBeLessThanOrEqual(0.15 * sumMinutes(tasks));
     if (totalHours < 16 || days < 7 || hours > 20) return;
     const sumKinds = (kinds: RegExp) => sumMinutes(tasks.filter(({ kind }) => kinds.test(kind)));
-    if (days > 7) expect(sumKinds(/puzzle|tutorial|design|follow-up|repeat|mock/), 'designs and mocks').toBeGreaterThan(
-      sumKinds(/behavioral|exercise|practice/),
-    );
+    if (days > 7)
+      expect(sumKinds(/puzzle|tutorial|design|follow-up|repeat|mock/), 'designs and mocks').toBeGreaterThan(
+        sumKinds(/behavioral|exercise|practice/),
+      );
     expect(sumMinutes(ofKind('behavioral')), 'stories').toBeGreaterThan(0.18 * sumMinutes(tasks));
     for (const name of [
       'Customer Obsession',
