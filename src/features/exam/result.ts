@@ -1,4 +1,4 @@
-import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse, toScaledScore } from './ability.ts';
+import { type AbilityEstimate, estimateAbility, type ScoredIrtResponse } from './ability.ts';
 import { EXAM_RULES } from './item-selection.ts';
 import type { ExamAttempt, PresentedExamItem } from './records.ts';
 
