@@ -105,7 +105,7 @@ function Overview({
   const { data: progress, error, mutate } = examApi.useQuery('assess/progress', {}, ALWAYS_RELOAD);
   const isMainAction = !progress?.isEarned && !report?.lessons.length;
   return (
-    <Page title="Exam and certificate" description={!report && progress?.verifiers} className="exam-page">
+    <Page title="Exam and certificate" className="exam-page">
       {children}
       {progress?.isEarned && <Certificate onRevoked={() => mutate()} />}
       {report && <ExamResult key={report.attemptId} {...report} isMainAction={!progress?.isEarned} />}
@@ -127,7 +127,7 @@ function Overview({
         </section>
       )}
       {progress ? (
-        <Requirements requirements={progress.requirements} note={report && progress.verifiers} />
+        <Requirements requirements={progress.requirements} note={progress.verifiers} />
       ) : (
         error && <ErrorMessage error={error} onRetry={() => mutate()} />
       )}

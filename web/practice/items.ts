@@ -89,7 +89,6 @@ const describeTutorial = (tutorial: JudgedProblemSummary, index: number): Practi
   label: 'Tutorial',
   title: `${index + 1}. ${tutorial.title}`,
   path: `/problems/${tutorial.id}`,
-  summary: 'A tiny design problem that teaches one idea.',
   difficulty: 'easy',
   ...describeSubmissions(tutorial),
 });

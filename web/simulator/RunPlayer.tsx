@@ -195,7 +195,7 @@ export function RunPlayer({
           <Narration
             model={model}
             playhead={playhead}
-            opening={introduction ? 'Nothing has happened yet.' : playback.summary}
+            opening={introduction ? 'Press Play to watch it happen.' : playback.summary}
           />
         </div>
         {isCompact && details}

@@ -1,12 +1,14 @@
 import './simulator.css';
 import type { ScenarioCatalogEntry } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
-import { Play } from 'lucide-react';
+import { Play, Server } from 'lucide-react';
 import { useState } from 'react';
 import { Link } from 'wouter';
+import { formatRecordingButtonLabel } from '../../src/content/recordings/browser.ts';
 import { Page } from '../components/Page.tsx';
 import { LearnTabs } from '../course/LearnTabs.tsx';
 import { SCENARIO_CATALOG } from './catalog.ts';
+import { useRecordings } from './recordings.ts';
 
 /** The topics in the order of the page. Any other topic follows them, under its id. */
 const TOPIC_TITLES: Readonly<Record<string, string>> = {
@@ -77,6 +79,9 @@ function ScenarioCard({
   matches(text: string): boolean;
 }) {
   const { id, title, summary } = scenario;
+  const recordings = useRecordings()
+    .filter((recording) => recording.scenario === id)
+    .filter(({ product }, i, all) => all.findIndex((other) => other.product === product) === i);
   const presets = Object.entries(scenario.presets).sort(
     ([, a], [, b]) => Number(matches(b.title)) - Number(matches(a.title)),
   );
@@ -101,6 +106,20 @@ function ScenarioCard({
           <span className="hint">and {presets.length - PRESETS_PER_CARD} more</span>
         )}
       </p>
+      {recordings.length > 0 && (
+        <p className="presets">
+          {recordings.map((recording) => (
+            <Link
+              key={recording.id}
+              className="badge"
+              href={`/simulate/${id}?preset=${recording.preset}`}
+              title={`This preset has a recording: ${recording.title}`}
+            >
+              <Server /> {formatRecordingButtonLabel(recording)}
+            </Link>
+          ))}
+        </p>
+      )}
     </li>
   );
 }

@@ -35,7 +35,9 @@ export function ReadinessPanel({ readiness: { target, areas, caveat } }: { reado
               <strong>{name}:</strong> {share === 0 && evidence} {basis}
             </p>
           ))}
-          <p>{caveat}</p>
+          <p>
+            {caveat} Your <Link href="/plan">study plan</Link> sets the level.
+          </p>
         </div>
       </details>
     </Panel>

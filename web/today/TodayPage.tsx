@@ -31,27 +31,24 @@ export default function TodayPage() {
       title="Today"
       description={describeDay(planQuery.data)}
       actions={
-        <>
-          <LeaderboardLink />
-          <Link className="button" href="/plan">
-            <CalendarDays /> {plan ? 'Whole plan' : 'Make a study plan'}
-          </Link>
-        </>
+        <Link className="button" href="/plan">
+          <CalendarDays /> {plan ? 'Whole plan' : 'Make a study plan'}
+        </Link>
       }
       className="today"
     >
-      <ResumeLinks />
-      {plan?.note && <p className="callout info">{plan.note}</p>}
       {task && !isInterviewToday && (
         <NextTaskCard heading={plan?.open.length === 0 ? 'If you want to work ahead' : 'Next'} task={task} />
       )}
+      <Habit {...progress} />
+      <Shortcuts />
+      <ResumeLinks />
+      {plan?.note && <p className="callout info">{plan.note}</p>}
       {plan && plan.completed.length + laterTasks.length > 0 && (
         <Panel title="Also today">
           <TaskList completed={plan.completed} open={laterTasks} />
         </Panel>
       )}
-      <Habit {...progress} />
-      <Shortcuts />
       <ReadinessPanel readiness={progress.readiness} />
     </Page>
   );
@@ -70,27 +67,25 @@ function LeaderboardLink() {
   const { data } = todayApi.useQuery('leaderboard/rows', { period: 'all' });
   if (!data?.rows.some(({ isViewer }) => !isViewer)) return null;
   return (
-    <Link className="button" href="/leaderboard">
-      <Trophy /> Leaderboard
-    </Link>
+    <li>
+      <Trophy /> <Link href="/leaderboard">Leaderboard</Link>
+    </li>
   );
 }
 
+/** It is always one line, so that the shortcuts below it stay where the learner last found them. */
 function Habit({ due, streak, hasPracticedToday }: ProgressOverview) {
-  if (due === 0 && streak.length === 0) return null;
   return (
     <ul className="habit">
-      {streak.length > 0 && (
-        <li>
-          <Flame /> <strong>{streak.length}-day streak</strong>
-          {!hasPracticedToday && <span className="hint">Practice today to extend it.</span>}
-        </li>
-      )}
+      <li data-active={hasPracticedToday}>
+        <Flame /> {streak.length > 0 ? `${streak.length}-day streak` : 'No streak yet'}
+      </li>
       {due > 0 && (
         <li>
-          <Repeat /> <Link href="/quiz?mode=review">Review {formatCountWithNoun(due, 'question')}</Link>
+          <Repeat /> <Link href="/quiz?mode=review">Review {due} due</Link>
         </li>
       )}
+      <LeaderboardLink />
     </ul>
   );
 }

@@ -3,7 +3,6 @@
  * names a bug takes it from here. The content check makes sure that the sections exist.
  */
 import { toSectionId } from '@quorum/util';
-import type { Verdict } from './verdict.ts';
 
 const BUGS = {
   // The Paths test.
@@ -137,5 +136,11 @@ export function getBug(id: CauseKind): Bug {
  * Returns the bug for which a design was rejected, or undefined if the judge identified no cause. It ignores `mistake`,
  * which earlier versions guessed.
  */
-export const findBug = ({ verdict, causeKind }: Pick<Verdict, 'verdict' | 'causeKind'>): Bug | undefined =>
+export const findBug = ({
+  verdict,
+  causeKind,
+}: {
+  readonly verdict: string;
+  readonly causeKind?: CauseKind | undefined;
+}): Bug | undefined =>
   verdict === 'rejected' && causeKind && causeKind in BUGS ? getBug(causeKind) : undefined;

@@ -47,6 +47,8 @@ const START_PATTERN =
   /\b(?:(?:where|how) (?:do|should|can|to)(?: i)?(?: even)? (?:start|begin|get started|prepare|prep|study)(?: (?:studying|preparing|here|first))?(?: for (?:\w+ ){0,4}(?:interviews?|amazon))?$|what (?:should|do|to)(?: i)? (?:(?:study|learn)(?: first| next| today| now)?|do (?:first|next|today))$|(?:study|prep|preparation) (?:plan|schedule)\b|^(?:help me )?(?:get(?:ting)? started|(?:prepare|study)(?: for .*(?:interviews?|amazon))?)$|^(?:im|i am) new(?: here)?$|^what can you do$)/;
 const UPCOMING_INTERVIEW_PATTERN =
   /^(?:(?:my|an?|the|amazon) )*(?:interview|onsite) (?:is|in|tomorrow|next)\b|\b(?:i have|ive got|i got|my|im|i am|until|before) (?:\w+ ){0,6}(?:interview|interviewing|onsite|on site|amazon loop)\b/;
+/** The course uses these often, but in a message about an interview they only say which one it is. */
+const INTERVIEW_WORDS = /\b(?:system design|interview\w*|amazon|aws)\b/gi;
 const DESIGN_PATTERN =
   /^(?:how (?:(?:do|would|should|can) (?:i|you|we)|to) |walk me through )?(?:design(?:ing)?|build(?:ing)?|system design (?:of|for)) (.+)/;
 
@@ -66,7 +68,7 @@ export async function recognizeRequest(
   const isQuestion =
     request?.kind === 'plan' &&
     request.isImplied &&
-    (await (await getLessonSearch(content)).hasTechnicalTerm(message));
+    (await (await getLessonSearch(content)).hasTechnicalTerm(message.replace(INTERVIEW_WORDS, '')));
   return isQuestion ? undefined : request;
 }
 

@@ -97,7 +97,7 @@ export function trackPuzzles(
     ...single,
     kind: 'puzzles',
     title: `${isUnderway ? `Puzzle ${times.length + 1} of ${PUZZLE_COUNT}` : `${PUZZLE_COUNT} puzzles`}: find the bug in a design`,
-    durationMinutes: MINUTES.puzzle * PUZZLE_COUNT,
+    durationMinutes: MINUTES.puzzle * (PUZZLE_COUNT - (isUnderway ? times.length : 0)),
     priority,
     prerequisites: ['lesson'],
     completedAt: times[PUZZLE_COUNT - 1],

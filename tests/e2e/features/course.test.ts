@@ -50,7 +50,7 @@ it.each(['Discord', 'Slack'])(
     const answer = await waitForText('deposed leader', 1);
     expect(answer).toMatchObject({ private: false, images: [{ name: 'raft-stale-leader-read.png' }] });
     expect((await expandReply(ana, answer)).text).toMatch(
-      /deposed leader[\s\S]*Not guaranteed: linearizable\s+Highlighted at .*c1: get x → 8/,
+      /deposed leader[\s\S]*Not guaranteed: linearizable[\s\S]*reads x from n1 and gets 8/,
     );
 
     await ana.choose(await run(ana, '/simulate', /n1 takes over/), ['dynamodb']);
@@ -69,8 +69,8 @@ it('shows the course in the Slack App Home', async () => {
   await ben.openHome();
   await expectHomeToContain('Today');
   await ben.pressHome('Course');
-  await expectHomeToContain('You left off');
-  await ben.pressHome('Continue Saga');
+  await expectHomeToContain('Next: Lesson: Saga');
+  await ben.pressHome('Resume reading');
   await expectHomeToContain('page 1 of');
   await ben.pressHome('Next ▶');
   await expect.poll(() => JSON.stringify(ben.user.home), POLL_OPTIONS).toContain('slack_file');

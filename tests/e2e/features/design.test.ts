@@ -174,9 +174,10 @@ it.each(['Discord', 'Slack', 'the web app'])(
     await user.press(await readReply('Write design'), 'Write design');
     await user.getOpenForm();
     await user.submit({ design: DEADLOCKING_WALLET_DESIGN });
-    expect((await readReply('Edit design')).text).toMatch(
-      /Accepted.*searched.*Warning:.*deadlock.*is blocked at.*:recipient for update/s,
-    );
+    const verdict = await readReply('What was tested');
+    expect(verdict.text).toMatch(/Accepted.*Warning:.*deadlock.*is blocked at.*:recipient for update/s);
+    await user.press(verdict, 'What was tested');
+    await user.waitForMessages((all) => all.some(({ text }) => text.includes('The Races test searched')));
   },
 );
 

@@ -15,7 +15,7 @@ afterAll(async () => {
 describe('the course in the web app', () => {
   it('finds a lesson, explains its terms, runs its diagram and remembers where the reader stopped', async () => {
     const page = await workspace.openPage('Ana', '/learn');
-    await page.getByRole('link', { name: 'Start reading' }).waitFor();
+    await page.getByRole('region', { name: 'Next task' }).waitFor();
     expect.soft(await auditView(page, 'course')).toEqual([]);
 
     await page.getByRole('searchbox').fill('what is an election timeout?');
@@ -48,7 +48,7 @@ describe('the course in the web app', () => {
     expect.soft(await auditView(page, 'lesson-live')).toEqual([]);
 
     await page.getByRole('link', { name: 'Learn', exact: true }).click();
-    await page.getByRole('heading', { name: 'Continue Raft' }).waitFor();
+    await page.getByRole('heading', { name: /^Lesson: Raft/ }).waitFor();
   });
 
   it('redirects an alias, opens a comparison and a quiz, and explains an unknown lesson', async () => {

@@ -272,6 +272,7 @@ describe('the static demo', () => {
       localStorage.setItem('progress/submissions/payments', '[{');
     }`);
     await page.reload();
+    await page.getByRole('tab', { name: 'Problem' }).click();
     await waitForText(/^\s*Solved$/);
     await waitForText('# The insert decides');
 

@@ -205,7 +205,7 @@ it('solves a tutorial with help, starts over, and goes on to the next one', asyn
   await getButton(page, 'Replace my design').click();
   await expect.poll(() => getEditor(page).innerText()).toBe(starter);
   await openTab(page, 'Verdict');
-  await page.getByRole('link', { name: /^Next: / }).click();
+  await page.getByRole('link', { name: /^Next tutorial: / }).click();
   await page.waitForURL('**/problems/tutorial-2-conditions');
   await expect.poll(() => getEditor(page).innerText()).not.toBe(starter);
   await page.context().close();

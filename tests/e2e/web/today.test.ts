@@ -124,7 +124,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     // Nothing awaits the bodies of later scripts, so one that is cut off by a navigation would be an unhandled rejection.
     page.off('response', collectScript);
 
-    await page.getByRole('link', { name: /^Review \d+ questions$/ }).waitFor();
+    await page.getByRole('link', { name: /^Review \d+ due$/ }).waitFor();
     const readiness = page.getByRole('region', { name: 'Readiness for SDE II' });
     await readiness.getByText('What counts').click();
     expect(await readiness.innerText()).toMatch(/questions right[\s\S]*not a prediction/);

@@ -162,6 +162,7 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
     '1:clarify',
     '1:clarify:on:0',
     '1:show',
+    '1:shelter-adoption:notation:0',
     '1:shelter-adoption:notation:0:call:0',
   ];
   const neverParsed = guarded.filter(

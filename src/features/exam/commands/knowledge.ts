@@ -79,7 +79,7 @@ const PASS_SCORE = toScaledScore(EXAM_RULES.passMark);
 export const EXAM_RULES_TEXT = [
   `- **${EXAM_RULES.minAnswers} to ${EXAM_RULES.usualMaxAnswers} questions** that adapt to your level, or up to ${EXAM_RULES.maxAnswers} if your result is too close to call. Expect them to feel hard.`,
   `- **${EXAM_RULES.timeLimitMs / 60_000} minutes**, with no pausing or going back. There is no penalty for guessing.`,
-  `- **${PASS_SCORE} points** to pass. You can retake it after ${formatApproximateDuration(EXAM_RULES.cooldownMs)}.`,
+  `- **${PASS_SCORE} points** to pass, on a scale that centers on ${toScaledScore(0)}. You can retake it after ${formatApproximateDuration(EXAM_RULES.cooldownMs)}.`,
 ].join('\n');
 export const EXAM_FLAGS_NOTICE =
   'Administrators where you study see a flag if you answer faster than anyone can read, retake the exam early, or write quiz answers that match someone else’s.';

@@ -11,7 +11,7 @@ import { sampleSweep } from '../../../support/sweep.ts';
 import { TestUser } from '../../../support/test-app.ts';
 
 const shelter = findPuzzle('shelter-adoption')!;
-const sibling = listPuzzles().find((one) => one !== shelter && one.kind === shelter.kind)!;
+const sibling = listPuzzles().find((one) => one !== shelter && one.kind.id === shelter.kind.id)!;
 const manager = createGroupMember('Mia', { isManager: true }, { workspaceId: 'g1' });
 let group: TestStudyGroup;
 let ana: TestUser;
