@@ -60,6 +60,8 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
     (one) => one.status !== 'over' && (one.format === 'behavioral') === isBehavioral,
   );
   const isStarting = request !== undefined && !hasReply;
+  // An interview below the level that readiness measures would count for less, and one above it would discourage.
+  const targetLevel = todayApi.useQuery('plan/today', {}).data?.goal.level;
   const levels = new Map(problems.map(({ level, levelName }) => [level, levelName]));
 
   function start(event: SubmitEvent<HTMLFormElement>) {
@@ -120,7 +122,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
         </label>
         <label>
           Level
-          <select name="level" defaultValue={params.get('level') ?? ''}>
+          <select key={targetLevel} name="level" defaultValue={params.get('level') ?? targetLevel ?? ''}>
             <option value="">{isBehavioral ? 'Default' : 'The problem’s usual level'}</option>
             {[...levels].map(([level, levelName]) => (
               <option key={level} value={level}>
