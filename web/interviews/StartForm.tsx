@@ -10,6 +10,7 @@ import { RichText } from '../components/RichText.tsx';
 import { pollEvery } from '../lib/api.ts';
 import { createRequestId } from '../lib/http.ts';
 import { useSession } from '../lib/session.ts';
+import { todayApi } from '../today/api.ts';
 import { FORMAT_NAMES, type InterviewFormat, interviewApi } from './api.ts';
 
 const FORMATS = ['solo', 'behavioral', 'pair', 'panel'] as const;
@@ -62,6 +63,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const isStarting = request !== undefined && !hasReply;
   // An interview below the level that readiness measures would count for less, and one above it would discourage.
   const targetLevel = todayApi.useQuery('plan/today', {}).data?.goal.level;
+  const [chosenLevel, setChosenLevel] = useState(params.get('level'));
   const levels = new Map(problems.map(({ level, levelName }) => [level, levelName]));
 
   function start(event: SubmitEvent<HTMLFormElement>) {
@@ -122,7 +124,11 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
         </label>
         <label>
           Level
-          <select key={targetLevel} name="level" defaultValue={params.get('level') ?? targetLevel ?? ''}>
+          <select
+            name="level"
+            value={chosenLevel ?? targetLevel ?? ''}
+            onChange={({ target }) => setChosenLevel(target.value)}
+          >
             <option value="">{isBehavioral ? 'Default' : 'The problem’s usual level'}</option>
             {[...levels].map(([level, levelName]) => (
               <option key={level} value={level}>
