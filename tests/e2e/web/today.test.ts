@@ -115,7 +115,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
       response.url().endsWith('.js') && scripts.push(response.body());
     page.on('response', collectScript);
     await page.goto('/');
-    await page.getByText(/^\d+-day streak$/).waitFor();
+    await page.getByText(/\d+-day streak/).waitFor();
     const gzippedBytes = (await Promise.all(scripts)).reduce(
       (sum, script) => sum + gzipSync(script).length,
       0,
