@@ -9,7 +9,7 @@ interface TextMetrics {
 
 /**
  * Creates the Vega expression functions that the chart specs call. Vega's own `limit` can split a surrogate pair, which
- * makes the SVG invalid. The server and the browser draw with different fonts, so each supplies its own metrics.
+ * makes the SVG invalid.
  */
 export const createChartTextFunctions = ({ measureTextWidth, truncateToWidth }: TextMetrics) => ({
   fit(text: string, maxWidth: number, style: ChartTextStyle) {
