@@ -123,6 +123,41 @@ describe('packages', () => {
   });
 });
 
+describe('the judge', () => {
+  /** The contents of the package, from top to bottom, as its README lists them. Entries on one line may import each other. */
+  const LAYERS = [
+    ['index.ts', 'races.ts'],
+    ['puzzle', 'stress', 'audit', 'probes'],
+    ['judge.ts'],
+    ['explain', 'readback', 'forms'],
+    ['paths', 'search', 'capacity', 'load'],
+    ['interpreter'],
+    ['notation', 'problem', 'catalog', 'verdict'],
+    ['units'],
+  ];
+  const getPart = (file: string) => /^packages\/judge\/src\/([^/]+)/.exec(file)?.[1];
+  const getDepth = (file: string) => LAYERS.findIndex((names) => names.includes(getPart(file) ?? ''));
+
+  it('every file belongs to a layer', () => {
+    expect(sourceFiles.filter((file) => getPart(file) && getDepth(file) === -1)).toEqual([]);
+  });
+
+  // The tests then return data, whatever words it is later put in, and the interpreter runs without any of them.
+  it('imports point down', () => {
+    expect(findImports((importer, imported) => getDepth(imported) < getDepth(importer))).toEqual([]);
+  });
+
+  // What they share with the search, such as running a design in one order, belongs in the interpreter.
+  it('Paths, Capacity and Load search nothing', () => {
+    expect(
+      findImports(
+        (importer, imported) =>
+          /^(paths|capacity|load)$/.test(getPart(importer) ?? '') && getPart(imported) === 'search',
+      ),
+    ).toEqual([]);
+  });
+});
+
 describe('the load simulator', () => {
   /** Each folder is one stage on the way from text to diagram, and uses only the folders before it. */
   const STAGES = ['model', 'text', 'simulation', 'analysis', 'diagram'];

@@ -1,3 +1,4 @@
+import { formatUtilization } from '@quorum/judge/rounding';
 import { ORIGIN_LABELS } from '../../src/features/design/browser.ts';
 import { BugLink } from './BugLink.tsx';
 import './verdict.css';
@@ -8,7 +9,6 @@ import {
   describeFoldedSteps,
   describeUtilization,
   formatStepText,
-  formatUtilization,
   formatVerdictTitle,
   hasHeadroom,
   listKeySteps,

@@ -1,6 +1,6 @@
-export { auditProblem } from './audit.ts';
-export { deepCheckDesign } from './deep-check.ts';
+export { deepCheckDesign } from './audit/deep-check.ts';
+export { auditProblem } from './audit/index.ts';
 export { judgeDesign } from './judge.ts';
-export { estimateRightSizedCost } from './right-size.ts';
+export { listWhatIfs } from './probes/what-ifs.ts';
 export { stressDesign } from './stress/index.ts';
-export { listWhatIfs } from './what-ifs.ts';
+export { estimateRightSizedCost } from './stress/right-size.ts';

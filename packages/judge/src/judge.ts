@@ -1,30 +1,4 @@
-/**
- * The judge tells whether a design meets a problem's requirements. It uses no host API, so it also runs in a browser.
- *
- *   problem/     What a problem requires (`specification.ts`), and what a learner is told of it (`brief.ts`).
- *   problem-text/  Reads a problem from its text, and generates its scenarios.
- *   notation/    Turns text into tables and flows (`read.ts`). `sql/` has the spellings that only SQL has.
- *   catalog.ts   What each component can do.
- *   contracts.ts What each store supports, and what it can lose or return late.
- *   paths.ts     Test 1: the data can reach each operation, and the stores support the statements.
- *   pages.ts     Which queries that test holds to the length of a page.
- *   races/       Test 2: the rules hold in every order of events (`search.ts`), at the design's own bounds (`bounds/`).
- *   capacity/    Test 3: the peak load and the bill fit.
- *   load/        Tests 4 and 5: latency targets and deadlines are met (`index.ts`), and failures survived (`faults.ts`).
- *   verdict.ts   The result.
- *   bugs.ts      The name of each cause of a rejection, and the lesson section that explains it.
- *   hints.ts     Hints for each way in which a design can fail.
- *   stress/      What the models of tests 3 to 5 say at more traffic, or with servers killed.
- *   right-size.ts What a design costs at sizes that the judge chooses, by which designs are ranked.
- *   outline.ts   What a design does, whatever its names and layout, by which copies are recognized.
- *   readback/    A design in plain English.
- *   forms/       The menus with which the web app edits a design.
- *   mutants.ts   A design with one part dropped or swapped, by which a problem is tested.
- *   audit.ts     What those mutants show about a problem's rules.
- *   deep-check.ts Test 2 again for an accepted design, with a third client or a second fault.
- *   puzzle/      Design review puzzles, in which a player makes the moves of test 2.
- *   probes.ts    Questions about a design, which an interviewer asks before and after the verdict.
- */
+/** Runs the tests in order, and turns the first failure into a verdict. The package's README maps the folders. */
 
 import { formatCountWithNoun } from '@quorum/util';
 import { difference, uniq } from 'es-toolkit';
@@ -33,23 +7,23 @@ import { type CapacityResult, testCapacity } from './capacity/index.ts';
 import { findLostRecord } from './capacity/retention.ts';
 import { sampleVisit, type VisitSample } from './capacity/sample.ts';
 import { findSweeperBacklog } from './capacity/sweepers.ts';
-import { type Catalog, getCatalog } from './catalog.ts';
-import { type Lineage, traceLineage } from './lineage.ts';
+import { type Catalog, getCatalog } from './catalog/index.ts';
+import { describeDeadlock, describeVariantViolation, describeViolation } from './explain/counterexample.ts';
+import { compileProgram, type Program } from './interpreter/program.ts';
+import { isUndecidable } from './interpreter/sequential.ts';
 import { testFaults } from './load/faults.ts';
 import { testLoad } from './load/index.ts';
+import { type Lineage, traceLineage } from './notation/lineage.ts';
 import { inlineNamedValues } from './notation/named-values.ts';
 import { readFlowDesign } from './notation/read.ts';
 import type { FlowDesign } from './notation/syntax.ts';
-import { testPaths } from './paths.ts';
+import { testPaths } from './paths/index.ts';
 import { createBrief } from './problem/brief.ts';
+import { createSearchBudget, SearchLimitError } from './problem/budget.ts';
 import { listRequestedOperations, type Specification } from './problem/specification.ts';
-import { searchVariants } from './races/bounds/index.ts';
-import { describeDeadlock, describeViolation } from './races/counterexample.ts';
-import { compileProgram, type Program } from './races/program.ts';
-import { searchForViolation, type Violation } from './races/search.ts';
-import { isUndecidable } from './races/sequential.ts';
-import { createSearchBudget, SearchLimitError } from './races/state.ts';
-import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict.ts';
+import { searchVariants } from './search/bounds/index.ts';
+import { searchForViolation, type Violation } from './search/index.ts';
+import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict/index.ts';
 
 export interface JudgeOptions {
   /** Called often, by a search with the bytes that it holds. Once it returns true, the verdict is `not-judged`. */
@@ -78,8 +52,8 @@ function* runTests(
     yield runWithinLimits('Races', () => {
       const { violation, bounds, deadlock } = searchForViolation(program, specification.scenarios, budget);
       if (violation) return { failure: describeViolation(violation) };
-      const { failure, stateCount, summaries } = searchVariants(program, lineage, shouldStop);
-      if (failure) return { failure };
+      const { found, stateCount, summaries } = searchVariants(program, lineage, shouldStop);
+      if (found) return { failure: describeVariantViolation(found) };
       return {
         bounds: bounds && { ...bounds, states: bounds.states + stateCount, variants: summaries },
         warnings: deadlock ? [describeDeadlock(deadlock)] : [],

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { getCatalog } from '../src/catalog.ts';
+import { getCatalog } from '../src/catalog/index.ts';
 import { type JudgeOptions, judgeDesign } from '../src/judge.ts';
 import type { CallSpecification, Specification, Traffic } from '../src/problem/specification.ts';
-import type { Verdict } from '../src/verdict.ts';
+import type { Verdict } from '../src/verdict/index.ts';
 
 /** It has no scenarios, so any design reaches the Capacity test. */
 const PROBLEM: Specification = {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { formatProblemAudit, formatVerdictTitle } from '../src/explain/report.ts';
 import { auditProblem, deepCheckDesign, judgeDesign } from '../src/index.ts';
 import { compileDesign } from '../src/judge.ts';
 import { addErrorColumns } from '../src/notation/index.ts';
-import { parseProblem } from '../src/problem-text/index.ts';
-import { searchForViolation } from '../src/races/search.ts';
-import { createSearchBudget, SearchLimitError } from '../src/races/state.ts';
-import { formatProblemAudit, formatVerdictTitle } from '../src/report.ts';
+import { createSearchBudget, SearchLimitError } from '../src/problem/budget.ts';
+import { parseProblem } from '../src/problem/text/index.ts';
+import { searchForViolation } from '../src/search/index.ts';
 
 function readProblem(text: string) {
   const { problem, errors } = parseProblem(text);

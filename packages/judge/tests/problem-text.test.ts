@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 import { judgeDesign } from '../src/judge.ts';
 import { createBrief, listBriefSections } from '../src/problem/brief.ts';
 import { getFollowUp } from '../src/problem/specification.ts';
-import { listProblemCompletions, PROBLEM_TEMPLATE, parseProblem } from '../src/problem-text/index.ts';
-import { SUCCEEDS } from '../src/problem-text/scenarios.ts';
+import { listProblemCompletions, PROBLEM_TEMPLATE, parseProblem } from '../src/problem/text/index.ts';
+import { SUCCEEDS } from '../src/problem/text/scenarios.ts';
 
 function compile(text: string) {
   const { problem, errors } = parseProblem(text);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { formatStepText, formatVerdict, listKeySteps, summarizeVerdict } from '../src/report.ts';
-import { createUnjudgedVerdict, type Verdict } from '../src/verdict.ts';
+import { formatStepText, formatVerdict, listKeySteps, summarizeVerdict } from '../src/explain/report.ts';
+import { createUnjudgedVerdict, type Verdict } from '../src/verdict/index.ts';
 
 const createVerdict = (fields: Partial<Verdict>): Verdict => ({
   ...createUnjudgedVerdict('', []),

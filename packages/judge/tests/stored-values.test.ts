@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { formatValue } from '../src/explain/stored-values.ts';
 import { START_TIME } from '../src/problem/specification.ts';
-import { formatValue } from '../src/races/stored-values.ts';
 
 it('gives a time relative to the start, without a sign', () => {
   expect([-3600, 0, 0.001, 5, 90, 3 * 86_400].map((seconds) => formatValue(START_TIME + seconds))).toEqual([

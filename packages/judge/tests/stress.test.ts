@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Specification } from '../src/problem/specification.ts';
-import { formatUtilization } from '../src/report.ts';
 import { stressDesign } from '../src/stress/index.ts';
 import { parseTraffic } from '../src/stress/report.ts';
+import { formatUtilization } from '../src/units/rounding.ts';
 
 const PROBLEM: Specification = {
   simplifications: [],

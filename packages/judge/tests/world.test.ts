@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { ReadMemo, WorldAccess } from '../src/races/access.ts';
-import { createSearchBudget } from '../src/races/state.ts';
-import { type World, WorldStore } from '../src/races/world.ts';
+import { ReadMemo, WorldAccess } from '../src/interpreter/access.ts';
+import { type World, WorldStore } from '../src/interpreter/world.ts';
+import { createSearchBudget } from '../src/problem/budget.ts';
 
 const keyArbitrary = fc.constantFrom('x', 'row-A', 'row-B');
 const writesArbitrary = fc.array(

@@ -8,11 +8,11 @@ import {
 } from '@quorum/sim/aws/cost';
 import { joinWithAnd } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
-import { type Catalog, getSize, VCPUS } from '../catalog.ts';
-import { getContract } from '../contracts.ts';
+import { getContract } from '../catalog/contracts.ts';
+import { type Catalog, getSize, VCPUS } from '../catalog/index.ts';
 import type { Component, ComponentType, FlowDesign } from '../notation/syntax.ts';
-import { formatAmount } from '../rounding.ts';
-import { type ComponentUsage, MAX_TRAFFIC } from '../verdict.ts';
+import { formatAmount } from '../units/rounding.ts';
+import { type ComponentUsage, MAX_TRAFFIC } from '../verdict/index.ts';
 import { type Demand, GB } from './demand.ts';
 import {
   countInstances,

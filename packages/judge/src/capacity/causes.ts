@@ -1,10 +1,10 @@
 /** Finds the line that is responsible for an overload or a bill, and says why. Nothing here affects a verdict. */
 import { formatDesignSeconds, formatFractionAsPercent } from '@quorum/util';
 import { maxBy, sumBy } from 'es-toolkit';
-import { describeComponent } from '../catalog.ts';
+import { describeComponent } from '../catalog/index.ts';
 import { type Component, getPartitionKey } from '../notation/syntax.ts';
-import { formatAmount, formatElapsed } from '../rounding.ts';
-import type { CounterexampleStep } from '../verdict.ts';
+import { formatAmount, formatElapsed } from '../units/rounding.ts';
+import type { CounterexampleStep } from '../verdict/index.ts';
 import type { FlowDemand } from './demand.ts';
 import { type Cause, quoteSource } from './explanation.ts';
 import type { Part, Resource } from './resources.ts';

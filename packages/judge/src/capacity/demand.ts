@@ -2,9 +2,10 @@
 
 import { requireDefined } from '@quorum/util';
 import { isEqual, maxBy, sum, sumBy, uniqBy } from 'es-toolkit';
-import { type Catalog, getSize } from '../catalog.ts';
-import { findContract, getContract, needsConsensus } from '../contracts.ts';
-import type { Lineage } from '../lineage.ts';
+import { findContract, getContract, needsConsensus } from '../catalog/contracts.ts';
+import { type Catalog, getSize } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
+import { listCacheChain } from '../interpreter/storage.ts';
 import {
   type AccessPath,
   type ColumnBound,
@@ -14,6 +15,7 @@ import {
 } from '../notation/access.ts';
 import { findEnclosingLoop, findLoopQuery, listTransactionPaths } from '../notation/branches.ts';
 import { findSequenceStore } from '../notation/ids.ts';
+import type { Lineage } from '../notation/lineage.ts';
 import { listAllCaches, listManualCaches, type ManualCache } from '../notation/manual-caches.ts';
 import { isPartitioned, runsOnEveryInstance } from '../notation/memory.ts';
 import { findStore, getComponent, getTable, hasCounter, listNewNames } from '../notation/names.ts';
@@ -38,8 +40,6 @@ import {
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { CallSpecification, Traffic } from '../problem/specification.ts';
-import type { Program } from '../races/program.ts';
-import { listCacheChain } from '../races/storage.ts';
 import {
   estimateMisses,
   getDistinctRate,

@@ -1,8 +1,8 @@
 /** How a rejection by Capacity, Load or Faults marks the line that is responsible. */
 import { truncateAtWord } from '@quorum/util';
 import { omit } from 'es-toolkit';
-import type { CauseKind } from '../bugs.ts';
-import type { CounterexampleStep, TestFailure } from '../verdict.ts';
+import type { CauseKind } from '../verdict/bugs.ts';
+import type { CounterexampleStep, TestFailure } from '../verdict/index.ts';
 
 const MAX_QUOTE_LENGTH = 100;
 

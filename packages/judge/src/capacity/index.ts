@@ -2,15 +2,15 @@
 
 import { capitalize, formatCountWithNoun } from '@quorum/util';
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
-import { type Catalog, describeComponent, VCPUS } from '../catalog.ts';
-import { findContract } from '../contracts.ts';
+import { findContract } from '../catalog/contracts.ts';
+import { type Catalog, describeComponent, VCPUS } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
 import { isManualCache } from '../notation/manual-caches.ts';
 import { getComponent, getTable } from '../notation/names.ts';
 import { flattenStatements, type Statement } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
-import type { Program } from '../races/program.ts';
-import { formatAmount, formatElapsed } from '../rounding.ts';
-import { type ComponentUsage, MAX_TRAFFIC, type TestFailure, type Verdict } from '../verdict.ts';
+import { formatAmount, formatElapsed } from '../units/rounding.ts';
+import { type ComponentUsage, MAX_TRAFFIC, type TestFailure, type Verdict } from '../verdict/index.ts';
 import { estimateComponentCost, measureComponent } from './bill.ts';
 import { findOverloadCause, traceToSlowestStep } from './causes.ts';
 import type { Demand, FlowDemand } from './demand.ts';

@@ -1,13 +1,12 @@
 /** Explains a bill that exceeds the budget, by tracing its largest charges to the lines that cause them. */
 import { formatDollars } from '@quorum/util';
 import { maxBy, orderBy, sumBy } from 'es-toolkit';
-import type { Catalog } from '../catalog.ts';
+import type { Catalog } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
 import type { FlowDesign } from '../notation/syntax.ts';
 import { describeBudget } from '../problem/brief.ts';
-import type { Program } from '../races/program.ts';
-import { formatUtilization } from '../report.ts';
-import { formatAmount, formatRate } from '../rounding.ts';
-import type { ComponentUsage, TestFailure } from '../verdict.ts';
+import { formatAmount, formatRate, formatUtilization } from '../units/rounding.ts';
+import type { ComponentUsage, TestFailure } from '../verdict/index.ts';
 import { type Charge, getUnitsPerSecond, listCharges } from './bill.ts';
 import { findExcessWork, traceToSlowestStep } from './causes.ts';
 import { type Demand, GB } from './demand.ts';

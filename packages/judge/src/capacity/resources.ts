@@ -2,8 +2,8 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { groupBy, maxBy, orderBy, sumBy, uniq } from 'es-toolkit';
-import { type Catalog, getSize, VCPUS } from '../catalog.ts';
-import { getContract, type KeyQuota } from '../contracts.ts';
+import { getContract, type KeyQuota } from '../catalog/contracts.ts';
+import { type Catalog, getSize, VCPUS } from '../catalog/index.ts';
 import { isOrdered } from '../notation/names.ts';
 import {
   type Component,
@@ -17,7 +17,7 @@ import {
   type Statement,
   type Table,
 } from '../notation/syntax.ts';
-import { formatAmount, formatElapsed, formatRate } from '../rounding.ts';
+import { formatAmount, formatElapsed, formatRate } from '../units/rounding.ts';
 import { type Demand, type FlowDemand, GB, getRunDurationMs, type StepDemand } from './demand.ts';
 import { type Access, countShards, getAccessCost, getHottestAccessCost } from './stores.ts';
 

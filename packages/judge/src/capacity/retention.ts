@@ -1,9 +1,11 @@
 /** Checks that the records that a problem must keep are somewhere durable, so that dropping them can't shrink the bill. */
 
 import { DAY_MS } from '@quorum/util';
-import { findContract } from '../contracts.ts';
-import type { Lineage } from '../lineage.ts';
+import { findContract } from '../catalog/contracts.ts';
+import { listAges, type Program } from '../interpreter/program.ts';
+import { getTableName } from '../interpreter/storage.ts';
 import { listLookupColumns } from '../notation/access.ts';
+import type { Lineage } from '../notation/lineage.ts';
 import { listColumns, listStatements } from '../notation/names.ts';
 import {
   type FlowDesign,
@@ -15,11 +17,9 @@ import {
   type Table,
 } from '../notation/syntax.ts';
 import { describeRetention } from '../problem/brief.ts';
+import type { SearchBudget } from '../problem/budget.ts';
 import type { Traffic, Value } from '../problem/specification.ts';
-import { listAges, type Program } from '../races/program.ts';
-import type { SearchBudget } from '../races/state.ts';
-import { getTableName } from '../races/storage.ts';
-import type { TestFailure } from '../verdict.ts';
+import type { TestFailure } from '../verdict/index.ts';
 import { listRowsLeftAfter } from './sample.ts';
 
 /** Whether any statement can end the life of a row. */

@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '@quorum/util';
 import { mapValues, sumBy } from 'es-toolkit';
-import { GENERATED, type Lineage } from '../lineage.ts';
+import { evaluate, isTrue } from '../interpreter/values.ts';
 import {
   type AccessPath,
   findStatementPath,
@@ -12,6 +12,7 @@ import {
   listLookupColumns,
   listPathBounds,
 } from '../notation/access.ts';
+import { GENERATED, type Lineage } from '../notation/lineage.ts';
 import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
 import {
   type Condition,
@@ -23,7 +24,6 @@ import {
   type TableStatement,
 } from '../notation/syntax.ts';
 import type { Specification, Traffic } from '../problem/specification.ts';
-import { evaluate, isTrue } from '../races/values.ts';
 import type { VisitSample } from './sample.ts';
 import { getSettledShare } from './settled-rows.ts';
 

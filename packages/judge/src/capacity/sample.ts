@@ -2,18 +2,24 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq, uniqBy } from 'es-toolkit';
+import { copyToAllInstances } from '../interpreter/instances.ts';
+import { passLongDeadlines } from '../interpreter/long-deadlines.ts';
+import { Machine } from '../interpreter/machine.ts';
+import type { Move, State } from '../interpreter/move.ts';
+import type { Program } from '../interpreter/program.ts';
+import {
+  finishRuns,
+  getEndTime,
+  getLastState,
+  runScripts,
+  runUntilQuiet,
+} from '../interpreter/sequential.ts';
+import { getContents, toRecord, type World } from '../interpreter/world.ts';
 import { listManualCaches } from '../notation/manual-caches.ts';
 import type { Flow, Statement } from '../notation/syntax.ts';
+import type { SearchBudget } from '../problem/budget.ts';
 import { getReplyKey } from '../problem/history.ts';
 import { type Fields, getLastCheckTime, START_TIME, type Traffic } from '../problem/specification.ts';
-import { passLongDeadlines } from '../races/bounds/expiry.ts';
-import { copyToAllInstances } from '../races/instances.ts';
-import { Machine } from '../races/machine.ts';
-import type { Move, State } from '../races/move.ts';
-import type { Program } from '../races/program.ts';
-import { finishRuns, getEndTime, getLastState, runScripts, runUntilQuiet } from '../races/sequential.ts';
-import type { SearchBudget } from '../races/state.ts';
-import { getContents, toRecord, type World } from '../races/world.ts';
 
 export interface FlowSample {
   readonly flow: Flow;

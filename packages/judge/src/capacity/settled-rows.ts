@@ -1,8 +1,9 @@
 /** Estimates how many rows stay for good in the part of an index that a statement reads, from the sampled visits. */
 import { DAY_MS } from '@quorum/util';
 import { isSubset, sumBy } from 'es-toolkit';
-import type { Lineage } from '../lineage.ts';
+import { isTrue } from '../interpreter/values.ts';
 import { type AccessPath, listApplicableIndexes, listPathBounds } from '../notation/access.ts';
+import type { Lineage } from '../notation/lineage.ts';
 import {
   type Condition,
   type Expression,
@@ -13,7 +14,6 @@ import {
   type Table,
 } from '../notation/syntax.ts';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
-import { isTrue } from '../races/values.ts';
 import type { VisitSample } from './sample.ts';
 
 /** After a day, a row's deadlines have passed, but it is not yet old enough to be purged. */

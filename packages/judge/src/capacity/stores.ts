@@ -1,5 +1,5 @@
 /** What one access costs in each type of store. The figures are the catalog's. */
-import { type Catalog, getSize } from '../catalog.ts';
+import { type Catalog, getSize } from '../catalog/index.ts';
 import type { Cache, Component, Table } from '../notation/syntax.ts';
 import type { Cause } from './explanation.ts';
 

@@ -5,8 +5,9 @@
 
 import { formatCountWithNoun, formatDesignSeconds } from '@quorum/util';
 import { isEqual, sumBy } from 'es-toolkit';
-import type { Lineage } from '../lineage.ts';
+import type { Program } from '../interpreter/program.ts';
 import { listEqualities } from '../notation/access.ts';
+import type { Lineage } from '../notation/lineage.ts';
 import { getTable } from '../notation/names.ts';
 import {
   type Flow,
@@ -18,9 +19,8 @@ import {
   type StatementOf,
   toRowQuery,
 } from '../notation/syntax.ts';
-import type { Program } from '../races/program.ts';
-import { formatAmount } from '../rounding.ts';
-import type { TestFailure } from '../verdict.ts';
+import { formatAmount } from '../units/rounding.ts';
+import type { TestFailure } from '../verdict/index.ts';
 import { getDistinctRate, getPopularity } from './popularity.ts';
 import type { FlowSample, VisitSample } from './sample.ts';
 

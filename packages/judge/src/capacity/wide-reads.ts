@@ -1,12 +1,12 @@
 /** Says why a statement goes through many rows, in terms of its table's keys and indexes. */
 import { joinWithAnd, joinWithOr } from '@quorum/util';
 import { difference, uniq } from 'es-toolkit';
-import type { Catalog } from '../catalog.ts';
+import type { Catalog } from '../catalog/index.ts';
 import { type AccessPath, listLookupColumns, listPathBounds } from '../notation/access.ts';
 import { formatConflictTarget } from '../notation/format.ts';
 import { listTestedColumns, type Table, type TableStatement } from '../notation/syntax.ts';
-import { formatAmount } from '../rounding.ts';
-import type { CounterexampleStep } from '../verdict.ts';
+import { formatAmount } from '../units/rounding.ts';
+import type { CounterexampleStep } from '../verdict/index.ts';
 import { type Cause, quoteSource } from './explanation.ts';
 import { type Access, getAccessCost } from './stores.ts';
 

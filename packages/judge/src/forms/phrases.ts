@@ -1,5 +1,5 @@
 /** Splits one line into phrases, and asks the parser what may follow them. Forms need no grammar of their own. */
-import { SIZE_UNITS } from '../catalog.ts';
+import { SIZE_UNITS } from '../catalog/index.ts';
 import { listBranches } from '../notation/branches.ts';
 import { CURSOR_MARK } from '../notation/complete.ts';
 import { listStatements } from '../notation/names.ts';

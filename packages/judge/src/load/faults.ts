@@ -10,11 +10,12 @@ import { markCause, quoteSource, removeMark } from '../capacity/explanation.ts';
 import { describeOverload } from '../capacity/index.ts';
 import { getUtilization, listResources, listThirdPartyResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
-import { type Catalog, describeComponent, getSize } from '../catalog.ts';
-import { needsCopies } from '../contracts.ts';
-import type { Lineage } from '../lineage.ts';
+import { needsCopies } from '../catalog/contracts.ts';
+import { type Catalog, describeComponent, getSize } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
 import { endsFlow, listSurroundings } from '../notation/branches.ts';
 import { findSequenceStore } from '../notation/ids.ts';
+import type { Lineage } from '../notation/lineage.ts';
 import { isManualCache, listAllCaches } from '../notation/manual-caches.ts';
 import { findTable } from '../notation/names.ts';
 import {
@@ -27,8 +28,7 @@ import {
 } from '../notation/syntax.ts';
 import { describeFault } from '../problem/brief.ts';
 import { DEFAULT_WARM_UP_SECONDS, type Fault } from '../problem/specification.ts';
-import type { Program } from '../races/program.ts';
-import type { CounterexampleStep, TestFailure } from '../verdict.ts';
+import type { CounterexampleStep, TestFailure } from '../verdict/index.ts';
 
 const FAULT_MISTAKES = {
   'lose a server': 'lost-server',

@@ -13,11 +13,11 @@ import { type Explanation, markCause, quoteSource, removeMark } from '../capacit
 import { describeOverload } from '../capacity/index.ts';
 import { listResources } from '../capacity/resources.ts';
 import type { VisitSample } from '../capacity/sample.ts';
-import type { Catalog } from '../catalog.ts';
-import type { Lineage } from '../lineage.ts';
-import type { Program } from '../races/program.ts';
-import { formatElapsed } from '../rounding.ts';
-import type { TestFailure } from '../verdict.ts';
+import type { Catalog } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
+import type { Lineage } from '../notation/lineage.ts';
+import { formatElapsed } from '../units/rounding.ts';
+import type { TestFailure } from '../verdict/index.ts';
 import { type Bottleneck, findOverload, findSteadyBottleneck } from './bottlenecks.ts';
 import { simulateP99 } from './queue.ts';
 import { listRoutes, type Route } from './routes.ts';

@@ -5,11 +5,11 @@ import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../ca
 import { type Cause, quoteSource } from '../capacity/explanation.ts';
 import { describeStatement } from '../capacity/resources.ts';
 import { getAccessCost } from '../capacity/stores.ts';
-import type { Catalog } from '../catalog.ts';
+import type { Catalog } from '../catalog/index.ts';
 import { type Flow, isTableStatement, listOperands, listTerms } from '../notation/syntax.ts';
 import { describeDeadline } from '../problem/brief.ts';
 import type { Specification } from '../problem/specification.ts';
-import { formatElapsed } from '../rounding.ts';
+import { formatElapsed } from '../units/rounding.ts';
 import type { Delay } from './queue.ts';
 
 /** The 99th percentile of the standard normal distribution. */

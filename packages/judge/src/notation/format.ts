@@ -1,6 +1,6 @@
 /** Writes a syntax tree as text, which parses to the same tree. Comments and layout are not kept. */
 
-import { SIZE_UNITS } from '../catalog.ts';
+import { SIZE_UNITS } from '../catalog/index.ts';
 import { FULL_HASH_LENGTH } from './ids.ts';
 import { UNNAMED_COLUMN } from './sql/clauses.ts';
 import {

@@ -1,6 +1,5 @@
 /** Reads a design’s text against a problem’s brief, without judging it. */
 
-export { isCopyOf, outlineDesign } from '../outline.ts';
 export {
   type Brief,
   type BriefSection,
@@ -28,6 +27,7 @@ export {
 export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
 export { LOST_LINE_BREAKS_MESSAGE } from './mistakes.ts';
 export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from './names.ts';
+export { isCopyOf, outlineDesign } from './outline.ts';
 export { parseFlowDesign } from './parse.ts';
 export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
 export {

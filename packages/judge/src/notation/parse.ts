@@ -1,7 +1,7 @@
 /** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
 import { formatThousands, joinWithOr } from '@quorum/util';
 import { omit } from 'es-toolkit';
-import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog.ts';
+import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog/index.ts';
 import {
   readAssignment,
   readColumns,

@@ -228,9 +228,9 @@ export type StatementBody =
       readonly isForUpdate?: boolean;
       readonly skipsLocked?: boolean;
       readonly isOnReplica?: boolean;
-      /** It sees only this many of each partition's last rows. No text sets this: see `races/bounds/limits.ts`. */
+      /** It sees only this many of each partition's last rows. No text sets this: see `search/bounds/limits.ts`. */
       readonly newest?: number;
-      /** It finds nothing in its caches. No text sets this: see `races/bounds/readers.ts`. */
+      /** It finds nothing in its caches. No text sets this: see `search/bounds/readers.ts`. */
       readonly missesCache?: boolean;
     }
   /** A `select` without `from`, which gives names to values. It has no exit, and leaves `found` as it was. */
@@ -561,3 +561,7 @@ export function mapStatements(design: FlowDesign, replace: (statement: Statement
     flows: design.flows.map((flow) => ({ ...flow, statements: flow.statements.map(map) })),
   };
 }
+
+/** Where the two spellings must differ, a design that has a `CREATE TABLE` has SQL's meaning. Letter case never decides. */
+export const hasSqlMeaning = ({ tables }: Pick<FlowDesign, 'tables'>): boolean =>
+  tables.some(({ columns }) => columns !== undefined);

@@ -1,4 +1,4 @@
-/** Parses and checks durable workflows and their statements, of which any flow but a timer can use a plain `wait`. `races/workflows.ts` says how they run. */
+/** Parses and checks durable workflows and their statements, of which any flow but a timer can use a plain `wait`. `interpreter/workflows.ts` says how they run. */
 import { listInTransaction } from './branches.ts';
 import { readDelay, readDuration } from './expressions.ts';
 import {

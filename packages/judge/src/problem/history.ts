@@ -95,3 +95,6 @@ export class History {
     return this.listCalls(name, subject).reduce((total, { count }) => total + count, 0);
   }
 }
+
+/** Every value that belongs to a client ends in its letter, as `seat-A` does, and nothing else can. */
+export const CLIENT_SUFFIX = /-([ABCR])\b/g;

@@ -20,6 +20,7 @@ export {
   type Fields,
   type FollowUp,
   getFollowUp,
+  type Hint,
   listRequestedOperations,
   MAX_FOLLOW_UPS,
   type ObserverLog,

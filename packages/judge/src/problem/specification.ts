@@ -4,7 +4,7 @@
  */
 import { DAY_MS } from '@quorum/util';
 import { omit } from 'es-toolkit';
-import type { Hint } from '../hints.ts';
+import type { TestName } from '../verdict/index.ts';
 import type { Client, Fields, History, READER, ThirdPartyCall, Value } from './history.ts';
 
 export type { Client, Fields, Value };
@@ -383,3 +383,9 @@ export function getFollowUp(original: Specification, number = 1): Specification 
   );
   return Object.assign(changed, { original, simplifications: [followUp.change, ...changed.simplifications] });
 }
+
+/** Whether a script runs before the concurrent requests, among them or after them. */
+export type ScriptPhase = 'before' | 'clients' | 'later';
+
+/** One of a problem's own hints, as Markdown. Unless it names the tests that it helps with, it is for all of them. */
+export type Hint = string | { readonly tests: readonly TestName[]; readonly text: string };

@@ -16,3 +16,6 @@ export const TIMING = {
   /** A retry or a duplicate comes within this time. A run that has a fault therefore has no longer pause. */
   retryWindowSeconds: 15 * 60,
 } as const;
+
+/** How long background work may go on in a scenario that has no deadline. */
+export const DEFAULT_HORIZON_SECONDS = 3 * 24 * 60 * 60;

@@ -6,10 +6,20 @@
  * prevent, and the rest of a run that breaks a rule in every order.
  */
 import { isEqual, meanBy, memoize, once, sortBy, uniqBy } from 'es-toolkit';
+import { describeRun } from '../explain/counterexample.ts';
+import { listStoredRows } from '../explain/stored-values.ts';
+import { createTrace } from '../explain/trace.ts';
+import { Machine } from '../interpreter/machine.ts';
+import type { Move, State } from '../interpreter/move.ts';
+import { getInstruction, type Program } from '../interpreter/program.ts';
+import { EndlessWorkError, getLastState } from '../interpreter/sequential.ts';
+import type { InternedRun } from '../interpreter/state.ts';
+import type { Event } from '../interpreter/step.ts';
 import { compileDesign, createRaceVerdict } from '../judge.ts';
 import { listExpressions, listTerms } from '../notation/syntax.ts';
+import { createSearchBudget } from '../problem/budget.ts';
 import type { Rule, Scenario, Specification } from '../problem/specification.ts';
-import { describeRun } from '../races/counterexample.ts';
+import { searchForViolation } from '../search/index.ts';
 import {
   FAULT,
   JITTER,
@@ -19,18 +29,9 @@ import {
   PAUSE,
   setUpScenario,
   TOLERATED,
-} from '../races/legal-moves.ts';
-import { Machine } from '../races/machine.ts';
-import type { Move, State } from '../races/move.ts';
-import { getInstruction, type Program } from '../races/program.ts';
-import { Referee, type RunFailure } from '../races/referee.ts';
-import { searchForViolation } from '../races/search.ts';
-import { EndlessWorkError, getLastState } from '../races/sequential.ts';
-import { createSearchBudget, type InternedRun } from '../races/state.ts';
-import type { Event } from '../races/step.ts';
-import { listStoredRows } from '../races/stored-values.ts';
-import { createTrace } from '../races/trace.ts';
-import type { CounterexampleStep } from '../verdict.ts';
+} from '../search/legal-moves.ts';
+import { Referee, type RunFailure } from '../search/referee.ts';
+import type { CounterexampleStep } from '../verdict/index.ts';
 import { getChoiceOrder, isPreliminary, labelChoices } from './choices.ts';
 import { type AttackView, IllegalMoveError, MAX_ATTACK_MOVES } from './play.ts';
 

@@ -1,13 +1,13 @@
 /** Names the moves of an attack in a few words, which fit on a phone's button. */
 import { difference, without } from 'es-toolkit';
+import { formatValue } from '../explain/stored-values.ts';
+import { createTrace, type TraceEvent } from '../explain/trace.ts';
+import type { Machine } from '../interpreter/machine.ts';
+import type { Move } from '../interpreter/move.ts';
+import { getInstruction } from '../interpreter/program.ts';
+import { type Event, findClient } from '../interpreter/step.ts';
 import { isTableStatement, type Statement } from '../notation/syntax.ts';
-import type { Machine } from '../races/machine.ts';
-import type { Move } from '../races/move.ts';
-import { getInstruction } from '../races/program.ts';
-import { type Event, findClient } from '../races/step.ts';
-import { formatValue } from '../races/stored-values.ts';
-import { createTrace, type TraceEvent } from '../races/trace.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type { AttackChoice } from './play.ts';
 
 const FAULT_LABELS: Partial<Record<Event['kind'], string>> = {

@@ -7,7 +7,7 @@ import { readFlowDesign } from '../notation/read.ts';
 import { type Brief, createBrief, DEDUPLICATION } from '../problem/brief.ts';
 import type { Requirement, Specification } from '../problem/specification.ts';
 import { createReadback } from '../readback/index.ts';
-import { createUnjudgedVerdict, type Verdict } from '../verdict.ts';
+import { createUnjudgedVerdict, type Verdict } from '../verdict/index.ts';
 import {
   type AttackView,
   IllegalMoveError,

@@ -7,7 +7,7 @@
  *   choices.ts  The labels of an attack's moves.
  *   solve.ts    Computes a puzzle's answer, and says why a puzzle is unfair.
  */
-export { SearchLimitError } from '../races/state.ts';
+export { SearchLimitError } from '../problem/budget.ts';
 export { Attack, openAttack } from './attack.ts';
 export { PuzzleGame } from './game.ts';
 export { solvePuzzle } from './solve.ts';

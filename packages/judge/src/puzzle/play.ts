@@ -2,11 +2,11 @@
 
 import { InvalidInputError } from '@quorum/util';
 import { isEqual } from 'es-toolkit';
-import type { Bug } from '../bugs.ts';
+import type { StoredRow } from '../explain/stored-values.ts';
 import type { Brief } from '../problem/brief.ts';
-import type { StoredRow } from '../races/stored-values.ts';
 import type { ReadbackSection } from '../readback/index.ts';
-import type { CounterexampleStep, RowChange, Verdict } from '../verdict.ts';
+import type { Bug } from '../verdict/bugs.ts';
+import type { CounterexampleStep, RowChange, Verdict } from '../verdict/index.ts';
 
 export const PUZZLE_LEVELS = ['easy', 'medium', 'hard'] as const;
 export type PuzzleLevel = (typeof PUZZLE_LEVELS)[number];

@@ -1,11 +1,12 @@
 /** Computes a puzzle's answer. No verdict, par or right fix is taken on an author's word. */
+
+import { describeViolation } from '../explain/counterexample.ts';
+import { formatNotationErrors, formatVerdict } from '../explain/report.ts';
 import { compileDesign, judgeDesign } from '../judge.ts';
+import { createSearchBudget } from '../problem/budget.ts';
 import type { Requirement, Specification } from '../problem/specification.ts';
-import { parseProblem } from '../problem-text/index.ts';
-import { describeViolation } from '../races/counterexample.ts';
-import { searchForViolation } from '../races/search.ts';
-import { createSearchBudget } from '../races/state.ts';
-import { formatNotationErrors, formatVerdict } from '../report.ts';
+import { parseProblem } from '../problem/text/index.ts';
+import { searchForViolation } from '../search/index.ts';
 import { type Attack, openAttack } from './attack.ts';
 import type { Puzzle, PuzzleAnswer } from './play.ts';
 

@@ -1,8 +1,14 @@
 /** Puts components, tables and caches into words, with what their contracts say they can lose. */
 import { formatCountWithNoun, formatThousands, joinWithAnd } from '@quorum/util';
 import { sortBy } from 'es-toolkit';
-import { SIZE_UNITS } from '../catalog.ts';
-import { findContract, getContract, listWriteLosses, needsConsensus, needsCopies } from '../contracts.ts';
+import {
+  findContract,
+  getContract,
+  listWriteLosses,
+  needsConsensus,
+  needsCopies,
+} from '../catalog/contracts.ts';
+import { SIZE_UNITS } from '../catalog/index.ts';
 import { isLocalTable } from '../notation/memory.ts';
 import { COPY_NUMBER_COLUMN } from '../notation/names.ts';
 import {
@@ -14,7 +20,7 @@ import {
   type Index,
   type Table,
 } from '../notation/syntax.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { type AddNote, joinParts, quote, type ReadbackSentence } from './sentence.ts';
 import { describeCondition, describeRow, describeValue, type Scope } from './values.ts';
 

@@ -1,7 +1,7 @@
-/** Tells a flow as numbered steps. What it says about order and atomicity must agree with `races/program.ts`. */
+/** Tells a flow as numbered steps. What it says about order and atomicity must agree with `interpreter/program.ts`. */
 import { capitalize, formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { lowerFirst, uniq } from 'es-toolkit';
-import { type Contract, getContract } from '../contracts.ts';
+import { type Contract, getContract } from '../catalog/contracts.ts';
 import {
   endsFlow,
   endsTransaction,
@@ -24,7 +24,7 @@ import {
   toRowQuery,
 } from '../notation/syntax.ts';
 import type { Brief } from '../problem/brief.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { type AddNote, joinParts, type Part, quote, type ReadbackSentence } from './sentence.ts';
 import { type Action, describeTableStatement } from './statements.ts';
 import {

@@ -1,7 +1,7 @@
 /** Puts one read or write into words, whatever comes before or after it. */
 import { formatThousands, joinWithAnd, joinWithOr } from '@quorum/util';
 import { isEqual, partition } from 'es-toolkit';
-import { canLag, findContract } from '../contracts.ts';
+import { canLag, findContract } from '../catalog/contracts.ts';
 import { findStatementPath, isConditionalWrite, listBreakableKeys } from '../notation/access.ts';
 import { findCache, getTable } from '../notation/names.ts';
 import {
@@ -17,7 +17,7 @@ import {
   type TableStatement,
   type UniqueKey,
 } from '../notation/syntax.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { joinParts, type Part, quote } from './sentence.ts';
 import {
   describeChanges,

@@ -11,7 +11,7 @@ import {
   listOperands,
   listTerms,
 } from '../notation/syntax.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { joinParts, quote } from './sentence.ts';
 
 /** Where a `:name` comes from, as the words around it: "the request’s `seat`" or "the `seat` from step 1". */

@@ -1,7 +1,7 @@
-/** Puts what only durable workflows have into words. It must agree with `races/workflows.ts`. */
+/** Puts what only durable workflows have into words. It must agree with `interpreter/workflows.ts`. */
 import { joinWithAnd } from '@quorum/util';
 import { type FlowDesign, findWorkflow, type StatementOf, type Workflow } from '../notation/syntax.ts';
-import { formatSpokenDuration } from '../spoken-duration.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import { joinParts, quote } from './sentence.ts';
 import type { Action } from './statements.ts';
 import { describeDelay, joinPhrases, listValues, type Scope } from './values.ts';

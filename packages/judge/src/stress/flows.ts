@@ -4,14 +4,14 @@ import { maxBy, median, sumBy } from 'es-toolkit';
 import type { Demand, FlowDemand } from '../capacity/demand.ts';
 import { findMissedDeadline } from '../capacity/index.ts';
 import { getUtilization, type Part, type Resource } from '../capacity/resources.ts';
-import type { Catalog } from '../catalog.ts';
+import type { Catalog } from '../catalog/index.ts';
+import type { Program } from '../interpreter/program.ts';
 import { findSteadyBottleneck, isOnRoute, isOperation } from '../load/bottlenecks.ts';
 import { findBlockingCall } from '../load/faults.ts';
 import { isClearMiss, simulateP99s } from '../load/index.ts';
 import { listRoutes, type Route } from '../load/routes.ts';
 import type { Flow } from '../notation/syntax.ts';
-import type { Program } from '../races/program.ts';
-import { formatUtilization } from '../report.ts';
+import { formatUtilization } from '../units/rounding.ts';
 import { FLOW_STATUSES, type FlowStress } from './report.ts';
 
 /** A design under stress. */

@@ -27,21 +27,22 @@ import {
   TARGET_UTILIZATION,
 } from '../capacity/resources.ts';
 import { sampleVisit, type VisitSample } from '../capacity/sample.ts';
-import { type Catalog, describeComponent, getCatalog } from '../catalog.ts';
+import { type Catalog, describeComponent, getCatalog } from '../catalog/index.ts';
+import { formatNotationError } from '../explain/report.ts';
+import { compileProgram, type Program } from '../interpreter/program.ts';
+import { isUndecidable } from '../interpreter/sequential.ts';
 import { type JudgeOptions, runTrafficTests } from '../judge.ts';
-import { type Lineage, traceLineage } from '../lineage.ts';
 import { findStoppage } from '../load/faults.ts';
+import { type Lineage, traceLineage } from '../notation/lineage.ts';
 import { listStatements } from '../notation/names.ts';
 import { readFlowDesign } from '../notation/read.ts';
 import type { Component, FlowDesign } from '../notation/syntax.ts';
-import { testPaths } from '../paths.ts';
+import { testPaths } from '../paths/index.ts';
 import { createBrief } from '../problem/brief.ts';
+import { createSearchBudget } from '../problem/budget.ts';
 import type { Specification } from '../problem/specification.ts';
-import { compileProgram, type Program } from '../races/program.ts';
-import { isUndecidable } from '../races/sequential.ts';
-import { createSearchBudget } from '../races/state.ts';
-import { formatNotationError, formatUtilization } from '../report.ts';
-import { MAX_TRAFFIC } from '../verdict.ts';
+import { formatUtilization } from '../units/rounding.ts';
+import { MAX_TRAFFIC } from '../verdict/index.ts';
 import { stressFlows } from './flows.ts';
 import { applyKills, explainKill, isSinglePointOfFailure } from './kills.ts';
 import {

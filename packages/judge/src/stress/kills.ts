@@ -1,8 +1,8 @@
 /** What a kill switch does to a design, by the rules of the Faults test, and how to explain that. */
 
 import { formatCountWithNoun, formatDesignSeconds } from '@quorum/util';
-import { getSize } from '../catalog.ts';
-import { CONTRACTS, listWriteLosses } from '../contracts.ts';
+import { CONTRACTS, listWriteLosses } from '../catalog/contracts.ts';
+import { getSize } from '../catalog/index.ts';
 import { findStoppage, hasOneCopy, removeServer, warmUpCaches } from '../load/faults.ts';
 import { listAllCaches } from '../notation/manual-caches.ts';
 import type { Component, FlowDesign } from '../notation/syntax.ts';

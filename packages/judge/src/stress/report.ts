@@ -6,9 +6,9 @@ import {
   InvalidInputError,
   joinWithAnd,
 } from '@quorum/util';
-import { describeUtilization, formatUtilization } from '../report.ts';
-import { formatBill } from '../rounding.ts';
-import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict.ts';
+import { describeUtilization } from '../explain/report.ts';
+import { formatBill, formatUtilization } from '../units/rounding.ts';
+import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict/index.ts';
 
 /** The multiples of the peak that a slider or a menu offers. */
 export const TRAFFIC_STOPS = [1, 1.2, 1.5, 2, 3, 5, 7, 10, 15, 20, 30, 50, 70, MAX_TRAFFIC] as const;

@@ -1,9 +1,9 @@
 /** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
-import { type Hint, listProblemHints } from '@quorum/judge/hints';
+import { listProblemHints } from '@quorum/judge/hints';
 import { COMPONENT_TYPES, createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
-import type { Specification } from '@quorum/judge/problem';
+import type { Hint, Specification } from '@quorum/judge/problem';
 import { JUDGE_VERSION, TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
 import { DAY_MS } from '@quorum/util';
 import type {

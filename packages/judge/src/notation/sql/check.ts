@@ -1,7 +1,7 @@
 /** Checks that the judge can give each constraint and SQL clause its true meaning where it is used. */
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, xor } from 'es-toolkit';
-import { getSize } from '../../catalog.ts';
+import { getSize } from '../../catalog/index.ts';
 import { listUniqueColumns } from '../access.ts';
 import { listInTransaction } from '../branches.ts';
 import { findStore, findTable, listColumns, listStatements } from '../names.ts';

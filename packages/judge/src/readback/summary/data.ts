@@ -1,8 +1,8 @@
 /** Summarizes each store with its size, tables and caches, and then the streams and services. */
 import { formatThousands, joinWithAnd } from '@quorum/util';
 import { partition } from 'es-toolkit';
-import { COMPONENT_SIZES, getSize } from '../../catalog.ts';
-import { getContract } from '../../contracts.ts';
+import { getContract } from '../../catalog/contracts.ts';
+import { COMPONENT_SIZES, getSize } from '../../catalog/index.ts';
 import {
   type Cache,
   type Component,
@@ -11,7 +11,7 @@ import {
   getPartitionKey,
   type Table,
 } from '../../notation/syntax.ts';
-import { formatSpokenDuration } from '../../spoken-duration.ts';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import {
   describeConstraints,
   describeIndex,

@@ -1,6 +1,6 @@
 /** Summarizes each flow as numbered instructions. */
 import { capitalize, joinWithAnd } from '@quorum/util';
-import { findContract } from '../../contracts.ts';
+import { findContract } from '../../catalog/contracts.ts';
 import { endsFlow } from '../../notation/branches.ts';
 import { isLocalComponent } from '../../notation/memory.ts';
 import { findCache, getComponent, listColumns, listNewNames } from '../../notation/names.ts';
@@ -19,7 +19,7 @@ import {
   type TableStatement,
 } from '../../notation/syntax.ts';
 import type { Brief } from '../../problem/brief.ts';
-import { formatSpokenDuration } from '../../spoken-duration.ts';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import { joinColumns } from '../data.ts';
 import { getFlowId } from '../decisions.ts';
 import { describeLimits, hasEffect } from '../flows.ts';

@@ -11,7 +11,7 @@ import {
   type StatementOf,
   type TableStatement,
 } from '../../notation/syntax.ts';
-import { formatSpokenDuration } from '../../spoken-duration.ts';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import { joinColumns } from '../data.ts';
 import { joinParts, type Part, quote } from '../sentence.ts';
 import {

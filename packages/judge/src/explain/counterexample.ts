@@ -1,0 +1,739 @@
+/** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
+
+import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
+import { isEqual, partition, uniq } from 'es-toolkit';
+import type { StoredData } from '../interpreter/layout.ts';
+import type { Machine } from '../interpreter/machine.ts';
+import type { Move } from '../interpreter/move.ts';
+import { getInstruction } from '../interpreter/program.ts';
+import { getLastState } from '../interpreter/sequential.ts';
+import type { Run } from '../interpreter/state.ts';
+import { type Event, findClient } from '../interpreter/step.ts';
+import { listCacheChain } from '../interpreter/storage.ts';
+import { findCache, findStore, getTable } from '../notation/names.ts';
+import {
+  type Cache,
+  type Flow,
+  findLease,
+  flattenStatements,
+  isTableStatement,
+  LEASES_TABLE,
+} from '../notation/syntax.ts';
+import type { Fields, Scenario } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
+import type { VariantViolation } from '../search/bounds/index.ts';
+import type { Deadlock, Violation } from '../search/index.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
+import type { CounterexampleStep, SequenceEvent, TestFailure, VerdictWarning } from '../verdict/index.ts';
+import { findCause, findRepeatedError, listDecisiveEvents } from './cause.ts';
+import { describeKind } from './cause-kinds.ts';
+import { findRelevantEvents, type Relevance } from './relevance.ts';
+import { addRowChanges, formatValue } from './stored-values.ts';
+import { createTrace, type TraceEvent } from './trace.ts';
+
+/** This many steps are enough to show a loop. */
+const MAX_ENDLESS_STEPS = 14;
+
+const SKEW = formatSpokenDuration(TIMING.clockSkewSeconds);
+
+const READ_SOURCES: Partial<Record<string, string>> = {
+  'cache hit': ' from the cache',
+  'outdated cache hit': ' from the cache, which a reader could have filled just before the change reached it',
+  stale: ' from a copy that lags behind',
+  snapshot: ' from its transaction’s snapshot',
+};
+
+const formatFields = (fields: Fields) =>
+  `\`${Object.entries(fields)
+    .map(([name, value]) => `${name} = ${formatValue(value)}`)
+    .join(', ')}\``;
+
+const isWrite = (event: Event): boolean =>
+  event.kind === 'fill cache' ||
+  (event.kind === 'statement' && isTableStatement(event.statement) && event.statement.verb !== 'select');
+
+type TimeEvent = Extract<Event, { kind: 'time' }>;
+
+/** A late call holds nothing else up, so the time until it lands is a wait like any other. */
+const isWait = ({ delay }: TimeEvent): boolean => !delay || delay.cause === 'late call';
+
+function describeTime(event: TimeEvent): CounterexampleStep {
+  const duration = formatSpokenDuration(event.seconds);
+  const toStep = (text: string, label: string) => ({ text, event: { kind: 'time', label } as const });
+  const { cause, holdsWork, holdsReplication } = event.delay ?? {};
+  if (isWait(event)) return toStep(`Time passes: ${duration}.`, `${duration} later`);
+  if (cause === 'slow work')
+    return toStep(
+      `The work in progress takes ${duration}, which is within its normal bounds.`,
+      `takes ${duration}`,
+    );
+  if (!holdsWork) return toStep(`Replication stalls for ${duration}.`, `lag of ${duration}`);
+  return toStep(
+    `The work in progress pauses for ${duration}${holdsReplication ? ', and so does replication' : ''}.`,
+    `pause of ${duration}`,
+  );
+}
+
+type InstanceFault = Extract<Event, { kind: 'instance crash' | 'rebalance' }>;
+
+function describeInstanceFault(event: InstanceFault): CounterexampleStep {
+  const { service, instance } = event;
+  const toStep = (text: string, label: string): CounterexampleStep => ({
+    text,
+    event: { kind: 'fault', from: service.name, label },
+  });
+  if (event.kind === 'rebalance')
+    return toStep(
+      `A rebalance makes instance ${instance} of \`${service.name}\` the owner of \`${event.value}\`.`,
+      'new owner',
+    );
+  const clients = uniq(
+    event.runs.flatMap((run) => (run.request && !run.hasReplied && findClient(run)) || []),
+  );
+  const reaction = event.isRetried ? 'will try again' : clients.length > 1 ? 'give up' : 'gives up';
+  const sentences = [
+    `Instance ${instance} of \`${service.name}\` crashes and loses what it had in memory.`,
+    event.runs.some(({ request, wakesAt }) => !request && wakesAt) && 'That includes a delayed message.',
+    clients.length > 0 && `${joinWithAnd(clients)} ${reaction}.`,
+  ];
+  return toStep(sentences.filter(Boolean).join(' '), 'crash');
+}
+
+/** The run that an event belongs to, as a reader knows it. */
+interface Actor {
+  readonly run: Run;
+  readonly flow: Flow;
+  readonly client?: string;
+  /** The service, and the client that it works for. */
+  readonly name: string;
+  /** The client as a participant in the diagram. */
+  readonly caller: string;
+}
+
+/** A step, with the events that it tells and what the stores hold after it. */
+interface ToldStep {
+  readonly step: CounterexampleStep;
+  readonly events: readonly TraceEvent[];
+  readonly worldAfter: StoredData;
+}
+
+class Narrator {
+  readonly #machine: Machine;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+  }
+
+  #getActor(run: Run, client: string | undefined): Actor {
+    const { flow } = getElementOrThrow(this.#machine.program.flows, run.flow);
+    const details = [run.instance && `instance ${run.instance}`, client && `for ${client}`]
+      .filter(Boolean)
+      .join(', ');
+    return {
+      run,
+      flow,
+      client,
+      name: `\`${flow.service}\`${details ? ` (${details})` : ''}`,
+      caller: `client ${client}`,
+    };
+  }
+
+  /** Returns the name of the call that a run is about to make. */
+  #getCallName(run: Run): string | undefined {
+    const instruction = getInstruction(this.#machine.program, run);
+    return 'statement' in instruction && instruction.statement.verb === 'call'
+      ? instruction.statement.name
+      : undefined;
+  }
+
+  /** Returns the step that a workflow is about to take, in backticks. */
+  #quoteStep(run: Run): string {
+    const instruction = getInstruction(this.#machine.program, run);
+    return 'statement' in instruction ? `\`${instruction.statement.text}\`` : 'a step';
+  }
+
+  #getStoreName(table: string): string {
+    return findStore(this.#machine.program.design, table)?.name ?? LEASES_TABLE;
+  }
+
+  describe({ event, attempt, move }: TraceEvent): CounterexampleStep | undefined {
+    if (event.kind === 'time') return describeTime(event);
+    if ('service' in event) return describeInstanceFault(event);
+    if (!('run' in event)) {
+      const { store } = event;
+      const loss = event.kind === 'lose last write' ? 'its last write' : 'its recent writes';
+      return {
+        text: `\`${store.name}\` fails over${store.size.replicas ? ' to an asynchronous replica' : ''} and loses ${loss}.`,
+        line: store.line,
+        event: { kind: 'fault', from: store.name, label: `loses ${loss}` },
+      };
+    }
+    const actor = this.#getActor(event.run, attempt?.client);
+    const step = this.#describeRunEvent(event, actor, move);
+    const lease = event.kind === 'acquire lease' ? findLease(actor.flow) : undefined;
+    const source = event.kind.startsWith('time out')
+      ? getInstruction(this.#machine.program, event.run)
+      : event;
+    const { line } = 'statement' in source ? source.statement : (lease ?? actor.flow);
+    return (
+      step && {
+        text: step.text,
+        line,
+        event: step.event && { from: actor.flow.service, client: actor.client, ...step.event },
+      }
+    );
+  }
+
+  #describeRunEvent(
+    event: Extract<Event, { run: Run }>,
+    actor: Actor,
+    move: Move,
+  ): { text: string; event?: SequenceEvent } | undefined {
+    const { name, flow, client, caller, run } = actor;
+    const { trigger, service } = flow;
+    const fault = (text: string, label: string) => ({ text, event: { kind: 'fault', label } as const });
+    const work = trigger.kind === 'operation' ? `\`${trigger.operation}\`` : `the ${trigger.kind}`;
+    const workflow = `The workflow \`${flow.workflow?.name}\`${client ? ` (for ${client})` : ''}`;
+    switch (event.kind) {
+      case 'tick':
+        return (
+          flow.forEachRow && {
+            text: `The timer in ${name} picks up a row of \`${flow.forEachRow.table}\`.`,
+            event: {
+              kind: 'delivery',
+              from: this.#getStoreName(flow.forEachRow.table),
+              to: service,
+              label: `timer: ${flow.forEachRow.table}`,
+            },
+          }
+        );
+      case 'start':
+        return this.#describeStart(actor);
+      case 'statement':
+        return this.#describeStatement(event, actor);
+      case 'reply': {
+        const reply =
+          event.reply.values.length > 0 ? event.reply.values.map(formatValue).join(', ') : event.reply.status;
+        return {
+          text: `${client} gets the reply \`${reply}\` to ${work}.`,
+          event: { kind: 'reply', to: caller, label: reply, hasFailed: event.reply.status !== 'ok' },
+        };
+      }
+      case 'for each row':
+        return {
+          text: `${name} finds ${formatCountWithNoun(event.rows.length, 'row')} in \`${flow.forEachRow?.table}\`.`,
+          event: {
+            kind: 'read',
+            to: this.#getStoreName(flow.forEachRow?.table ?? ''),
+            label: `for each row in ${flow.forEachRow?.table}`,
+          },
+        };
+      case 'fill cache': {
+        const caches = listCacheChain(this.#machine.program.design, event.statement.table);
+        const [refusing, storing] = partition(caches, ({ hasLeases }) =>
+          Boolean(event.isRefused && hasLeases),
+        );
+        const formatNames = (list: readonly Cache[]) => joinWithAnd(list.map((cache) => `\`${cache.name}\``));
+        const sentences = [
+          storing.length > 0 && `${name} stores what it read in ${formatNames(storing)}.`,
+          refusing.length > 0 &&
+            `${name} has lost its lease, so ${formatNames(refusing)} doesn’t store what it read.`,
+        ];
+        return {
+          text: sentences.filter(Boolean).join(' '),
+          event: {
+            kind: 'write',
+            to: this.#getStoreName(event.statement.table),
+            label: `fill ${event.statement.table}`,
+            ...(storing.length === 0 && { hasFailed: true }),
+          },
+        };
+      }
+      case 'wait':
+        return {
+          text: `${name} starts its \`${event.statement.verb}\` on \`${event.statement.table}\` and waits for a lock. It will not see rows that are added meanwhile.`,
+        };
+      case 'generate ids':
+        return {
+          text: `For its next \`${event.statement.verb === 'compute' ? 'select' : event.statement.verb}\`, ${name} gets ${formatFields(event.values)}.`,
+        };
+      case 'collision':
+        return fault(
+          `By chance, the next code that ${name} makes will also be \`${event.code}\`.`,
+          'codes collide',
+        );
+      case 'commit':
+        return { text: `${name} commits.` };
+      case 'rollback':
+        return {
+          text: event.isAborted
+            ? `${name} has a serialization failure at ${event.at ? `\`${event.at.text}\`` : 'the commit'}, so its transaction rolls back and starts again.`
+            : `${name} rolls the transaction back.`,
+        };
+      case 'acquire lease':
+        return {
+          text: `${name} acquires the lease on \`:${findLease(flow)?.name}\`.`,
+          event: { kind: 'write', to: LEASES_TABLE, label: 'acquire' },
+        };
+      case 'retry':
+        if (flow.workflow) return { text: `${workflow} will try the step that failed again.` };
+        return { text: `${name} returns \`retry\`, so ${work} comes again.` };
+      case 'schedule': {
+        const step = this.#quoteStep(run);
+        const label = `begin ${this.#getCallName(run) ?? 'a step'}`;
+        return {
+          text: `${workflow} hands ${step} to \`${service}\`, so that step is now in flight.`,
+          event: { kind: 'delivery', from: flow.workflow?.name, to: service, label },
+        };
+      }
+      case 'cancel':
+      case 'cancel in flight':
+        return {
+          text:
+            event.kind === 'cancel'
+              ? `${workflow} sees that it is canceled, so it skips ${this.#quoteStep(run)} and runs any compensations.`
+              : `${workflow} is canceled while ${this.#quoteStep(run)} is in flight, and runs any compensations without waiting for it.`,
+          event: { kind: 'delivery', from: flow.workflow?.name, to: service, label: 'canceled' },
+        };
+      case 'deadlock':
+        return fault(`${name} is in a deadlock, so its transaction starts again.`, 'deadlock');
+      case 'lose lease':
+        return fault(`${name} pauses and loses its lease without noticing.`, 'loses its lease');
+      case 'crash':
+        if (run.isAbandoned)
+          return fault(`${name} crashes, and nothing retries ${this.#quoteStep(run)}.`, 'crash');
+        return fault(
+          `${name} crashes${run.request && !run.hasReplied ? `, and ${client} gives up` : ''}.`,
+          'crash',
+        );
+      case 'crash and retry':
+        return fault(
+          `${name} crashes, so ${run.request ? `${client} will send ${work} again` : `${work} will be delivered again`}.`,
+          'crash',
+        );
+      case 'time out':
+      case 'time out and retry': {
+        if (flow.workflow)
+          return fault(
+            `${workflow} gets no result from ${this.#quoteStep(run)} in time, so it will try again. The first attempt can still take effect.`,
+            'step times out',
+          );
+        const call = this.#getCallName(run);
+        const giveUp = run.request && !run.hasReplied ? `${client} gives up` : 'it stops';
+        const retry = run.request ? `${client} will send ${work} again` : `${work} will be delivered again`;
+        return fault(
+          `${name} calls \`${call}\` and times out, so ${event.kind === 'time out' ? giveUp : retry}. The call is still on its way.`,
+          `${call} times out`,
+        );
+      }
+      case 'slow clock':
+        return fault(
+          `${name} will handle ${work === 'the timer' ? 'the tick' : work} on a server whose clock is ${SKEW} behind.`,
+          'slow clock',
+        );
+      default:
+        if (run.request) {
+          const isThird =
+            move.state.runs.filter(({ value }) => isEqual(value.request, run.request)).length > 2;
+          return {
+            text: `${client} times out and retries, so ${isThird ? 'three' : 'two'} copies of ${work} are on their way.`,
+            event: { kind: 'fault', from: caller, label: isThird ? 'sends again' : 'sends twice' },
+          };
+        }
+        if (trigger.kind === 'timer')
+          return fault(`A second instance of ${name} runs the same tick.`, 'runs twice');
+        return fault(
+          run.lane
+            ? `${name} stalls, so ${work} is also given to another instance, and the first one carries on later.`
+            : `The message for ${name} is delivered twice.`,
+          'duplicate delivery',
+        );
+    }
+  }
+
+  #describeStart({
+    flow: { trigger, service, workflow },
+    name,
+    client,
+    caller,
+    run,
+  }: Actor): { text: string; event: SequenceEvent } | undefined {
+    if (trigger.kind === 'timer' || run.start.next > 0) return undefined;
+    if (trigger.kind === 'operation')
+      return {
+        text: `${client} sends \`${trigger.operation}\` to \`${service}\`.`,
+        event: { kind: 'request', from: caller, to: service, label: trigger.operation },
+      };
+    if (workflow)
+      return {
+        text: `${name} begins the workflow \`${workflow.name}\`.`,
+        event: { kind: 'delivery', from: workflow.name, to: service, label: 'workflow' },
+      };
+    return trigger.kind === 'message'
+      ? {
+          text: `${name} receives a message from \`${trigger.queue}\`.`,
+          event: { kind: 'delivery', from: trigger.queue, to: service, label: 'message' },
+        }
+      : {
+          text: `${name} receives a change in \`${trigger.table}\`.`,
+          event: {
+            kind: 'delivery',
+            from: this.#getStoreName(trigger.table),
+            to: service,
+            label: `change in ${trigger.table}`,
+          },
+        };
+  }
+
+  #describeStatement(
+    { statement, isFound, values = {}, note, violation, refusedBy }: Extract<Event, { kind: 'statement' }>,
+    actor: Actor,
+  ): { text: string; event?: SequenceEvent } | undefined {
+    const { specification, design } = this.#machine.program;
+    const { flow, run } = actor;
+    const name = run.isAbandoned
+      ? `In the ${run.landsBy ? 'attempt that timed out' : 'abandoned attempt'}, ${actor.name}`
+      : actor.name;
+    const details = Object.keys(values).length > 0 ? formatFields(values) : undefined;
+    if (statement.verb === 'send') {
+      const { queue, command, text } = statement;
+      const refusal = command === 'start' ? 'the ID is taken' : 'no workflow with that ID is running';
+      return {
+        text: `${name} runs \`${text}\`${isFound ? '' : `, but ${refusal}`}.`,
+        event: { kind: 'send', to: queue, label: command ?? 'send', ...(!isFound && { hasFailed: true }) },
+      };
+    }
+    if (statement.verb === 'loop')
+      return isFound ? { text: `${name} takes the next row of its loop: ${details}.` } : undefined;
+    if (statement.verb === 'wait' && !flow.workflow) {
+      const seconds = Number(values.seconds);
+      return {
+        text: `${name} runs \`${statement.text}\`, ${seconds > 0 ? `and sleeps for ${formatSpokenDuration(seconds)}` : 'which takes no time'}.`,
+      };
+    }
+    if (statement.verb === 'wait') {
+      const hasSignal = isFound && statement.signal;
+      return {
+        text: `In ${name}, \`${statement.text}\` ends with ${hasSignal ? 'the signal' : 'its timer'}.`,
+        event: { kind: 'delivery', from: flow.workflow?.name, to: flow.service, label: hasSignal || 'timer' },
+      };
+    }
+    if (statement.verb === 'call') {
+      const result = !isFound
+        ? `, which is refused${note === 'incomplete' ? ' because the message lacks a name that it needs' : ''}`
+        : note === 'repeated'
+          ? ', which is recognized as a repeat'
+          : note === 'ignored'
+            ? ', which has no effect'
+            : '';
+      const to = specification.calls?.[statement.name]?.party ?? flow.service;
+      return {
+        text:
+          run.landsBy === undefined
+            ? `${name} calls \`${statement.name}\` with ${details}${result}.`
+            : `The call that timed out reaches \`${to}\`: \`${statement.name}\` with ${details}${result}.`,
+        event: {
+          kind: 'call',
+          to,
+          label: `${run.isAbandoned ? 'late ' : ''}${statement.name}`,
+          hasFailed: !isFound,
+        },
+      };
+    }
+    if (statement.verb === 'compute')
+      return { text: `${name} runs \`${statement.text}\` and gets ${details}.` };
+    if (!isTableStatement(statement)) return { text: `In ${name}, \`${statement.text}\` is ${isFound}.` };
+
+    const { verb, table } = statement;
+    const isMiss = verb === 'select' && findCache(design, table) !== undefined;
+    const source = (note && READ_SOURCES[note]) ?? (isMiss ? ' after a cache miss' : '');
+    const collision =
+      refusedBy &&
+      refusedBy !== getTable(design, table).key &&
+      `but another row has the same \`${refusedBy.join(', ')}\``;
+    const results = {
+      select: isFound ? `and gets ${details ?? 'a row'}${source}` : `and gets no row${source}`,
+      insert: isFound ? `and writes ${details}` : collision || 'but the key is taken',
+      update: isFound ? `and writes ${details}` : collision || 'but no row matches',
+      delete: isFound ? 'and deletes it' : 'but nothing matches',
+    };
+    if (violation)
+      results[verb] =
+        `but it violates \`${violation}\`${statement.exit ? '' : ', and nothing handles the error'}`;
+    return {
+      text: `${name} runs \`${statement.text}\` ${note === 'older timestamp' ? 'but the row has a higher timestamp, so the write is silently dropped' : results[verb]}.`,
+      event: {
+        kind: verb === 'select' ? 'read' : 'write',
+        to: this.#getStoreName(table),
+        label: `${verb} ${table}`,
+        hasFailed: !isFound,
+      },
+    };
+  }
+
+  /** Returns a sentence for the headline if the event is a disturbance, such as a crash, a pause or a duplicate. */
+  summarizeDisturbance(one: TraceEvent): string | undefined {
+    const { event } = one;
+    if (event.kind === 'time') return isWait(event) ? undefined : this.describe(one)?.text;
+    if (event.kind === 'instance crash') return `An instance of \`${event.service.name}\` crashes.`;
+    if (event.kind === 'rebalance') return `A key moves to another instance of \`${event.service.name}\`.`;
+    if (!('run' in event)) return this.describe(one)?.text;
+    const { trigger, service } = this.#getActor(event.run, undefined).flow;
+    const work = trigger.kind === 'operation' ? `\`${trigger.operation}\`` : `a ${trigger.kind}`;
+    switch (event.kind) {
+      case 'crash':
+        return `\`${service}\` crashes${trigger.kind === 'operation' ? ` during ${work}` : ''}.`;
+      case 'crash and retry':
+        return `\`${service}\` crashes, and ${work} is ${event.run.request ? 'sent' : 'delivered'} again.`;
+      case 'time out':
+      case 'time out and retry':
+        return event.run.execution
+          ? `The step ${this.#quoteStep(event.run)} times out.`
+          : `A call to \`${this.#getCallName(event.run)}\` times out.`;
+      case 'slow clock':
+        return `One server’s clock is ${SKEW} behind.`;
+      case 'collision':
+        return 'Two codes collide.';
+      case 'lose lease':
+        return `\`${service}\` pauses and loses its lease.`;
+      case 'duplicate':
+        if (trigger.kind === 'operation') return `${work} is sent twice.`;
+        return `\`${service}\` ${trigger.kind === 'timer' ? 'runs a tick' : `receives ${work}`} twice.`;
+      default:
+        return undefined;
+    }
+  }
+
+  /** Equal stretches of one pause are mentioned once, but two equal faults are both needed. */
+  summarizeDisturbances(trace: readonly TraceEvent[]): Set<string> {
+    const summaries = new Set<string>();
+    for (const one of trace) {
+      const summary = this.summarizeDisturbance(one);
+      if (summary)
+        summaries.add(
+          summaries.has(summary) && one.event.kind !== 'time' ? 'Then that happens again.' : summary,
+        );
+    }
+    return summaries;
+  }
+
+  /** Leaves out the concurrent work between two waits if it only repeats the work before, as further retries do. */
+  omitRepeats(trace: readonly TraceEvent[]): TraceEvent[] {
+    const rounds: TraceEvent[][] = [[]];
+    for (const one of trace.filter(({ phase }) => phase === 'clients')) {
+      if (one.event.kind === 'time') rounds.push([]);
+      rounds.at(-1)?.push(one);
+    }
+    // Every round but the first starts with its wait, which is always kept.
+    const stories = rounds.map((round) => JSON.stringify(round.slice(1).map((one) => this.describe(one))));
+    const repeats = new Set(
+      rounds.flatMap((round, index) =>
+        index > 1 && stories[index] === stories[index - 1] ? round.slice(1) : [],
+      ),
+    );
+    return trace.filter((one) => !repeats.has(one));
+  }
+
+  /**
+   * The requests that set a scenario up or observe its result are told only as they look from outside. A setup in
+   * which time passes is part of the story, and is told in full.
+   */
+  isTold(one: TraceEvent): boolean {
+    const { phase, event } = one;
+    if (phase === 'clients') return true;
+    const { environment } = this.#machine;
+    if ('run' in event && event.run.request && environment.findRequest(event.run.request)?.isOmitted)
+      return false;
+    if (phase === 'before' && environment.hasTimedSetup) return true;
+    const kind = this.describe(one)?.event?.kind;
+    if (kind === 'request' || kind === 'reply') return true;
+    return (
+      phase === 'later' &&
+      (kind === 'call' || (event.kind === 'statement' && event.note === 'outdated cache hit'))
+    );
+  }
+
+  /** Tells the events, and joins consecutive waits. */
+  describeAll(trace: readonly TraceEvent[]): ToldStep[] {
+    const groups: { last: TraceEvent; events: TraceEvent[] }[] = [];
+    for (const one of trace) {
+      const { event } = one;
+      const group = groups.at(-1);
+      const previous = group?.last.event;
+      if (group && event.kind === 'time' && previous?.kind === 'time' && isWait(event) && isWait(previous)) {
+        group.last = { ...one, event: { ...event, seconds: previous.seconds + event.seconds } };
+        group.events.push(one);
+      } else groups.push({ last: one, events: [one] });
+    }
+    return groups.flatMap(({ last, events }) => {
+      const step = this.describe(last);
+      // A move is atomic, so its effect appears from its last write on, and not at the request that leads to it.
+      const position = last.move.events.indexOf(last.event);
+      const isBeforeWrite = position !== -1 && position < last.move.events.findLastIndex(isWrite);
+      const worldAfter = this.#machine.layout.describe(isBeforeWrite ? last.world : last.move.state.world);
+      return step ? { step, events, worldAfter } : [];
+    });
+  }
+}
+
+/** Says when the requests that observe the result begin. */
+function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWindow }: Scenario): ToldStep[] {
+  const first = steps.find(({ events }) => events[0]?.phase === 'later');
+  const isExtended =
+    !isWindow && steps.some(({ events }) => events.some(({ event }) => event.kind === 'time' && event.delay));
+  const time =
+    withinSeconds === undefined
+      ? 'Later'
+      : `${formatSpokenDuration(withinSeconds)} after the start${isExtended ? ' (not counting the delay)' : ''}`;
+  return steps.map((told) =>
+    told === first ? { ...told, step: { ...told.step, text: `${time}, ${told.step.text}` } } : told,
+  );
+}
+
+/** Tells every step of a run, which may be unfinished, and says which move each one belongs to. */
+export function describeRun(
+  machine: Machine,
+  scenario: Scenario,
+  trace: readonly TraceEvent[],
+): { step: CounterexampleStep; move?: Move }[] {
+  const narrator = new Narrator(machine);
+  const told = narrator.describeAll(narrator.omitRepeats(trace).filter((one) => narrator.isTold(one)));
+  return addRowChanges(introduceLaterSteps(told, scenario)).map((step, index) => ({
+    step,
+    move: told[index]?.events.at(-1)?.move,
+  }));
+}
+
+function markIfDecisive(told: ToldStep, decisive: readonly TraceEvent[]): ToldStep {
+  const event = told.events.find((one) => decisive.includes(one))?.event;
+  if (!event) return told;
+  const hasRow = event.kind === 'statement' && isTableStatement(event.statement) && event.isFound;
+  const values = hasRow ? formatFields(event.values ?? {}).slice(1, -1) : '';
+  return { ...told, step: { ...told.step, isDecisive: true, ...(values ? { values } : {}) } };
+}
+
+export function describeViolation(violation: Violation): TestFailure {
+  const { scenario, machine, broken, before, moves, later } = violation;
+  const narrator = new Narrator(machine);
+  const trace = createTrace(machine, { before, clients: moves, later });
+  if (!broken) return describeEndlessWork(violation, narrator, trace);
+
+  const disturbances = trace.filter((one) => narrator.summarizeDisturbance(one));
+  const relevance = findRelevantEvents(machine, broken, trace, disturbances);
+  const cause = findCause(machine, broken.rule, relevance, disturbances);
+  const told = new Set(narrator.omitRepeats(trace).filter((one) => narrator.isTold(one)));
+  const relevant = new Set(relevance.events);
+  const cited = cause ? [cause.at, ...cause.cited] : [];
+  const shown = trace.filter((one) => cited.includes(one) || (told.has(one) && relevant.has(one)));
+  const decisive = cause ? listDecisiveEvents(cause, relevance, disturbances) : [];
+  const steps = introduceLaterSteps(narrator.describeAll(shown), scenario).map((one) =>
+    markIfDecisive(one, decisive),
+  );
+  const getNumber = (one: TraceEvent) => steps.findIndex(({ events }) => events.includes(one)) + 1;
+  const foldedSteps = [...told].flatMap((one) => {
+    const step = !relevant.has(one) && narrator.describe(one);
+    const after = steps.filter(({ events }) => events.some(({ index }) => index < one.index)).length;
+    return step ? { text: step.text, line: step.line, after } : [];
+  });
+  const summaries = narrator.summarizeDisturbances(disturbances);
+  const lateTimers = broken.rule.checked === 'at the end' ? describeLateTimers(violation) : [];
+  const isOnlyLate =
+    disturbances.length === 0 && (lateTimers.length > 0 || hasLateBatch(violation, relevance));
+  return {
+    headline: [scenario.title, ...summaries, broken.message].join(' '),
+    scenario: scenario.title,
+    requirement: broken.rule.requirement,
+    ...describeKind(cause?.kind ?? (isOnlyLate ? 'long-interval' : undefined)),
+    counterexample: [
+      ...addRowChanges(steps).map((step, index) =>
+        cause && index + 1 === getNumber(cause.at)
+          ? { ...step, cause: cause.explain(...cause.cited.map(getNumber)) }
+          : step,
+      ),
+      ...lateTimers,
+    ],
+    ...(foldedSteps.length > 0 && { foldedSteps }),
+  };
+}
+
+/** Whether work that the rule depends on is collected for longer than the scenario's deadline. */
+const hasLateBatch = ({ machine, scenario }: Violation, { statements }: Relevance): boolean =>
+  machine.program.design.flows.some(
+    (flow) =>
+      (flow.batchSeconds ?? 0) > (scenario.withinSeconds ?? Infinity) &&
+      flattenStatements(flow.statements).some((one) => statements.has(one)),
+  );
+
+/** A tick that never came is not in the trace, although it may be all that went wrong. */
+function describeLateTimers({ machine, before, moves }: Violation): CounterexampleStep[] {
+  const { world } = getLastState(machine.initialState, [...before, ...moves]);
+  return machine.listLateTimers(world).map(({ text, line }) => ({
+    text: `\`${text}\` has a row to pick up, but its next tick can be a whole period away, which is after this check.`,
+    line,
+    isDecisive: true,
+  }));
+}
+
+function describeEndlessWork(
+  { scenario, machine, moves, later }: Violation,
+  narrator: Narrator,
+  trace: readonly TraceEvent[],
+): TestFailure {
+  const told = narrator.describeAll(trace.filter((one) => one.phase !== 'before' || narrator.isTold(one)));
+  const steps = addRowChanges(introduceLaterSteps(told.slice(0, MAX_ENDLESS_STEPS), scenario));
+  const lastState = [...moves, ...later].at(-1)?.state;
+  const recent = moves
+    .slice(-20)
+    .flatMap(({ events }) => events.flatMap((event) => (event.kind === 'start' ? event.run : [])));
+  const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
+  const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
+  const summaries = narrator.summarizeDisturbances(trace);
+  const cause = findRepeatedError(trace);
+  const marked = steps.map((step, index) =>
+    cause && told[index]?.events.includes(cause.at) ? { ...step, cause: cause.explain() } : step,
+  );
+  return {
+    headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
+    scenario: scenario.title,
+    requirement: 'Background work finishes once the requests stop.',
+    ...describeKind(cause?.kind),
+    counterexample: [...marked, { text: 'This goes on forever.' }],
+  };
+}
+
+/** Tells how transactions come to wait for each other, and ends with the statement at which each one is blocked. */
+export function describeDeadlock({ scenario, machine, before, moves }: Deadlock): VerdictWarning {
+  const narrator = new Narrator(machine);
+  const told = createTrace(machine, { before, clients: moves }).filter((one) => narrator.isTold(one));
+  const { state } = getElementOrThrow(moves, moves.length - 1);
+  const waits = machine.listReadyRuns(state).flatMap(({ value: run }) => {
+    const instruction = getInstruction(machine.program, run);
+    if (!run.locks || instruction.kind !== 'statement') return [];
+    const { text, line } = instruction.statement;
+    const { service } = getElementOrThrow(machine.program.flows, run.flow).flow;
+    const client = findClient(run);
+    return {
+      text: `\`${service}\`${client ? ` (for ${client})` : ''} is blocked at \`${text}\`, because another transaction holds the lock.`,
+      line,
+    };
+  });
+  return {
+    kind: 'deadlock',
+    headline: `Transactions can deadlock. ${scenario.title} The database aborts one transaction, and the judge assumes that your service runs it again.`,
+    trace: [...narrator.describeAll(told).map(({ step }) => step), ...waits],
+  };
+}
+
+/** Like `describeViolation`, and also says how the variant differs from the design, and why that is fair. */
+export function describeVariantViolation({ violation, variant }: VariantViolation): TestFailure {
+  const failure = describeViolation(violation);
+  return {
+    ...failure,
+    ...(variant.classify && describeKind(variant.classify(violation))),
+    headline: `${failure.headline} ${variant.change}`.trim(),
+    counterexample: [
+      ...failure.counterexample,
+      ...variant.reasons.map((step) => ({ ...step, isDecisive: true })),
+    ],
+  };
+}

@@ -1,0 +1,326 @@
+/** Puts a verdict into words, for chat, MCP, the web app and the command line. */
+
+import { formatCountWithNoun, joinWithAnd, truncate } from '@quorum/util';
+import type { NotationError } from '../notation/syntax.ts';
+import { TIMING } from '../problem/timing.ts';
+import { formatAmount, formatBill, formatUtilization } from '../units/rounding.ts';
+import { formatSpokenDuration } from '../units/spoken-duration.ts';
+import type {
+  ComponentUsage,
+  CounterexampleStep,
+  DeepCheck,
+  DesignChange,
+  ProblemAudit,
+  Verdict,
+} from '../verdict/index.ts';
+
+const VERDICT_LABELS: Readonly<Record<Verdict['verdict'], string>> = {
+  accepted: 'Accepted',
+  rejected: 'Rejected',
+  'not-judged': 'Not judged',
+};
+
+/** One mistake often causes others, and a long list would fill several chat messages. */
+const MAX_LISTED_ERRORS = 8;
+
+const MAX_QUOTE_LENGTH = 140;
+
+/** A counterexample of this many steps is read faster than a summary and the whole. */
+const MAX_UNABRIDGED_STEPS = 7;
+
+/** The catalog's figures are approximate, so a design below this multiple of the peak has nothing to spare. */
+const MIN_HEADROOM_FACTOR = 1.1;
+
+/** Matches the step that tells how an `if` turned out. It is recognized by its text, which stored verdicts have too. */
+const BRANCH_STEP_PATTERN = /^In (.+?), (`.+`) is (true|false)\.$/;
+
+export interface VerdictTextOptions {
+  /** The text that was judged. With it, each mistake quotes its line. */
+  readonly designText?: string;
+  /** Whether a long race has its decisive steps before the whole list, or in place of it. By default it has only the list. */
+  readonly decisiveSteps?: 'first' | 'only';
+  /** Whether to leave out an accepted design's search bounds, scope and components, which the caller offers on request. */
+  readonly omitsScope?: boolean;
+}
+
+export interface VerdictText {
+  /** Plain text, such as `Rejected by the Races test`. */
+  readonly title: string;
+  /** Each is Markdown with bold text, inline code and lists. */
+  readonly paragraphs: readonly string[];
+  /** The tests that passed and the judge's version. It is absent if no test has run. */
+  readonly note?: string;
+}
+
+/** Whether the counterexample is a long race that a few of its steps explain. */
+export const canAbridge = ({ counterexample: steps }: Verdict): boolean =>
+  steps.length > MAX_UNABRIDGED_STEPS &&
+  steps.some(({ cause, isDecisive }) => cause && isDecisive) &&
+  steps.some(({ isDecisive }) => !isDecisive);
+
+/** Returns a step's sentence. A condition becomes the branch that was taken, so nobody has to read "`not found` is false". */
+export const formatStepText = (text: string): string =>
+  text.replace(
+    BRANCH_STEP_PATTERN,
+    (_, actor, condition, result) =>
+      `${actor} ${result === 'true' ? 'takes' : 'skips'} the branch ${condition}.`,
+  );
+
+/** A step with its place in the whole counterexample, counting from 1. */
+type NumberedStep = CounterexampleStep & { readonly number: number };
+
+/**
+ * Lists the steps to read first: the decisive ones of a long race, or else all. The test of a condition is left out, because
+ * the next step shows its result, unless the cause is there or refers to it.
+ */
+export function listKeySteps(verdict: Verdict): NumberedStep[] {
+  const isAbridged = canAbridge(verdict);
+  const cited: readonly string[] =
+    verdict.counterexample.find(({ cause }) => cause)?.cause?.match(/\d+/g) ?? [];
+  return verdict.counterexample.flatMap((step, index) => {
+    const number = index + 1;
+    if (isAbridged && !step.isDecisive) return [];
+    const isSkipped = BRANCH_STEP_PATTERN.test(step.text) && !step.cause && !cited.includes(String(number));
+    return isSkipped ? [] : { ...step, number };
+  });
+}
+
+/** The steps keep their numbers, which a chat client would change in a numbered list. */
+function formatDecisiveSteps(verdict: Verdict): string {
+  const items = listKeySteps(verdict).map((step) => `- **Step ${step.number}:** ${describeStep(step)}`);
+  return [`**Decisive steps** (${items.length} of ${verdict.counterexample.length})`, ...items].join('\n');
+}
+
+/** The topics that were left out qualify a result: that the design is accepted, or that its sizes fit. */
+export const shouldShowScope = ({ verdict, headroom, notJudged }: Verdict): boolean =>
+  notJudged.length > 0 && (verdict === 'accepted' || (verdict === 'not-judged' && headroom !== null));
+
+export function describeVerdict(
+  verdict: Verdict,
+  { designText, decisiveSteps, omitsScope }: VerdictTextOptions = {},
+): VerdictText {
+  const { headline, requirement, counterexample, errors, components, headroom, notJudged, passedTests } =
+    verdict;
+  const title = formatVerdictTitle(verdict);
+  if (errors.length > 0) return { title, paragraphs: [headline, formatNotationErrors(errors, designText)] };
+  const lead = canAbridge(verdict) && decisiveSteps;
+  const isRejected = verdict.verdict === 'rejected';
+  const isBrief = omitsScope && verdict.verdict === 'accepted';
+  const paragraphs = [
+    headline,
+    !isBrief && describeBounds(verdict),
+    requirement && `**Requirement:** ${requirement}`,
+    lead && formatDecisiveSteps(verdict),
+    lead === 'first' && '**All steps**',
+    lead !== 'only' && counterexample.map(formatStep).join('\n'),
+    lead !== 'only' && describeFoldedSteps(verdict),
+    ...(verdict.warnings ?? []).flatMap((warning) => [
+      `**Warning:** ${warning.headline}`,
+      warning.trace.map(formatStep).join('\n'),
+    ]),
+    shouldShowCost(verdict) &&
+      [formatCost(verdict, !isBrief), ...(isBrief ? [] : components.map(formatComponent))]
+        .filter(Boolean)
+        .join('\n'),
+    !isRejected && headroom && formatHeadroom(headroom),
+    !isBrief && shouldShowScope(verdict) && `**Not tested:** ${joinWithAnd(notJudged)}.`,
+  ];
+  return {
+    title,
+    paragraphs: paragraphs.flatMap((paragraph) => paragraph || []),
+    note: `${passedTests.length > 0 ? `Passed: ${joinWithAnd(passedTests)}. ` : ''}Judge version ${verdict.judgeVersion}.`,
+  };
+}
+
+/** Returns a verdict's title, and a few sentences of Markdown that give its reason or its cost. */
+export function summarizeVerdict(verdict: Verdict): { title: string; reason: string } {
+  const { headline, monthlyCost, headroom } = verdict;
+  const details =
+    verdict.verdict === 'rejected'
+      ? [headline]
+      : [
+          verdict.verdict === 'not-judged' && headline,
+          monthlyCost !== null &&
+            `It costs about ${formatBill(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
+          headroom &&
+            `It has ${hasHeadroom(headroom) ? 'room for' : 'no headroom. It carries'} ${describeCapacity(headroom)}.`,
+        ];
+  return { title: formatVerdictTitle(verdict), reason: details.filter(Boolean).join(' ') };
+}
+
+/** Says how far the search behind an accepted verdict went. Returns undefined for other verdicts, and for those without bounds. */
+export function describeBounds({ verdict, bounds }: Verdict): string | undefined {
+  if (verdict !== 'accepted' || !bounds) return undefined;
+  const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds, variants = [] } = bounds;
+  const { retryWindowSeconds } = TIMING;
+  const withFault =
+    faults > 0 && pauseSeconds > retryWindowSeconds
+      ? ` (${formatSpokenDuration(retryWindowSeconds)} beside a fault)`
+      : '';
+  const limits = [
+    `up to ${formatCountWithNoun(clients, 'client')} at a time`,
+    faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
+    pauseSeconds > 0
+      ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}${withFault}`
+      : 'no pauses',
+  ];
+  const further = variants.length > 0 ? ` It also searched with ${joinWithAnd(variants)}.` : '';
+  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.${further}`;
+}
+
+/** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */
+export const shouldShowCost = ({ verdict, test }: Verdict): boolean =>
+  verdict !== 'rejected' || test === 'Capacity';
+
+/** Returns the whole verdict as plain text. Code stays in backticks. */
+export function formatVerdict(verdict: Verdict): string {
+  const { title, paragraphs, note } = describeVerdict(verdict);
+  return [title, ...paragraphs, ...(note === undefined ? [] : [note])].join('\n\n').replaceAll('**', '');
+}
+
+export function formatVerdictTitle({ verdict, test, errors, isDeep }: Verdict): string {
+  if (isDeep) return DEEP_CHECK_TITLES.fails;
+  if (errors.length > 0) return 'Not judged: the text has mistakes';
+  return verdict === 'rejected' && test ? `Rejected by the ${test} test` : VERDICT_LABELS[verdict];
+}
+
+export const formatNotationError = ({ line, message }: NotationError): string => `Line ${line}: ${message}`;
+
+/** Returns a Markdown list of the first few mistakes. Given the design's text, each quotes its line. */
+export function formatNotationErrors(errors: readonly NotationError[], designText = ''): string {
+  const sources = designText.split(/\r\n?|\n/);
+  const lines = errors.slice(0, MAX_LISTED_ERRORS).map((error, index) => {
+    // A backtick would end the quotation, and a control character could reorder the text around it.
+    const source = sources[error.line - 1]
+      ?.replace(/\s+/g, ' ')
+      .replace(/[`\p{Cc}\p{Cf}]/gu, '')
+      .trim();
+    const isQuoted = source && errors[index + 1]?.line !== error.line;
+    return `- ${formatNotationError(error)}${isQuoted ? `\n  You wrote: \`${truncate(source, MAX_QUOTE_LENGTH)}\`` : ''}`;
+  });
+  const omittedCount = errors.length - lines.length;
+  return [...lines, ...(omittedCount > 0 ? [`- And ${omittedCount} more.`] : [])].join('\n');
+}
+
+/** Introduces the explanation of the step at which things went wrong. */
+export const CAUSE_LABEL = 'This is where it goes wrong.';
+
+const describeStep = ({ text, line, cause }: CounterexampleStep): string =>
+  `${formatStepText(text)}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+
+/** Returns an item of a numbered Markdown list. */
+export const formatStep = (step: CounterexampleStep, index: number): string =>
+  `${index + 1}. ${describeStep(step)}`;
+
+/** Says how many steps were left out of a counterexample. Returns undefined if none was. */
+export const describeFoldedSteps = ({ foldedSteps }: Verdict): string | undefined =>
+  foldedSteps &&
+  `Not shown: ${formatCountWithNoun(foldedSteps.length, 'step')} that ${foldedSteps.length === 1 ? 'doesn’t' : 'don’t'} affect the result.`;
+
+const formatCost = ({ monthlyCost }: Verdict, hasComponents: boolean) =>
+  monthlyCost !== null &&
+  `**Cost:** ${formatBill(monthlyCost)} per month, without traffic to users.${hasComponents ? ' Rates and utilization are at the peak.' : ''}`;
+
+/** Says how busy a component is at the peak, as a phrase such as `62% utilization`. */
+export function describeUtilization({ utilization, billedUse }: ComponentUsage): string {
+  if (utilization !== null && utilization >= 100) {
+    const excess = `${formatAmount(utilization)} times the limit`;
+    return billedUse ? `billed for ${billedUse}, with its hottest key at ${excess}` : excess;
+  }
+  if (!billedUse)
+    return utilization === null ? 'no fixed limit' : `${formatUtilization(utilization)} utilization`;
+  const hottestKey =
+    utilization === null ? '' : `, with its hottest key at ${formatUtilization(utilization)} of the limit`;
+  return `billed for ${billedUse}${hottestKey}`;
+}
+
+function formatComponent(component: ComponentUsage): string {
+  const { name, description, monthlyCost, utilization, billedUse } = component;
+  const load = utilization === null && !billedUse ? '' : `, ${describeUtilization(component)}`;
+  return `- \`${name}\` (${description}): ${formatBill(monthlyCost)}${load}`;
+}
+
+type Headroom = NonNullable<Verdict['headroom']>;
+
+export const hasHeadroom = ({ factor }: Headroom): boolean => factor >= MIN_HEADROOM_FACTOR;
+
+const formatHeadroom = (headroom: Headroom): string =>
+  hasHeadroom(headroom)
+    ? `**Headroom:** ${describeCapacity(headroom)}.`
+    : `**Warning: No headroom.** It carries ${describeCapacity(headroom)}.`;
+
+/** Says how much load a design can carry, as a phrase such as "about 2 times the peak load, limited by `db`". */
+export function describeCapacity(headroom: Headroom): string {
+  if (!hasHeadroom(headroom)) return `the peak load and no more, limited by ${headroom.limitedBy}`;
+  // The catalog's figures are approximate, so more digits would claim too much.
+  const factor = Number(headroom.factor.toPrecision(2)).toLocaleString('en-US');
+  const services = (headroom.growingServices ?? []).map((name) => `\`${name}\``);
+  const condition = services.length > 0 ? `, if you add instances of ${joinWithAnd(services)}` : '';
+  return `about ${factor} times the peak load, limited by ${headroom.limitedBy}${condition}`;
+}
+
+const DEEP_CHECK_TITLES: Readonly<Record<DeepCheck['result'], string>> = {
+  holds: 'Deep check: the requirements hold',
+  fails: 'Deep check found a counterexample',
+  undecided: 'Deep check: undecided',
+};
+
+export function describeDeepCheck({ result, headline, failure }: DeepCheck): VerdictText {
+  return {
+    title: DEEP_CHECK_TITLES[result],
+    paragraphs: [headline, ...(failure ? describeVerdict(failure).paragraphs : [])],
+  };
+}
+
+/** The fixed sentences of an audit, for a view that lays it out itself. */
+export const AUDIT_NOTES = {
+  unapplied:
+    'This rule applied to no request or call in any run of the accepted design. That is fine if it is about a refusal that this design never gives.',
+  unbroken: 'No change that was tried breaks it. To see that it works, write a design that should break it.',
+  survivors: 'A change may be harmless. If it would be a bug in your system, the problem lacks a rule.',
+  sentences:
+    'Nothing can check that a rule’s sentence matches its query, so compare each counterexample with its sentence.',
+  noRules: 'The problem has no rules, so no design can fail the Races test.',
+} as const;
+
+/** Says how many of the weakened designs were decided. */
+export function describeAuditScope({ triedCount, totalCount }: ProblemAudit): string {
+  const versions = `${formatCountWithNoun(totalCount, 'weakened version')} of the accepted design, each with one change`;
+  return triedCount < totalCount
+    ? `The judge decided ${triedCount} of ${versions}. It ran out of time or memory for the rest.`
+    : `The judge tried ${versions}.`;
+}
+
+/** Says, as Markdown, which change breaks a rule. */
+export const describeBreakingChange = ({ line, change }: DesignChange): string =>
+  `To break it, ${change} on line ${line}.`;
+
+function describeAuditedRule({ requirement, isApplied, example }: ProblemAudit['rules'][number]): string[] {
+  const paragraphs = [`**Rule:** ${requirement}`];
+  if (!isApplied) paragraphs.push(`**Warning:** ${AUDIT_NOTES.unapplied}`);
+  if (!example) return [...paragraphs, AUDIT_NOTES.unbroken];
+  const { verdict } = example;
+  return [
+    ...paragraphs,
+    `${describeBreakingChange(example)} ${verdict.headline}`,
+    verdict.counterexample.map(formatStep).join('\n'),
+  ];
+}
+
+/** Returns an audit as Markdown. The sentences of the rules are not escaped. */
+export function formatProblemAudit(audit: ProblemAudit): string {
+  const { rules, survivors } = audit;
+  const survivorParagraphs =
+    survivors.length > 0
+      ? [
+          `**Still accepted:** ${formatCountWithNoun(survivors.length, 'change')}. ${AUDIT_NOTES.survivors}`,
+          survivors.map(({ line, change }) => `- Line ${line}: ${change}`).join('\n'),
+        ]
+      : ['**Still accepted:** none of the changes that were tried.'];
+  return [
+    describeAuditScope(audit),
+    ...rules.flatMap(describeAuditedRule),
+    ...survivorParagraphs,
+    rules.length > 0 ? AUDIT_NOTES.sentences : AUDIT_NOTES.noRules,
+  ].join('\n\n');
+}

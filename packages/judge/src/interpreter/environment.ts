@@ -1,0 +1,159 @@
+/** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
+
+import { getOrThrow, requireDefined } from '@quorum/util';
+import { CLIENTS, History, type Observations, READER, type ThirdPartyCall } from '../problem/history.ts';
+import type { ScriptPhase } from '../problem/specification.ts';
+import {
+  type Client,
+  type Fields,
+  getPromiseEnd,
+  type Request,
+  type Scenario,
+  type Script,
+  type Situation,
+  type Specification,
+  type Value,
+} from '../problem/specification.ts';
+import type { Run } from './state.ts';
+
+/** Counting further would let a loop of calls make new states forever, and no rule needs more. */
+const MAX_CALL_COUNT = 3;
+
+/** What a third party knows of the calls so far. `callStartTime` and `history` may be getters that record the read. */
+export interface CallLog {
+  readonly callStartTime: number;
+  readonly history: History;
+  findCall(id: string): ThirdPartyCall | undefined;
+  recordCall(id: string, call: ThirdPartyCall): void;
+}
+
+export class Environment {
+  readonly specification: Specification;
+  readonly situation: Situation;
+  /** The clients send the same request more than once, whatever the faults. */
+  readonly hasRepeatedRequest: boolean;
+  /** Time passes between the scripts that come before the concurrent ones. */
+  readonly hasTimedSetup: boolean;
+  readonly maxFaults: number;
+  /** The time at which the first of a scenario's promises ends. A visit has no rules, so for it this is `Infinity`. */
+  readonly firstPromiseEnd: number;
+  readonly #scripts = new Map<string, Script>();
+  readonly #fields: Map<Client, Fields>;
+
+  constructor(specification: Specification, situation: Situation & Pick<Scenario, 'maxFaults'>) {
+    this.maxFaults = situation.maxFaults ?? 1;
+    this.specification = specification;
+    this.situation = situation;
+    const { rules = [] }: Partial<Scenario> = situation;
+    this.firstPromiseEnd = Math.min(...rules.map((rule) => getPromiseEnd(specification, rule)));
+    this.#fields = new Map(CLIENTS.map((client) => [client, this.#createFields(client)]));
+    const requests = [...(situation.before ?? []), ...situation.clients].flatMap(([client, ...script]) =>
+      script.map((request) => this.#identifyRequest(client, request)),
+    );
+    this.hasRepeatedRequest = new Set(requests).size < requests.length;
+    this.hasTimedSetup =
+      Boolean(situation.startSeconds) ||
+      (situation.before ?? []).some(([, first]) => typeof first === 'object' && first.atSeconds);
+  }
+
+  #identifyRequest(client: Script[0], request: Request): string {
+    const { operation, fields } = typeof request === 'string' ? { operation: request, fields: {} } : request;
+    const values = { ...this.getFields(client), ...(typeof fields === 'object' && fields) };
+    return JSON.stringify([
+      operation,
+      this.specification.operations[operation]?.fields.map((name) => values[name]),
+    ]);
+  }
+
+  #createFields(client: Client): Fields {
+    const { shared = [], fields, clientFields } = this.situation;
+    const createValue = (name: string): Value =>
+      this.specification.fields[name]?.value ??
+      `${name.replace(/_id$/, '')}-${shared.includes(name) ? 1 : client}`;
+    const defaults = Object.entries(this.specification.fields).map(([name, { list, value }]) => [
+      name,
+      list && value === undefined ? [createValue(list.of)] : createValue(name),
+    ]);
+    return { ...Object.fromEntries(defaults), ...fields, ...clientFields?.[client] };
+  }
+
+  /** The reader has no values but those of its request. */
+  readonly getFields = (client: Script[0]): Fields =>
+    client === READER ? {} : getOrThrow(this.#fields, client);
+
+  createHistory(observations: Observations): History {
+    return new History(observations, this.getFields);
+  }
+
+  /** Returns an id for each script of a phase. Exchanging A and B in a concurrent script's id gives the other's. */
+  listScripts(phase: ScriptPhase): string[] {
+    return (this.situation[phase] ?? []).map((script, index, scripts) => {
+      const earlier = scripts.slice(0, index).filter(([client]) => client === script[0]).length;
+      const id = `${phase}${earlier}-${script[0]}`;
+      this.#scripts.set(id, script);
+      return id;
+    });
+  }
+
+  /** Returns a request of a script, or undefined if the script has ended. */
+  findRequest({
+    script,
+    index,
+  }: NonNullable<Run['request']>):
+    | (Exclude<Request, string> & { client: Script[0]; as: string })
+    | undefined {
+    const [client, ...requests] = getOrThrow(this.#scripts, script);
+    const request = requests[index];
+    if (request === undefined) return undefined;
+    return typeof request === 'string'
+      ? { client, operation: request, as: request }
+      : { client, as: request.operation, ...request };
+  }
+
+  /** Returns the rows of the existing data that has all these fields. */
+  listExistingRows(names: readonly string[]): readonly Fields[] {
+    if (names.length === 0) return [{}];
+    const [name] = requireDefined(
+      Object.entries(this.specification.data ?? {}).find(([, { fields }]) =>
+        names.every((one) => fields.includes(one)),
+      ),
+      `existing data with ${names}`,
+    );
+    return this.situation.data?.[name] ?? CLIENTS.map(this.getFields);
+  }
+
+  /**
+   * Makes a call. A repeat that the third party recognizes gets the first answer again and has no effect.
+   *
+   * @param key The idempotency key, or null.
+   */
+  call(
+    log: CallLog,
+    name: string,
+    known: Fields,
+    key: Value,
+  ): { outcome: 'accepted' | 'refused' | 'repeated' | 'ignored'; isAccepted: boolean } {
+    const call = requireDefined(this.specification.calls?.[name], `the call ${name}`);
+    const [subjectField = ''] = call.fields;
+    const subject = known[subjectField] ?? null;
+    const isKeyed = call.deduplicates === 'always' || (call.deduplicates === 'by key' && key !== null);
+    const at = call.isTimed ? log.callStartTime : undefined;
+    const id = `${name} ${call.deduplicates === 'by key' && isKeyed ? `key ${key}` : Object.values(known)} ${isKeyed ? '' : (at ?? '')}`;
+    const earlier = log.findCall(id);
+    if (earlier && isKeyed)
+      return { outcome: earlier.isAccepted ? 'repeated' : 'refused', isAccepted: earlier.isAccepted };
+
+    const isDeclined = this.situation.refusedCalls?.[name]?.some(
+      (client) => this.getFields(client)[subjectField] === subject,
+    );
+    const outcome = isDeclined ? 'refused' : (call.answer?.(log.history, known) ?? 'accepted');
+    const isAccepted = outcome !== 'refused';
+    // The third party forgets a refusal that had no key, so it is recorded apart from the call's later attempts.
+    if (!isAccepted && !isKeyed && this.situation.observer)
+      log.recordCall(`${id} refused`, { name, subject, fields: known, isAccepted, count: 1 });
+    if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { outcome, isAccepted };
+    const count = Math.min(MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
+    log.recordCall(id, { name, subject, fields: known, isAccepted, count, at });
+    return { outcome, isAccepted };
+  }
+}

@@ -1,0 +1,671 @@
+/** Lists what can happen next in a state: a step of a run, a timer's tick or a fault. `clock.ts` adds the passing of time. */
+
+import { getElementOrThrow } from '@quorum/util';
+import { intersection, partition, pick, range, sumBy, uniq } from 'es-toolkit';
+import { findContract, getContract, type WriteLoss } from '../catalog/contracts.ts';
+import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
+import { type Component, type Flow, listReferences, type Statement } from '../notation/syntax.ts';
+import type { SearchBudget } from '../problem/budget.ts';
+import { type History, READER } from '../problem/history.ts';
+import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
+import { type Location, ReadMemo, WorldAccess } from './access.ts';
+import { Clock, hasExpired } from './clock.ts';
+import { Environment } from './environment.ts';
+import { getCodeLength, IdGenerator } from './ids.ts';
+import { copyToAllInstances, getOtherInstance, listPossibleInstances, placeOnInstance } from './instances.ts';
+import type { Host } from './instruction.ts';
+import { INSTANCE, WorldLayout } from './layout.ts';
+import type { Move, State } from './move.ts';
+import { getInstruction, type Program } from './program.ts';
+import { type InternedRun, isAsleep, type Run, RunStore } from './state.ts';
+import { createRequestRun, createRun, type Event, type RunFault, Step } from './step.ts';
+import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
+import { evaluate, evaluateAssignments } from './values.ts';
+import { Execution } from './workflows.ts';
+import {
+  type Contents,
+  type Entry,
+  findEntry,
+  getContents,
+  type Part,
+  toRecord,
+  type World,
+  WorldStore,
+} from './world.ts';
+
+/** A timer whose period is exactly as long as a requirement allows, such as a minute, still meets it. */
+const TICK_TOLERANCE_SECONDS = 1;
+
+/** No scenario uses up more copies of a row than this. */
+const MAX_COPIES = 8;
+
+const BYTES_PER_TRANSITION = 900;
+
+/** One way in which an action can turn out. It holds in every world that agrees on what the action read. */
+interface Effect {
+  readonly changes: readonly Entry[];
+  /** The runs that take the acting run's place. */
+  readonly runs: readonly InternedRun[];
+  readonly events: readonly Event[];
+}
+
+type Action = 'step' | 'deadlock' | RunFault;
+
+/** What has been worked out about one run. */
+interface RunRecord {
+  readonly stepMemo: ReadMemo<readonly Effect[]>;
+  /** The memos of the other actions, which many runs never need. */
+  otherMemos: Map<Action, ReadMemo<readonly Effect[]>> | undefined;
+  readonly isTimer: boolean;
+  /** Its next instruction, if that touches nothing that another run can change. */
+  readonly independentStatement: Statement | undefined;
+  /** The call that must have been accepted before its client sends the request. */
+  readonly awaitedCall: string | undefined;
+  /** The run after time has passed and any wait has ended. */
+  woken: InternedRun | undefined;
+  heldUp: InternedRun | undefined;
+  /** Its next instruction calls a third party. */
+  readonly canTimeOut: boolean;
+}
+
+/** A run that a timer would start. Many states begin with the same tick, so they share its events. */
+interface Tick {
+  readonly run: InternedRun;
+  readonly events: readonly Event[];
+}
+
+/** The replacements come last, as the newest. This runs for every move, so it allocates one list of the right size. */
+function replaceRun(
+  runs: readonly InternedRun[],
+  run: InternedRun,
+  replacements: readonly InternedRun[],
+): InternedRun[] {
+  const replaced = new Array<InternedRun>(runs.length - 1 + replacements.length);
+  let length = 0;
+  let isRemoved = false;
+  for (const other of runs)
+    if (other === run && !isRemoved) isRemoved = true;
+    else replaced[length++] = other;
+  for (const replacement of replacements) replaced[length++] = replacement;
+  return replaced;
+}
+
+function getOrCompute<Key, Value>(map: Map<Key, Value>, key: Key, compute: () => Value): Value {
+  let value = map.get(key);
+  if (value === undefined) {
+    value = compute();
+    map.set(key, value);
+  }
+  return value;
+}
+
+export class Machine {
+  readonly program: Program;
+  readonly environment: Environment;
+  readonly worlds: WorldStore;
+  readonly runs: RunStore;
+  readonly layout: WorldLayout;
+  readonly clock: Clock;
+  readonly initialState: State;
+  readonly budget: SearchBudget;
+  readonly #records: RunRecord[] = [];
+  readonly #firstRuns = new Map<string, readonly InternedRun[]>();
+  readonly #dueTicks = new ReadMemo<readonly Tick[]>();
+  readonly #writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
+  readonly #histories = new Map<Contents, Map<Contents, Map<Contents, History>>>();
+
+  /** @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose. */
+  constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean) {
+    this.program = program;
+    this.budget = budget;
+    this.environment = new Environment(program.specification, situation);
+    this.worlds = new WorldStore(budget);
+    this.runs = new RunStore(budget);
+    this.layout = new WorldLayout(program.design, this.worlds);
+    this.clock = new Clock(this);
+    this.#writeLosses = program.failovers.flatMap(({ store, losses }) =>
+      losses.map((kind) => ({ store, kind, memo: new ReadMemo<readonly Entry[]>() })),
+    );
+    const world = this.#changeWorld(this.worlds.createWorld([]), (access) => {
+      access.set(this.layout.clock, '', START_TIME);
+      if (canFail)
+        for (const { store } of program.failovers) access.set(this.layout.beforeLastWrite, store.name, {});
+      this.#insertInitialRows(access);
+      for (const host of program.hosts)
+        for (const instance of host.instances) this.#loadMemory(access, host, instance);
+    });
+    this.initialState = { world, runs: [] };
+  }
+
+  #changeWorld(world: World, change: (access: WorldAccess) => void): World {
+    const access = new WorldAccess(this.worlds, world);
+    change(access);
+    return this.worlds.write(world, access.listChanges());
+  }
+
+  #insertInitialRows(access: WorldAccess): void {
+    let uuidCount = 0;
+    for (const table of this.program.design.tables) {
+      if (!table.initialRows) continue;
+      const { copies, values } = table.initialRows;
+      const names = listReferences('name', [
+        ...values.map(({ value }) => value),
+        ...(copies ? [copies] : []),
+      ]);
+      for (const existing of this.environment.listExistingRows(names)) {
+        const scope = { now: START_TIME, names: existing, createUuid: () => `row${++uuidCount}` };
+        for (const copy of range(copies ? Math.min(MAX_COPIES, Number(evaluate(copies, scope)) || 0) : 1)) {
+          const row = {
+            ...evaluateAssignments(values, scope),
+            ...(copies && { [COPY_NUMBER_COLUMN]: copy + 1 }),
+          };
+          const rows = copyToAllInstances(this.program.hosts, table.name, { [getAddress(table, row)]: row });
+          for (const [address, placed] of Object.entries(rows))
+            access.set(this.layout.getRows(table.name), address, placed ?? undefined);
+        }
+      }
+    }
+  }
+
+  /** Fills the tables that an instance loads when it starts with what their sources hold now. */
+  #loadMemory(access: WorldAccess, host: Host, instance: number): void {
+    const { design } = this.program;
+    for (const name of host.tables) {
+      const table = getTable(design, name);
+      if (!table.loadedFrom) continue;
+      const part = this.layout.getRows(name);
+      for (const [address, row] of access.list(part))
+        if (row[INSTANCE] === instance) access.set(part, address, undefined);
+      const columns = listColumns(design, table.loadedFrom);
+      const copies = Object.fromEntries(
+        [...access.list(this.layout.getRows(table.loadedFrom)).values()].map((row) => [
+          getAddress(table, row),
+          pick(row, columns),
+        ]),
+      );
+      for (const [address, row] of Object.entries(placeOnInstance(copies, instance)))
+        access.set(part, address, row ?? undefined);
+    }
+  }
+
+  /** Returns what can be observed from outside. Worlds that agree on that share one object. */
+  getHistory(world: World): History {
+    const replies = getContents(world, this.layout.replies);
+    const calls = getContents(world, this.layout.calls);
+    const notes = getContents(world, this.layout.notes);
+    const byReplies = getOrCompute(this.#histories, notes, () => new Map());
+    const byCalls = getOrCompute(byReplies, replies, () => new Map());
+    return getOrCompute(byCalls, calls, () =>
+      this.environment.createHistory({
+        replies: toRecord(replies.entries),
+        calls: toRecord(calls.entries),
+        notes: toRecord(notes.entries),
+      }),
+    );
+  }
+
+  /** Returns the same state with clients A and B exchanged. */
+  getMirror({ world, runs }: State): State {
+    return { world: this.worlds.getMirrorWorld(world), runs: runs.map((run) => this.runs.getMirror(run)) };
+  }
+
+  #getRecord({ id }: InternedRun): RunRecord {
+    while (this.#records.length <= id)
+      this.#records.push(this.#createRecord(this.runs.get(this.#records.length).value));
+    return this.#records[id] as RunRecord;
+  }
+
+  #createRecord(run: Run): RunRecord {
+    const { request, hasStarted, flow } = run;
+    const instruction = getInstruction(this.program, run);
+    const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
+    return {
+      stepMemo: new ReadMemo(),
+      otherMemos: undefined,
+      isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
+      independentStatement: instruction.isIndependent ? statement : undefined,
+      awaitedCall: request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined,
+      woken: undefined,
+      heldUp: undefined,
+      canTimeOut:
+        statement?.verb === 'call' && Boolean(this.program.specification.calls?.[statement.name]?.party),
+    };
+  }
+
+  /** Has the clients of these scripts send their first requests. */
+  startScripts(state: State, scripts: readonly string[]): State {
+    const findReply = (key: string) =>
+      new WorldAccess(this.worlds, state.world).get(this.layout.replies, key);
+    const runs = scripts.flatMap((script) => {
+      const position = { script, index: 0 };
+      const { afterRequest, fields } = this.environment.findRequest(position) ?? {};
+      if (afterRequest && findReply(afterRequest)?.status !== 'ok') return [];
+      const create = () => {
+        const run = createRequestRun(this.program, this.environment, position, findReply);
+        return run ? [this.runs.intern(run)] : [];
+      };
+      // A request that depends on earlier replies differs from one world to the next.
+      return typeof fields === 'function' ? create() : getOrCompute(this.#firstRuns, script, create);
+    });
+    return { world: state.world, runs: [...state.runs, ...runs] };
+  }
+
+  /** Lists the runs that wait for no time, signal or call. Equal runs are listed once. */
+  listReadyRuns({ runs, world }: State): InternedRun[] {
+    const now = this.layout.getTime(world);
+    const ready: InternedRun[] = [];
+    for (const run of runs) {
+      const isWaiting = run.value.execution
+        ? !this.#isWorkflowReady(world, run.value)
+        : (run.value.wakesAt ?? 0) > now;
+      if (isWaiting || ready.includes(run)) continue;
+      const { awaitedCall } = this.#getRecord(run);
+      if (!awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0) ready.push(run);
+    }
+    return ready;
+  }
+
+  #isWorkflowReady(world: World, run: Run): boolean {
+    const execution = new Execution(this.layout, new WorldAccess(this.worlds, world), run.execution ?? '');
+    return execution.isReady(run, getInstruction(this.program, run));
+  }
+
+  #getMemo(run: InternedRun, action: Action): ReadMemo<readonly Effect[]> {
+    const record = this.#getRecord(run);
+    if (action === 'step') return record.stepMemo;
+    record.otherMemos ??= new Map();
+    return getOrCompute(record.otherMemos, action, () => new ReadMemo());
+  }
+
+  #computeEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
+    this.budget.spend(BYTES_PER_TRANSITION);
+    const reads: Location[] = [];
+    const createAccess = () => new WorldAccess(this.worlds, world, reads);
+    const placed = action === 'step' ? this.#place(run.value, createAccess) : [run.value];
+    const steps = placed.flatMap((value) => this.#act(action, () => new Step(this, createAccess(), value)));
+    // A copy of a list has no spare capacity.
+    const effects = steps.map((step) => ({
+      changes: step.world.listChanges().slice(),
+      runs: step.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
+      events: step.events.slice(),
+    }));
+    return this.#getMemo(run, action).add(world, reads, effects);
+  }
+
+  /** Lists a run on each instance on which it can take its next step. */
+  #place(run: Run, createAccess: () => WorldAccess): Run[] {
+    const { placement } = getElementOrThrow(this.program.flows, run.flow);
+    if (!placement || run.hasStarted) return [run];
+    return listPossibleInstances(this.layout, createAccess(), placement, run).map((instance) => ({
+      ...run,
+      instance,
+    }));
+  }
+
+  #act(action: Action, createStep: () => Step): Step[] {
+    const step = createStep();
+    if (action === 'deadlock') step.breakDeadlock();
+    else if (action !== 'step') step.injectFault(action);
+    else if (!step.advance(false)) return [];
+    const stale = step.couldBeStale ? createStep() : undefined;
+    return stale?.advance(true) ? [step, stale] : [step];
+  }
+
+  #getEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
+    return this.#getMemo(run, action).find(world) ?? this.#computeEffects(world, run, action);
+  }
+
+  /** Whether a ready run can go on, as opposed to waiting for a lock or a lease. */
+  canStep(world: World, run: InternedRun): boolean {
+    return this.#getEffects(world, run, 'step').length > 0;
+  }
+
+  #addMoves(moves: Move[], { world, runs }: State, run: InternedRun, action: Action): void {
+    for (const effect of this.#getEffects(world, run, action))
+      moves.push({
+        state: { world: this.worlds.write(world, effect.changes), runs: replaceRun(runs, run, effect.runs) },
+        events: effect.events,
+      });
+  }
+
+  /** Lists the ways in which these runs can take their next steps. A run has none if it is blocked, and two if it can read stale rows. */
+  listSteps(state: State, runs: readonly InternedRun[]): Move[] {
+    const moves: Move[] = [];
+    for (const run of runs) this.#addMoves(moves, state, run, 'step');
+    return moves;
+  }
+
+  /** Lists what the next step of a run reads or writes in a world. */
+  listReads(world: World, run: Run): Location[] {
+    const reads: Location[] = [];
+    this.#act('step', () => new Step(this, new WorldAccess(this.worlds, world, reads), run));
+    return reads;
+  }
+
+  /** Lists the ways in which one of these runs can begin on a server whose clock is behind. */
+  listSkews({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
+    return ready
+      .filter(({ value }) => !value.hasStarted && this.program.flowsWithOwnClock.has(value.flow))
+      .map((run) => ({
+        state: {
+          world,
+          runs: replaceRun(runs, run, [this.runs.intern({ ...run.value, hasSlowClock: true })]),
+        },
+        events: [{ kind: 'slow clock', run: run.value }],
+      }));
+  }
+
+  /** Lists the ways in which a code that one of these runs is about to make can be equal to an earlier one. */
+  listCollisions({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
+    const { collidingLengths } = this.program;
+    if (collidingLengths.size === 0) return [];
+    const { codes } = this.layout;
+    const earlier = getContents(world, codes).entries;
+    if (earlier.length === 0) return [];
+    return ready.flatMap(({ value: run }) =>
+      this.listReads(world, run).flatMap((cell) => {
+        if (cell.kind !== 'cell' || cell.part !== codes || findEntry(world, cell)) return [];
+        const length = getCodeLength(cell.key);
+        const candidates = earlier.filter(
+          (one) => collidingLengths.has(length) && getCodeLength(one.cell.key) === length,
+        );
+        return uniq(candidates.flatMap(({ value }) => value ?? [])).map(
+          (code): Move => ({
+            state: { world: this.#changeWorld(world, (access) => access.set(codes, cell.key, code)), runs },
+            events: [{ kind: 'collision', run, code }],
+          }),
+        );
+      }),
+    );
+  }
+
+  /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */
+  outlastClockSkew(state: State): State {
+    return this.#clear(state, this.layout.writeTimes);
+  }
+
+  /** Returns the state without what a failover could lose, which only multiplies the states after the last fault. */
+  forgetLastWrites(state: State): State {
+    return this.#clear(state, this.layout.beforeLastWrite);
+  }
+
+  #clear<Value>({ world, runs }: State, part: Part<Value>): State {
+    const { entries } = getContents(world, part);
+    const changes = entries.map(({ cell }) => this.worlds.getEntry(cell, undefined));
+    return { world: this.worlds.write(world, changes), runs };
+  }
+
+  /** When every ready run is blocked, PostgreSQL aborts one of the transactions. */
+  listDeadlockBreaks(state: State): Move[] {
+    const moves: Move[] = [];
+    // The others may only be waiting for a transaction that sleeps.
+    if (state.runs.some(({ value }) => value.locks && isAsleep(value))) return moves;
+    for (const run of this.listReadyRuns(state))
+      if (run.value.locks) this.#addMoves(moves, state, run, 'deadlock');
+    return moves;
+  }
+
+  /** Lists the rows that a timer would find if it ran at this time. One without `for each row` finds one empty row. */
+  #listTimerRows(access: WorldAccess, { forEachRow }: Flow, now: number): Fields[] {
+    if (!forEachRow) return [{}];
+    const table = getTable(this.program.design, forEachRow.table);
+    const scope = toStoreScope(findContract(this.program.design, table.name), { now, names: {} });
+    return listRows(access.list(this.layout.getRows(table.name)).values(), table, forEachRow.where, scope);
+  }
+
+  /**
+   * Lists the rows that a timer picks up now. Its phase is unknown, so it can fire at any moment, but its last tick before
+   * a deadline can come a whole period early. It then misses the rows that come due after that.
+   */
+  #listTickRows(access: WorldAccess, flow: Flow): Fields[] {
+    const { withinSeconds = Infinity, isWindow } = this.environment.situation;
+    if (flow.trigger.kind !== 'timer' || flow.trigger.periodSeconds > withinSeconds) return [];
+    const now = access.get(this.layout.clock) ?? 0;
+    const rows = this.#listTimerRows(access, flow, now);
+    const lastTick = START_TIME + withinSeconds - flow.trigger.periodSeconds + TICK_TOLERANCE_SECONDS;
+    if (isWindow || now <= lastTick || rows.length === 0) return rows;
+    const heldUpSeconds = sumBy([...access.list(this.layout.delays).values()], ({ seconds }) => seconds);
+    return intersection(rows, this.#listTimerRows(access, flow, Math.min(now, lastTick + heldUpSeconds)));
+  }
+
+  /** Lists the timers that have rows to pick up, but whose next tick can come after the scenario's deadline. */
+  listLateTimers(world: World): Flow[] {
+    const access = new WorldAccess(this.worlds, world);
+    const now = this.layout.getTime(world);
+    return this.program.design.flows.filter(
+      (flow) =>
+        flow.trigger.kind === 'timer' &&
+        flow.forEachRow &&
+        this.#listTimerRows(access, flow, now).length > this.#listTickRows(access, flow).length,
+    );
+  }
+
+  /** Lists the runs that the timers would start now, one for each matching row. */
+  listDueTicks(world: World): readonly Tick[] {
+    const known = this.#dueTicks.find(world);
+    if (known) return known;
+    const access = new WorldAccess(this.worlds, world);
+    const ticks = this.program.flows.flatMap(({ flow: timer, placement }, flow) => {
+      const table = timer.forEachRow && getTable(this.program.design, timer.forEachRow.table);
+      const rows = this.#listTickRows(access, timer);
+      const instances = placement?.isOnEveryInstance ? placement.host.instances : [undefined];
+      return rows.flatMap((row: Fields) =>
+        instances
+          .filter((instance) => (row[INSTANCE] ?? instance) === instance)
+          .map((instance): Tick => {
+            const tick = `${flow}|${table ? getAddress(table, row) : ''}${instance ? `|@${instance}` : ''}`;
+            const run = this.runs.intern({ ...createRun(this.program, flow, row), tick, instance });
+            return { run, events: [{ kind: 'tick', run: run.value }] };
+          }),
+      );
+    });
+    return this.#dueTicks.add(world, access.reads, ticks);
+  }
+
+  /** A timer doesn't overlap itself on a row unless it pauses, and two of its messages show what more would. */
+  listTicks({ world, runs }: State): Move[] {
+    const moves: Move[] = [];
+    for (const { run, events } of this.listDueTicks(world)) {
+      const { tick, flow } = run.value;
+      const related = runs.map(({ value }) => value).filter((other) => other.tick === tick);
+      for (const { value: waiting = [] } of getContents(world, this.layout.lanes).entries)
+        related.push(...waiting.filter((other) => other.tick === tick));
+      if (related.length <= 1 && related[0]?.flow !== flow)
+        moves.push({ state: { world, runs: [...runs, run] }, events });
+    }
+    return moves;
+  }
+
+  /** Returns the run as it is once the clock has moved to `now`. */
+  wake(run: InternedRun, now: number): InternedRun {
+    const { wakesAt = Infinity, tick } = run.value;
+    const record = this.#getRecord(run);
+    const { isTimer } = record;
+    if (wakesAt > now && !isTimer) return run;
+    record.woken ??= this.runs.intern({ ...run.value, wakesAt: undefined, tick: isTimer ? undefined : tick });
+    return record.woken;
+  }
+
+  /** Returns the run as it is while a delay holds it up. */
+  holdUp(run: InternedRun): InternedRun {
+    const record = this.#getRecord(run);
+    record.heldUp ??= this.runs.intern({ ...run.value, isHeldUp: true });
+    return record.heldUp;
+  }
+
+  /** A step that is in flight can time out. Nothing retries one that a cancellation has abandoned, so it can be lost. */
+  #findWorkflowFault(run: Run): RunFault | undefined {
+    if (run.isAbandoned) return 'crash';
+    const { isWorkflowStep, onCancel } = getInstruction(this.program, run);
+    return isWorkflowStep && (run.isScheduled || onCancel === undefined) ? 'time out and retry' : undefined;
+  }
+
+  listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
+    const moves: Move[] = [];
+    for (const run of runs) {
+      const { hasStarted, hasReplied, request, lease, instance } = run.value;
+      // A fault could only make the added reader fill the cache at another moment, which the search tries anyway.
+      if (request?.script.endsWith(READER)) continue;
+      if (run.value.execution || run.value.isAbandoned) {
+        const fault = this.#findWorkflowFault(run.value);
+        if (fault) this.#addMoves(moves, state, run, fault);
+        continue;
+      }
+      const { isTimer, canTimeOut } = this.#getRecord(run);
+      const { placement } = getElementOrThrow(this.program.flows, run.value.flow);
+      if (!hasStarted && !placement?.isVolatile && !placement?.isOnEveryInstance)
+        this.#addMoves(moves, state, run, 'duplicate');
+      // A run that is on an instance crashes together with it, which `listInstanceFaults` covers.
+      const canCrash = hasStarted && !instance;
+      if (canCrash && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
+      if (canCrash && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
+      if (canTimeOut && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'time out and retry');
+      if (canTimeOut && (isTimer || request)) this.#addMoves(moves, state, run, 'time out');
+      if (
+        lease &&
+        !getContents(state.world, this.layout.locked).entries.some(({ cell }) => cell.key === lease)
+      )
+        this.#addMoves(moves, state, run, 'lose lease');
+    }
+    return moves;
+  }
+
+  /** Lists the ways in which an instance can crash, or lose a key to another. */
+  listInstanceFaults(state: State): Move[] {
+    return this.program.hosts.flatMap((host) => [
+      ...host.instances.flatMap((instance) => this.#listInstanceCrashes(state, host, instance)),
+      ...this.#listRebalances(state, host),
+    ]);
+  }
+
+  /** The instance that replaces it has the same number and the same keys, and only the rows that tables start with. */
+  #listInstanceCrashes({ world, runs }: State, host: Host, instance: number): Move[] {
+    const getPlacement = (run: InternedRun) =>
+      getElementOrThrow(this.program.flows, run.value.flow).placement;
+    const [ended, others] = partition(
+      runs,
+      (run) => run.value.instance === instance && getPlacement(run)?.host === host,
+    );
+    const hasClient = ended.some(({ value }) => value.request && !value.hasReplied);
+    return (hasClient ? [false, true] : [false]).flatMap((isRetried): Move[] => {
+      const access = new WorldAccess(this.worlds, world);
+      const retries = ended.flatMap((run) => {
+        const { request, hasReplied } = run.value;
+        const isLost = request
+          ? hasReplied || !isRetried
+          : this.#getRecord(run).isTimer || getPlacement(run)?.isVolatile;
+        const step = new Step(this, access, run.value);
+        step.injectFault(isLost ? 'crash' : 'crash and retry');
+        return step.runs.map((one) => this.runs.intern(one));
+      });
+      for (const table of host.tables) this.#resetRows(access, table, (row) => row[INSTANCE] === instance);
+      this.#loadMemory(access, host, instance);
+      const changes = access.listChanges();
+      if (ended.length === 0 && changes.length === 0) return [];
+      const { service } = host;
+      return [
+        {
+          state: { world: this.worlds.write(world, changes), runs: [...others, ...retries] },
+          events: [
+            { kind: 'instance crash', service, instance, runs: ended.map(({ value }) => value), isRetried },
+          ],
+        },
+      ];
+    });
+  }
+
+  /** The old owner keeps its rows and its messages, and finishes its runs, so for a while a key can have two. */
+  #listRebalances({ world, runs }: State, { service, instances }: Host): Move[] {
+    if (instances.length === 1) return [];
+    const prefix = `${service.name}|`;
+    return getContents(world, this.layout.owners)
+      .entries.filter(({ cell }) => cell.key.startsWith(prefix))
+      .map(({ cell, value: owner = 1 }) => {
+        const instance = getOtherInstance(owner);
+        return {
+          state: { world: this.worlds.write(world, [this.worlds.getEntry(cell, instance)]), runs },
+          events: [{ kind: 'rebalance', service, instance, value: cell.key.slice(prefix.length) }],
+        };
+      });
+  }
+
+  /** Replaces the rows that are lost with those of them that the table starts with. */
+  #resetRows(access: WorldAccess, table: string, isLost: (row: Fields) => boolean): void {
+    const rows = this.layout.getRows(table);
+    for (const [address, row] of access.list(rows)) if (isLost(row)) access.set(rows, address, undefined);
+    for (const { cell, value } of getContents(this.initialState.world, rows).entries)
+      if (value && isLost(value)) access.set(rows, cell.key, value);
+  }
+
+  /** Lists the ways in which a store can fail over and lose writes that it has acknowledged. */
+  listFailovers({ world, runs }: State): Move[] {
+    if (getContents(world, this.layout.beforeLastWrite).entries.length === 0) return [];
+    // A failover would abort the open transactions, which is the same as one that comes before they begin.
+    const hasTransactions =
+      getContents(world, this.layout.locked).entries.length > 0 ||
+      getContents(world, this.layout.snapshots).entries.length > 0;
+    return this.#writeLosses.flatMap(({ store, kind, memo }) => {
+      if (hasTransactions && getContract(store)?.transactions?.isInteractive) return [];
+      let changes = memo.find(world);
+      if (!changes) {
+        const access = new WorldAccess(this.worlds, world);
+        if (kind === 'lose last write') this.#loseLastWrite(access, store);
+        else this.#loseAllWrites(access, store);
+        if (this.environment.maxFaults > 1) access.set(this.layout.beforeLastWrite, store.name, {});
+        else
+          for (const failover of this.program.failovers)
+            access.set(this.layout.beforeLastWrite, failover.store.name, undefined);
+        changes = memo.add(world, access.reads, access.listChanges());
+      }
+      return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind, store }] };
+    });
+  }
+
+  #loseLastWrite(access: WorldAccess, store: Component): void {
+    const now = access.get(this.layout.clock) ?? 0;
+    const {
+      rows = {},
+      cached = {},
+      fillLeases = {},
+      draws = [],
+    } = access.get(this.layout.beforeLastWrite, store.name) ?? {};
+    new IdGenerator(access, this.layout).undo(draws);
+    for (const [id, entry] of Object.entries(cached))
+      access.set(this.layout.cached, id, entry.expires > now ? entry : undefined);
+    for (const [id, entry] of Object.entries(fillLeases)) access.set(this.layout.fillLeases, id, entry);
+    for (const [address, row] of Object.entries(rows))
+      access.set(
+        this.layout.getRows(getTableName(address)),
+        address,
+        row && !hasExpired(row, now) ? row : undefined,
+      );
+  }
+
+  #loseAllWrites(access: WorldAccess, store: Component): void {
+    const isInStore = (table: string) => findStore(this.program.design, table) === store;
+    for (const table of this.layout.tables.keys())
+      if (isInStore(table)) this.#resetRows(access, table, () => true);
+    for (const part of [this.layout.cached, this.layout.fillLeases])
+      for (const [id, { cache }] of access.list(part)) if (isInStore(cache)) access.set(part, id, undefined);
+  }
+
+  /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */
+  isIndependent(state: State, run: InternedRun): boolean {
+    // Once the third party has seen its idempotency key, a late call can do nothing, whenever it lands.
+    if (run.value.landsBy !== undefined) {
+      const event = this.#getEffects(state.world, run, 'step')[0]?.events[0];
+      return event?.kind === 'statement' && event.note === 'repeated';
+    }
+    const statement = this.#getRecord(run).independentStatement;
+    if (!statement) return false;
+    // Of two copies of a request, the first to reply is the one that the client hears.
+    const { request } = run.value;
+    return (
+      statement.verb !== 'return' ||
+      !request ||
+      state.runs.filter(
+        ({ value }) => value.request?.script === request.script && value.request.index === request.index,
+      ).length === 1
+    );
+  }
+}

@@ -1,0 +1,586 @@
+/** Compiles flows to flat instructions, each of which is one atomic step for the search. */
+
+import { getElementOrThrow } from '@quorum/util';
+import { range, uniq } from 'es-toolkit';
+import {
+  canLag,
+  findContract,
+  listWriteLosses,
+  needsConsensus,
+  type WriteLoss,
+} from '../catalog/contracts.ts';
+import { isConditionalWrite } from '../notation/access.ts';
+import {
+  endsTransaction,
+  findLoopQuery,
+  isExit,
+  isTransactionEnd,
+  listInTransaction,
+} from '../notation/branches.ts';
+import {
+  findSequenceStore,
+  isCode,
+  isOrderedId,
+  isTimeOrderedId,
+  listIds,
+  usesSequence,
+} from '../notation/ids.ts';
+import {
+  findCache,
+  findKnownNames,
+  getComponent,
+  getTable,
+  isOrdered,
+  listNewNames,
+  listStatements,
+  listUncachedColumns,
+} from '../notation/names.ts';
+import {
+  type Component,
+  type Condition,
+  type Expression,
+  type Flow,
+  type FlowDesign,
+  findLease,
+  findRefusingKey,
+  findWorkflow,
+  flattenExpression,
+  flattenStatements,
+  type IdExpression,
+  isTableStatement,
+  listAssignments,
+  listExpressions,
+  listOperands,
+  listReferences,
+  listStatementConditions,
+  listTerms,
+  RETRY_STATUS,
+  receivesFrom,
+  type Statement,
+  sendsNames,
+  type TableStatement,
+  toRowQuery,
+  usesFound,
+} from '../notation/syntax.ts';
+import { type Specification, START_TIME } from '../problem/specification.ts';
+import { canCollide } from './ids.ts';
+import { findPlacement, listHosts } from './instances.ts';
+import { type CompiledFlow, END, type Host, type Instruction } from './instruction.ts';
+import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
+import { FOUND, OPERATIONS } from './values.ts';
+import { linkWorkflow } from './workflows.ts';
+
+interface Failover {
+  readonly store: Component;
+  readonly losses: readonly WriteLoss[];
+}
+
+export interface Program {
+  readonly specification: Specification;
+  readonly design: FlowDesign;
+  readonly flows: readonly CompiledFlow[];
+  /** The services whose instances have memory of their own, or take turns. */
+  readonly hosts: readonly Host[];
+  /** The reads that may miss the latest writes. */
+  readonly laggingReads: ReadonlySet<Statement>;
+  /** The flows whose `for each row` may miss them. A timer is not among them, because it looks again. */
+  readonly laggingFanOuts: ReadonlySet<Flow>;
+  /** The tables that either kind reads. */
+  readonly laggingTables: ReadonlySet<string>;
+  /** The stores in use that can lose writes in a failover. */
+  readonly failovers: readonly Failover[];
+  /** The durations that conditions add to a stored time or subtract from `now`, in seconds, including 0. */
+  readonly timeOffsets: readonly number[];
+  /** The first few times at which a bucket such as `floor(now / 1 h)` ends, in seconds. */
+  readonly bucketEnds: readonly number[];
+  /** The design can scale the time that has passed, as a token bucket does, so it can tell any two moments apart. */
+  readonly measuresTime: boolean;
+  /** A row's key or an idempotency key contains `now`, so it matters that a repeat happens a moment later. */
+  readonly hasTimeInKey: boolean;
+  /** Some transaction runs at repeatable read or serializable. */
+  readonly hasSnapshots: boolean;
+  readonly stepBounds: ReadonlyMap<Instruction, StepBound>;
+  /** How many statements set a deadline. */
+  readonly deadlineCount: number;
+  /** For each table, the columns that nothing reads through a cache. */
+  readonly uncachedColumns: ReadonlyMap<string, readonly string[]>;
+  /** The tables whose rows go away by themselves. */
+  readonly expiringTables: ReadonlySet<string>;
+  /** The tables in which the write with the highest timestamp wins, and not the last one. */
+  readonly timestampedTables: ReadonlySet<string>;
+  /** The statements that take the time from the server that runs them, so that clock skew affects them. */
+  readonly ownClockReads: ReadonlySet<Statement>;
+  /** The indexes of the flows that have such a statement, or make a time-ordered ID. */
+  readonly flowsWithOwnClock: ReadonlySet<number>;
+  /** The lengths of the design's codes that are short enough to collide. */
+  readonly collidingLengths: ReadonlySet<number>;
+  /** For each call, the fields that it needs and that some of its flow's messages lack. */
+  readonly uncertainFields: ReadonlyMap<Statement, readonly string[]>;
+}
+
+export const getInstruction = (program: Program, run: { flow: number; next: number }): Instruction =>
+  getElementOrThrow(getElementOrThrow(program.flows, run.flow).instructions, run.next);
+
+/** Whether the service runs a statement by itself, with a result that doesn't depend on when. */
+const isInstant = (statement: Statement): boolean =>
+  statement.verb === 'if' ||
+  statement.verb === 'loop' ||
+  (statement.verb === 'compute' &&
+    !listTerms(listExpressions(statement)).some((term) => term.kind === 'now' || isOrderedId(term)));
+
+/**
+ * Lists the ordered IDs that exist before a statement takes effect: those that the service sends with it, and the
+ * numbers for a new row. An update takes a number from a sequence once it has the row.
+ */
+function listEarlyIds(statement: Statement, isAtomic: boolean): IdExpression[] {
+  if (!isTableStatement(statement) && !isAtomic) return [];
+  const inNewRow = statement.verb === 'insert' ? listIds(statement.values.map(({ value }) => value)) : [];
+  return listIds(listExpressions(statement)).filter(
+    (id) => isTimeOrderedId(id) || (id.kind === 'nextval' && inNewRow.includes(id)),
+  );
+}
+
+/**
+ * Others can commit between an update's `nextval()` and its own commit, just as if it were in a transaction. The same
+ * goes for any statement of a workflow, which has no early IDs, because each attempt at a step makes its own.
+ */
+function needsSeparateCommit({ workflow }: Flow, statement: Statement): boolean {
+  const earlyCount = statement.verb === 'insert' && !workflow ? statement.values.length : 0;
+  return usesSequence(
+    listAssignments(statement)
+      .slice(earlyCount)
+      .map(({ value }) => value),
+  );
+}
+
+function isIndependent(design: FlowDesign, statement: Statement, following: Statement | undefined): boolean {
+  // The statement that follows can be part of the same step.
+  if (
+    (following && isInstant(following)) ||
+    (following?.verb === 'return' && following.status === RETRY_STATUS)
+  )
+    return false;
+  if (statement.verb === 'send')
+    return !statement.command && !statement.delay && !getComponent(design, statement.queue).key;
+  return (
+    statement.verb === 'return' &&
+    statement.status !== RETRY_STATUS &&
+    listTerms(statement.values).every(({ kind }) => kind === 'name' || kind === 'literal')
+  );
+}
+
+/** The Paths test has made sure that a transaction stays in one store. */
+const findTransactionRules = (design: FlowDesign, statements: readonly Statement[]) =>
+  statements
+    .filter(isTableStatement)
+    .map(({ table }) => findContract(design, table)?.transactions)
+    .find(Boolean);
+
+/** An instruction's `next` or `exit`, while the instruction that it leads to has yet to be added. */
+type Edge = readonly [from: Instruction, field: 'next' | 'exit'];
+
+interface OpenTransaction {
+  /** The index of the instruction that begins it. */
+  readonly index: number;
+  readonly rules: ReturnType<typeof findTransactionRules>;
+}
+
+/** The instructions come in the order of the text, so every edge leads forward, except at the end of a loop. */
+function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
+  const instructions: Instruction[] = [];
+  const transactions = new Map<Statement, OpenTransaction>();
+  const earlyIds = new Map<Statement, Map<IdExpression, string>>();
+  const queries = new Map<Statement, TableStatement | undefined>(
+    flattenStatements(flow.statements).flatMap((one) =>
+      one.verb === 'loop' ? [[one, findLoopQuery(flow.statements, one)] as const] : [],
+    ),
+  );
+  /** The edges that lead to the next instruction to be added. */
+  let edges: Edge[] = [];
+  // A server can crash after its last write and before it replies or commits its offset. For the other flows,
+  // a duplicate delivery has the same effect, so their return needs no step of its own. A workflow accepts signals
+  // and refuses its ID until it has closed, so its return does.
+  const isReturnJoined = flow.trigger.kind !== 'operation' && !flow.workflow && !isOrdered(design, flow);
+
+  function add(fields: { kind: Instruction['kind'] } & Partial<Instruction>): Instruction {
+    const instruction = { next: END, exit: undefined, liveNames: new Set(), ...fields } as Instruction;
+    for (const [from, field] of edges) from[field] = instructions.length;
+    instructions.push(instruction);
+    edges = [[instruction, 'next']];
+    return instruction;
+  }
+
+  function addEarlyIds(statement: Statement, isAtomic: boolean, transaction?: number): void {
+    const ids = listEarlyIds(statement, isAtomic);
+    if (ids.length === 0 || flow.workflow) return;
+    earlyIds.set(statement, new Map(ids.map((id, index) => [id, `$id ${instructions.length} ${index}`])));
+    add({ kind: 'generate ids', statement, transaction, earlyIds: earlyIds.get(statement) });
+  }
+
+  /** Adds a statement without its branches or its block. */
+  function addStep(statement: Statement, open?: OpenTransaction): Instruction {
+    const { verb } = statement;
+    const isAtomic = open !== undefined && !open.rules?.isInteractive;
+    if (!isAtomic) addEarlyIds(statement, false, open?.index);
+    const query = queries.get(statement);
+    const instruction = add({
+      kind: 'statement',
+      statement,
+      transaction: open?.index,
+      isJoined:
+        (isAtomic && verb !== 'wait') ||
+        (flow.workflow ? verb === 'if' : isInstant(statement)) ||
+        verb === 'compensate' ||
+        (verb === 'return' && isReturnJoined) ||
+        (open?.index === instructions.length - 1 && verb !== 'wait'),
+      earlyIds: earlyIds.get(statement),
+      startsLoop: [...queries.values()].some((one) => one === statement),
+      maxRows: query && 'limit' in query ? query.limit : undefined,
+      canCancel: open?.rules?.isCanceledByCondition && isConditionalWrite(design, statement),
+    });
+    if (verb === 'select' && findCache(design, statement.table)) add({ kind: 'fill cache', statement });
+    return instruction;
+  }
+
+  /** @param inside The statements that run while it is open. */
+  function beginTransaction(statement: Statement, inside: readonly Statement[]): OpenTransaction {
+    const rules = findTransactionRules(design, inside);
+    if (!rules?.isInteractive) for (const one of inside) addEarlyIds(one, true);
+    addStep(statement);
+    return { index: instructions.length - 1, rules };
+  }
+
+  const addCommit = ({ index, rules }: OpenTransaction) =>
+    add({ kind: 'commit', transaction: index, isJoined: !rules?.isInteractive });
+
+  const addLeave = ({ index }: OpenTransaction, keepsWrites: boolean) =>
+    add({ kind: 'leave transaction', transaction: index, keepsWrites, isJoined: true });
+
+  /** Nothing follows these statements. After a reply, those below it still run. */
+  function addEnding(statements: readonly Statement[]): void {
+    for (const statement of statements) addStatement(statement);
+    if (statements.at(-1)?.verb !== 'return' && (edges.length > 0 || instructions.length === 0))
+      addStep({ verb: 'return', status: 'ok', values: [], text: 'return', line: flow.line });
+    edges = [];
+  }
+
+  /** @param leaves The branch runs outside the open transaction, whatever it says. */
+  function addBranch(branch: readonly Statement[], open?: OpenTransaction, leaves = isExit(branch)): void {
+    // Leaving at once is part of the step that chose the branch.
+    const commitsFirst = branch[0]?.verb === 'commit' && open?.rules?.isInteractive === true;
+    if (open && (leaves || commitsFirst)) addLeave(open, commitsFirst || open.rules?.canRollBack === false);
+    const steps = branch.slice(Number(commitsFirst));
+    if (steps.some((one) => one.verb === 'return' || findRefusingKey(one))) addEnding(steps);
+    else for (const statement of steps) addStatement(statement);
+  }
+
+  function addStatement(statement: Statement): void {
+    const open = transactions.get(statement);
+    if (statement.verb === 'lease') add({ kind: 'acquire lease' });
+    else if (isTransactionEnd(statement)) {
+      if (open && statement.verb === 'commit') addCommit(open);
+      else if (open) addLeave(open, false);
+    } else if (statement.verb === 'transaction') {
+      const inside = listInTransaction(statement.statements);
+      const opened = beginTransaction(statement, inside);
+      for (const one of inside) transactions.set(one, opened);
+      for (const one of statement.statements) addStatement(one);
+      if (!endsTransaction(statement.statements)) addCommit(opened);
+    } else addWithBranches(statement, open);
+  }
+
+  function addWithBranches(statement: Statement, open?: OpenTransaction): void {
+    const { verb, exit, otherwise, line } = statement;
+    const own =
+      !open && needsSeparateCommit(flow, statement)
+        ? beginTransaction({ verb: 'transaction', statements: [statement], text: 'transaction', line }, [
+            statement,
+          ])
+        : undefined;
+    const instruction = addStep(statement, open ?? own);
+    if (own) addCommit(own);
+    if (!exit) return;
+    const passed = edges;
+    edges = [[instruction, 'exit']];
+    if (verb === 'compensate') addEnding(exit);
+    else addBranch(exit, open ?? own, own ? true : undefined);
+    if (verb === 'loop')
+      for (const [from, field] of edges.splice(0)) from[field] = instructions.indexOf(instruction);
+    const rejoining = edges;
+    edges = passed;
+    if (otherwise) addBranch(otherwise, open);
+    edges = [...edges, ...rejoining];
+  }
+
+  if (flow.forEachRow && flow.trigger.kind !== 'timer') add({ kind: 'for each row' });
+  if (flow.lease) add({ kind: 'acquire lease' });
+  addEnding(flow.statements);
+  if (flow.workflow) linkWorkflow(flow, instructions);
+  else
+    for (const instruction of instructions) {
+      const next = instructions[instruction.next];
+      const following = next?.kind === 'statement' ? next.statement : undefined;
+      instruction.isIndependent =
+        instruction.kind === 'statement' && isIndependent(design, instruction.statement, following);
+    }
+  return { flow, instructions };
+}
+
+function listUsedNames(
+  { specification, design, flows }: Program,
+  flow: Flow,
+  instruction: Instruction,
+): readonly string[] {
+  if (instruction.kind === 'for each row')
+    return listReferences('name', listOperands(flow.forEachRow?.where));
+  if (!('statement' in instruction))
+    return instruction.kind === 'acquire lease' ? [findLease(flow)?.name ?? ''] : [];
+  const { statement } = instruction;
+  const names = listReferences('name', listExpressions(statement));
+  if (instruction.kind === 'statement') names.push(...(instruction.earlyIds?.values() ?? []));
+  if (listStatementConditions(statement).some(usesFound)) names.push(FOUND);
+  if (statement.verb === 'call') names.push(...(specification.calls?.[statement.name]?.fields ?? []));
+  if (statement.verb === 'send') names.push(...(findWorkflow(design, statement.queue)?.workflow?.id ?? []));
+  if (sendsNames(statement)) {
+    names.push(...(getComponent(design, statement.queue).key ?? []));
+    for (const { flow: receiver, instructions } of flows)
+      if (receivesFrom(receiver, statement.queue)) names.push(...(instructions[0]?.liveNames ?? []));
+  }
+  return names;
+}
+
+function listDefinedNames(
+  { specification: { calls = {} } }: Program,
+  instruction: Instruction,
+): readonly string[] {
+  if (instruction.kind === 'generate ids') return [...(instruction.earlyIds?.values() ?? [])];
+  if (instruction.kind !== 'statement') return [];
+  const { statement } = instruction;
+  const names = listNewNames({ calls }, statement);
+  return isTableStatement(statement) || statement.verb === 'call' ? [FOUND, ...names] : names;
+}
+
+/** The usual backward data-flow analysis, repeated until nothing changes, because messages link the flows. */
+function findLiveNames(program: Program): void {
+  for (let hasChanged = true; hasChanged; ) {
+    hasChanged = false;
+    for (const { flow, instructions, placement } of program.flows) {
+      const listLive = (index: number | undefined) => [...(instructions[index ?? END]?.liveNames ?? [])];
+      for (const instruction of instructions.toReversed()) {
+        const defined = listDefinedNames(program, instruction);
+        const before = instruction.liveNames.size;
+        for (const name of [
+          ...listUsedNames(program, flow, instruction),
+          ...listLive(instruction.next).filter((one) => !defined.includes(one)),
+          // A write tells its own exit which key refused it.
+          ...listLive(instruction.exit).filter((one) => one !== FOUND),
+          ...listLive(instruction.onCancel),
+          // A retry and the run for a row are routed too.
+          ...(placement?.key ?? []),
+          // A transaction starts again after a deadlock.
+          ...listLive(instruction.transaction),
+        ])
+          instruction.liveNames.add(name);
+        hasChanged ||= instruction.liveNames.size > before;
+      }
+    }
+  }
+}
+
+/** A scenario is too small for a count, such as the attempts in a backoff, to go further. */
+const LIKELY_FACTORS = [1, 2, 3];
+const MAX_OFFSETS = 8;
+
+/** Lists the amounts that an expression can add to the time in it. A name or a column adds 0, or multiplies by a small count. */
+function listOffsets(expression: Expression, ifUnknown: readonly number[] = [0]): readonly number[] {
+  if (expression.kind === 'literal') return [typeof expression.value === 'number' ? expression.value : 0];
+  if (!('left' in expression)) return ifUnknown;
+  const { kind, left, right } = expression;
+  if (kind === 'case')
+    return [left, right].flatMap((part) => listOffsets(part, ifUnknown)).slice(0, MAX_OFFSETS);
+  const hasNow = (part: Expression) => listTerms([part]).some((term) => term.kind === 'now');
+  const isScaling = kind === '*' || kind === '/' || kind === 'floor';
+  const [lefts = [], rights = []] = [left, right].map((part) =>
+    listOffsets(part, hasNow(part) ? [0] : isScaling ? LIKELY_FACTORS : ifUnknown),
+  );
+  const offsets = lefts.flatMap((one) => rights.map((other) => OPERATIONS[kind](one, other)));
+  return uniq(offsets.filter(Number.isFinite)).slice(0, MAX_OFFSETS);
+}
+
+/** Lists the seconds by which each comparison of times sets them apart, however it is written. */
+export function listAges(condition: Condition | undefined): number[] {
+  if (condition && 'operands' in condition) return condition.operands.flatMap(listAges);
+  if (condition?.kind !== 'comparison') return [];
+  const isAboutTime = listTerms(listOperands(condition)).some(
+    (term) => term.kind === 'now' || (term.kind === 'literal' && term.isDuration),
+  );
+  if (!isAboutTime) return [];
+  return condition.right.flatMap((right) =>
+    listOffsets({ kind: '-', left: condition.left, right }).map(Math.abs),
+  );
+}
+
+function listTimeOffsets(design: FlowDesign): number[] {
+  const conditions = design.flows.flatMap(({ forEachRow, statements }) => [
+    forEachRow?.where,
+    ...flattenStatements(statements).flatMap(listStatementConditions),
+  ]);
+  // A condition can use a time that has a name, such as a cutoff, in this flow or in one that gets its message.
+  const namedAges = listStatements(design).flatMap((one) =>
+    one.verb === 'compute'
+      ? listAges({
+          kind: 'comparison',
+          left: { kind: 'literal', value: 0 },
+          operator: '<',
+          right: listExpressions(one),
+        })
+      : [],
+  );
+  return [...new Set([0, ...conditions.flatMap(listAges), ...namedAges])];
+}
+
+/** After this many, a row has left both the current bucket and the one before, which is as far as designs look back. */
+const BUCKETS_FOLLOWED = 3;
+
+function listBucketEnds(design: FlowDesign): number[] {
+  const expressions = [
+    ...listStatements(design).flatMap(listExpressions),
+    ...design.flows.flatMap(({ forEachRow }) => listOperands(forEachRow?.where)),
+  ];
+  const lengths = expressions
+    .flatMap(flattenExpression)
+    .flatMap((part) =>
+      part.kind === 'floor' && listTerms([part.left]).some(({ kind }) => kind === 'now')
+        ? listOffsets(part.right)
+        : [],
+    );
+  return uniq(lengths)
+    .filter((seconds) => seconds > 0)
+    .flatMap((seconds) =>
+      range(1, BUCKETS_FOLLOWED + 1).map((count) => (Math.floor(START_TIME / seconds) + count) * seconds),
+    );
+}
+
+function measuresTime(design: FlowDesign): boolean {
+  const kinds = listStatements(design)
+    .flatMap(listExpressions)
+    .flatMap(flattenExpression)
+    .map(({ kind }) => kind);
+  return kinds.includes('now') && (kinds.includes('*') || kinds.includes('/'));
+}
+
+function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {
+  const parts =
+    statement.verb === 'insert'
+      ? statement.values.flatMap(({ column, value }) =>
+          getTable(design, statement.table).key.includes(column) ? value : [],
+        )
+      : // A time that has a name can end up in any key.
+        statement.verb === 'call' || statement.verb === 'compute'
+        ? listExpressions(statement)
+        : [];
+  return listTerms(parts).some(({ kind }) => kind === 'now');
+}
+
+function readsOwnClock(
+  design: FlowDesign,
+  statement: Statement,
+  timestampedTables: ReadonlySet<string>,
+): boolean {
+  const readsClock = listTerms(listExpressions(statement)).some(({ kind }) => kind === 'now');
+  if (!isTableStatement(statement)) return readsClock;
+  if (statement.verb !== 'select' && timestampedTables.has(statement.table)) return true;
+  return readsClock && !findContract(design, statement.table)?.clock?.isShared;
+}
+
+function listFailovers({ faults }: Specification, design: FlowDesign): Failover[] {
+  const mustSurviveLoss = faults.some(({ kind }) => kind === 'lose a server');
+  return design.components
+    .filter(
+      (component) =>
+        [...design.tables, ...design.caches].some(({ store }) => store === component.name) ||
+        listStatements(design).some((one) => findSequenceStore(design, one) === component),
+    )
+    .map((store) => ({ store, losses: listWriteLosses(store, mustSurviveLoss) }))
+    .filter(({ losses }) => losses.length > 0);
+}
+
+function findUncertainFields({ operations, calls = {} }: Specification, design: FlowDesign) {
+  const { beforeStatement } = findKnownNames({ operations, calls }, design, 'all');
+  return new Map(
+    [...beforeStatement].flatMap(([statement, known]): [Statement, string[]][] =>
+      statement.verb === 'call'
+        ? [[statement, calls[statement.name]?.fields.filter((field) => !known.has(field)) ?? []]]
+        : [],
+    ),
+  );
+}
+
+export function compileProgram(specification: Specification, design: FlowDesign): Program {
+  const laggingReads = listStatements(design)
+    .filter(isTableStatement)
+    .filter((statement) => canLag(design, statement));
+  const laggingFanOuts = design.flows.filter((flow) => {
+    const query = toRowQuery(flow);
+    return query && flow.trigger.kind !== 'timer' && canLag(design, query);
+  });
+  const hosts = listHosts(design);
+  const flows = design.flows.map((flow) => ({
+    ...compileFlow(design, flow),
+    placement: findPlacement(design, hosts, flow),
+  }));
+  const timeOffsets = listTimeOffsets(design);
+  const bucketEnds = listBucketEnds(design);
+  const timestampedTables = new Set(
+    design.tables
+      .filter((table) => findContract(design, table.name)?.consensus && !needsConsensus(design, table))
+      .map(({ name }) => name),
+  );
+  const ownClockReads = new Set(
+    listStatements(design).filter((statement) => readsOwnClock(design, statement, timestampedTables)),
+  );
+  const program = {
+    specification,
+    design,
+    flows,
+    hosts,
+    laggingReads: new Set(laggingReads),
+    laggingFanOuts: new Set(laggingFanOuts),
+    laggingTables: new Set(
+      [...laggingReads, ...laggingFanOuts.flatMap(({ forEachRow }) => forEachRow ?? [])].map(
+        ({ table }) => table,
+      ),
+    ),
+    failovers: listFailovers(specification, design),
+    timeOffsets,
+    bucketEnds,
+    measuresTime: measuresTime(design),
+    hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),
+    hasSnapshots: listStatements(design).some((one) => one.verb === 'transaction' && one.isolation),
+    stepBounds: findStepBounds({ specification, flows }, timeOffsets),
+    deadlineCount: countDeadlines(design) + Math.sign(bucketEnds.length),
+    uncachedColumns: new Map(design.tables.map(({ name }) => [name, listUncachedColumns(design, name)])),
+    expiringTables: listExpiringTables(design),
+    timestampedTables,
+    ownClockReads,
+    flowsWithOwnClock: new Set(
+      design.flows.flatMap(({ statements }, index) =>
+        flattenStatements(statements).some(
+          (statement) =>
+            ownClockReads.has(statement) || listIds(listExpressions(statement)).some(isTimeOrderedId),
+        )
+          ? index
+          : [],
+      ),
+    ),
+    collidingLengths: new Set(
+      listIds(listStatements(design).flatMap(listExpressions))
+        .filter(isCode)
+        .map(({ length }) => length)
+        .filter((length) => canCollide(specification, length)),
+    ),
+    uncertainFields: findUncertainFields(specification, design),
+  };
+  findLiveNames(program);
+  return program;
+}

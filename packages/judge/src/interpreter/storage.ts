@@ -1,0 +1,434 @@
+/**
+ * What the stores do. Each statement is atomic. A transaction's writes and `for update` lock their rows. At read
+ * committed, others wait for the lock and then evaluate their condition on the committed row. See also `isolation.ts`.
+ */
+
+import { groupBy, isEqual, omit, pick, range, sumBy } from 'es-toolkit';
+import type { Contract } from '../catalog/contracts.ts';
+import { findStatementPath } from '../notation/access.ts';
+import { findCache, getTable } from '../notation/names.ts';
+import {
+  type Cache,
+  type Condition,
+  type FlowDesign,
+  type ForeignKey,
+  findConflictKey,
+  getPartitionKey,
+  listOperands,
+  listReferences,
+  listSortKeys,
+  type Output,
+  raisesErrors,
+  type StatementOf,
+  type Table,
+  type TableStatement,
+  type UniqueKey,
+} from '../notation/syntax.ts';
+import { SearchLimitError } from '../problem/budget.ts';
+import type { Fields, Value } from '../problem/specification.ts';
+import { findViolatedConstraint } from './constraints.ts';
+import { type CacheEntry, EXPIRES, GENERATION, type RowChanges } from './layout.ts';
+import {
+  compareForSorting,
+  evaluate,
+  evaluateAssignments,
+  isList,
+  isTrue,
+  type Scope,
+  toSingle,
+} from './values.ts';
+
+export function getAddress(table: Pick<Table, 'name' | 'key'>, row: Fields): string {
+  let address = table.name;
+  for (const column of table.key) address += `|${toSingle(row[column]) ?? ''}`;
+  return address;
+}
+
+export const getTableName = (address: string): string => address.slice(0, address.indexOf('|'));
+
+/** Returns the scope in which a store evaluates expressions. */
+export function toStoreScope(contract: Contract | undefined, scope: Scope): Scope {
+  if (!contract?.nulls?.doPropagate) return scope;
+  return {
+    get now() {
+      return scope.now;
+    },
+    names: scope.names,
+    doNullsPropagate: true,
+    generateId: scope.generateId?.bind(scope),
+  };
+}
+
+/** Lists the matching rows in the order of their keys. */
+export function listRows(
+  rows: Iterable<Fields>,
+  table: Table,
+  where: Condition | undefined,
+  scope: Scope,
+): Fields[] {
+  return [...rows]
+    .filter((row) => isTrue(where, scope, row))
+    .sort((a, b) => table.key.reduce((order, column) => order || compareForSorting(a[column], b[column]), 0));
+}
+
+/** What one run sees of a table. It should be asked for as little as possible, since whatever is read can conflict. */
+export interface View {
+  readonly contract: Contract | undefined;
+  /** These two return committed rows, and the run's own uncommitted writes. */
+  findRow(address: string): Fields | undefined;
+  listRows(): Iterable<Fields>;
+  listColumns(): readonly string[];
+  /** Whether the row that a foreign key of this row refers to exists. */
+  hasParent(key: ForeignKey, row: Fields): boolean;
+  /** These concern the open transactions of other runs. A row that is written is locked, and one that is deleted is written. */
+  isLocked(address: string): boolean;
+  isWritten(address: string): boolean;
+  isDeleted(address: string): boolean;
+  /** Lists the old and new versions of the rows that those transactions have written. */
+  listContestedRows(): readonly Fields[];
+  /** If the statement has been waiting for a lock, it can match only the rows that it matched when it began, in that order. */
+  readonly candidates?: readonly string[];
+  /** Above read committed, queries find their rows here. Keys and unique constraints still apply to the latest rows. */
+  readonly snapshot?: Pick<View, 'findRow' | 'listRows'> & {
+    /** Whether another transaction has written the row since the snapshot was taken. */
+    isOutdated(address: string): boolean;
+  };
+}
+
+/** A statement must wait for a lock, or its transaction has a serialization failure. */
+export type Interruption = 'blocked' | 'aborted';
+
+export interface StatementResult {
+  /** The rows that were read, or the new versions of those that were written. */
+  readonly rows: readonly Fields[];
+  /** The rows that were written or locked. */
+  readonly changes: RowChanges;
+  /** It wrote none of them. */
+  readonly isLockOnly?: boolean;
+  /** The constraint that refused the write, as SQL writes it. It is set only where SQL raises an error. */
+  readonly violation?: string;
+  /** The columns of the key or the unique constraint on which the write collided with another row. */
+  readonly refusedBy?: readonly string[];
+  /** The rows that it would have written but for that. */
+  readonly refusedRows?: readonly Fields[];
+}
+
+/** Returns the address of the only row that can match, if the condition sets each key column equal to one value. */
+function findOnlyAddress(table: Table, where: Condition | undefined, scope: Scope): string | undefined {
+  const key: Record<string, Value> = {};
+  for (const condition of where?.kind === 'and' ? where.operands : [where]) {
+    if (condition?.kind !== 'comparison' || condition.operator !== '=') continue;
+    const { left, right } = condition;
+    const [only] = right;
+    if (left.kind !== 'column' || right.length > 1 || (only?.kind !== 'name' && only?.kind !== 'literal'))
+      continue;
+    const value = evaluate(only, scope);
+    if (!isList(value)) key[left.name] = value;
+  }
+  return table.key.every((column) => column in key) ? getAddress(table, key) : undefined;
+}
+
+/** Puts rows that are in the order of their keys in the order that a statement asks for. */
+function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
+  const order = 'orderBy' in statement ? statement.orderBy : undefined;
+  if (order) {
+    // Sorting is stable, so the least significant column goes first.
+    for (const { column, isDescending } of listSortKeys(order).reverse())
+      rows.sort(
+        (a, b) => compareForSorting(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
+      );
+  }
+  // As when an index is read backward, ties come in the reverse order of their keys.
+  return order?.isDescending ? rows.reverse() : rows;
+}
+
+/** Keeps the rows of each partition whose keys sort last. */
+function keepNewest(rows: Iterable<Fields>, table: Table, count: number, scope: Scope): Fields[] {
+  const key = getPartitionKey(table);
+  const partitions = groupBy(listRows(rows, table, undefined, scope), (row) =>
+    getAddress({ name: table.name, key }, row),
+  );
+  return Object.values(partitions).flatMap((partition) => partition.slice(-count));
+}
+
+/** A statement that waits follows a row through its updates, but doesn't see another that is inserted in its place. */
+const getRowId = (table: Table, row: Fields): string =>
+  `${getAddress(table, row)}${row[GENERATION] ? '*' : ''}`;
+
+/**
+ * Lists the candidates of a statement that begins to wait. It returns undefined if the wait changes nothing, because
+ * the statement could as well have begun after it.
+ */
+export function listAwaitedRows(
+  view: View,
+  table: Table,
+  statement: TableStatement,
+  runScope: Scope,
+): string[] | undefined {
+  if (statement.verb === 'insert') return undefined;
+  const scope = toStoreScope(view.contract, runScope);
+  const address = findOnlyAddress(table, statement.where, scope);
+  if (address !== undefined && !view.isDeleted(address)) return undefined;
+  const matched = listRows(view.listRows(), table, statement.where, scope);
+  return sortRows(matched, statement).map((row) => getRowId(table, row));
+}
+
+function selectRows(
+  view: View,
+  table: Table,
+  statement: Exclude<TableStatement, { verb: 'insert' }>,
+  scope: Scope,
+): Fields[] {
+  const newest = statement.verb === 'select' ? statement.newest : undefined;
+  const address = newest ? undefined : findOnlyAddress(table, statement.where, scope);
+  const visible = view.snapshot ?? view;
+  const found = address === undefined ? undefined : visible.findRow(address);
+  const examined = address === undefined ? visible.listRows() : found ? [found] : [];
+  const kept = newest ? keepNewest(examined, table, newest, scope) : examined;
+  const matched = listRows(kept, table, statement.where, scope);
+  const rows =
+    view.candidates?.flatMap((candidate) => matched.filter((row) => getRowId(table, row) === candidate)) ??
+    sortRows(matched, statement);
+  if (statement.verb === 'delete') return rows;
+  const isSkipped = (one: string) => view.isLocked(one) && !view.snapshot?.isOutdated(one);
+  return rows
+    .filter((row) => !(statement.skipsLocked && isSkipped(getAddress(table, row))))
+    .slice(0, statement.limit);
+}
+
+/** Returns the address of the row that an insert's `on conflict` would handle, which is its own unless it names another key. */
+function findConflictAddress(
+  view: View,
+  table: Table,
+  key: UniqueKey,
+  row: Fields,
+  scope: Scope,
+): string | undefined {
+  if (!key.where && isEqual(key.columns, table.key)) return getAddress(table, row);
+  const other = [...view.listRows()].find((one) => doCollide(key, row, one, scope));
+  return other && getAddress(table, other);
+}
+
+const doCollide = ({ columns, where }: UniqueKey, row: Fields, other: Fields, scope: Scope): boolean =>
+  columns.every((column) => (row[column] ?? null) !== null && row[column] === other[column]) &&
+  isTrue(where, scope, row) &&
+  isTrue(where, scope, other);
+
+const getExpiry = ({ ttlSeconds }: StatementOf<'insert' | 'update'>, scope: Scope): Fields =>
+  ttlSeconds ? { [EXPIRES]: scope.now + ttlSeconds } : {};
+
+const NO_ROWS: StatementResult = { rows: [], changes: {} };
+
+/** A list in the key makes this a batch, with a row for each value. It is one step, as a multi-row `INSERT` is. */
+function insertRows(
+  view: View,
+  table: Table,
+  statement: StatementOf<'insert'>,
+  scope: Scope,
+): Fields[] | StatementResult | Interruption {
+  const row: Fields = { ...evaluateAssignments(statement.values, scope), ...getExpiry(statement, scope) };
+  const lists = table.key.flatMap((column) => {
+    const values = row[column] ?? null;
+    return isList(values) && values.length > 1 ? { column, values } : [];
+  });
+  if (lists.length === 0) return insertRow(view, table, statement, row, scope);
+  const results = range(Math.max(...lists.map(({ values }) => values.length))).map((index) => {
+    const key = lists.map(({ column, values }) => [column, values[index % values.length]]);
+    return insertRow(view, table, statement, { ...row, ...Object.fromEntries(key) }, scope);
+  });
+  const failure = results.find((one) => typeof one === 'string' || ('violation' in one && one.violation));
+  return failure ?? results.filter((one) => Array.isArray(one)).flat();
+}
+
+/** Returns the row to write, or else the result of an insert that writes none. */
+function insertRow(
+  view: View,
+  table: Table,
+  statement: StatementOf<'insert'>,
+  row: Fields,
+  scope: Scope,
+): Fields[] | StatementResult | Interruption {
+  const { onConflict, where } = statement;
+  // PostgreSQL checks the proposed row before it looks for a conflict, except for its foreign keys.
+  const violation = table.columns && findViolatedConstraint(table, row, scope, () => true);
+  if (violation) return { ...NO_ROWS, violation };
+  const key = findConflictKey(statement) ?? { columns: table.key };
+  const conflictAddress = findConflictAddress(view, table, key, row, scope);
+  const address = conflictAddress ?? getAddress(table, row);
+  // An insert that would do nothing has no need of the lock. It waits only to learn whether the row will exist.
+  if (typeof onConflict === 'object' ? view.isLocked(address) : view.isWritten(address)) return 'blocked';
+  const existing = view.findRow(address);
+  if (!existing) return [row];
+  if (conflictAddress && onConflict && view.snapshot?.isOutdated(address)) return 'aborted';
+  if (!conflictAddress || (!onConflict && statement.isStandard))
+    return {
+      ...NO_ROWS,
+      violation: `PRIMARY KEY (${table.key.join(', ')})`,
+      refusedBy: table.key,
+      refusedRows: [row],
+    };
+  const refusal = { ...NO_ROWS, refusedBy: key.columns };
+  if (typeof onConflict !== 'object') return onConflict ? refusal : { ...refusal, refusedRows: [row] };
+  // An upsert locks the row that is in its way before it checks its condition, and keeps the lock if that fails.
+  if (!isTrue(where, scope, existing))
+    return view.contract?.transactions?.isInteractive
+      ? { ...refusal, changes: { [address]: existing }, isLockOnly: true }
+      : refusal;
+  if (onConflict.set) return [{ ...existing, ...evaluateAssignments(onConflict.set, scope, existing) }];
+  const isReplaced =
+    view.contract?.expiry?.isClearedByOverwrite && view.listColumns().every((column) => column in row);
+  return [{ ...(isReplaced ? omit(existing, [EXPIRES]) : existing), ...row, ...pick(existing, table.key) }];
+}
+
+/** Returns one of the other rows that a unique constraint doesn't allow beside those that are being written. */
+const findCollision = (
+  table: Table,
+  key: UniqueKey,
+  written: readonly Fields[],
+  others: readonly Fields[],
+  scope: Scope,
+): Fields | undefined =>
+  others.find((other) =>
+    written.some(
+      (row) => doCollide(key, row, other, scope) && getAddress(table, other) !== getAddress(table, row),
+    ),
+  );
+
+/** Runs a statement on a table, or says why it can't. A write that violates a unique key matches no row. */
+export function executeStatement(
+  view: View,
+  table: Table,
+  statement: TableStatement,
+  runScope: Scope,
+): StatementResult | Interruption {
+  const scope = toStoreScope(view.contract, runScope);
+  const matched =
+    statement.verb === 'insert'
+      ? insertRows(view, table, statement, scope)
+      : selectRows(view, table, statement, scope);
+  if (!Array.isArray(matched)) return matched;
+  if (statement.verb === 'select' && !statement.isForUpdate) return { rows: matched, changes: {} };
+  for (const row of matched) {
+    const address = getAddress(table, row);
+    if (statement.verb !== 'insert' && view.snapshot?.isOutdated(address)) return 'aborted';
+    if (view.isLocked(address)) return 'blocked';
+  }
+  const rows =
+    statement.verb === 'update'
+      ? matched.map((row) => ({
+          ...row,
+          ...evaluateAssignments(statement.values, scope, row),
+          ...getExpiry(statement, scope),
+        }))
+      : matched;
+  const changes = Object.fromEntries(
+    rows.map((row) => [getAddress(table, row), statement.verb === 'delete' ? null : row]),
+  );
+  const isWrite = rows.length > 0 && (statement.verb === 'insert' || statement.verb === 'update');
+  const violation =
+    isWrite &&
+    table.columns &&
+    rows.map((row) => findViolatedConstraint(table, row, scope, view.hasParent)).find(Boolean);
+  if (violation) return { ...NO_ROWS, violation };
+  if (isWrite && table.uniqueKeys.length > 0) {
+    const contested = view.listContestedRows();
+    const after = [...[...view.listRows()].filter((row) => !(getAddress(table, row) in changes)), ...rows];
+    for (const key of table.uniqueKeys) {
+      if (findCollision(table, key, rows, contested, scope)) return 'blocked';
+      const other = findCollision(table, key, rows, after, scope);
+      if (!other) continue;
+      if (statement.verb === 'insert' && statement.onConflict === 'nothing' && !statement.conflictTarget)
+        return view.snapshot?.isOutdated(getAddress(table, other))
+          ? 'aborted'
+          : { ...NO_ROWS, refusedBy: key.columns };
+      const violation = raisesErrors(table, statement) ? `UNIQUE (${key.columns.join(', ')})` : undefined;
+      return { ...NO_ROWS, violation, refusedBy: key.columns, refusedRows: rows };
+    }
+  }
+  return { rows, changes, isLockOnly: statement.verb === 'select' };
+}
+
+/** Lists that are stored and read again can double with each statement, which is faster than the search's budget can notice. */
+const MAX_LIST_LENGTH = 1000;
+
+/**
+ * A column of one row is a value, and a column of several rows is a list.
+ *
+ * @throws SearchLimitError if a list is too long.
+ */
+export function readOutputs(
+  outputs: readonly Output[],
+  rows: readonly Fields[],
+  contract?: Contract,
+): Fields {
+  const read = ({ column = '', aggregate, isDistinct }: Output): Value => {
+    const values = rows.map((row) => row[column] ?? null);
+    const numbers = values.filter((value) => typeof value === 'number');
+    if (isDistinct) return new Set(values.filter((value) => value !== null).map(String)).size;
+    if (aggregate === 'count') return column ? values.filter((value) => value !== null).length : rows.length;
+    if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.isEmptySumNull) return null;
+    if (aggregate === 'sum') return numbers.reduce((total, value) => total + value, 0);
+    if (aggregate) return numbers.length > 0 ? Math[aggregate](...numbers) : null;
+    if (values.length <= 1) return values[0] ?? null;
+    const list = values.flat();
+    if (list.length > MAX_LIST_LENGTH)
+      throw new SearchLimitError(`The list of \`${column}\` grows too long for the judge to follow.`);
+    return list;
+  };
+  return Object.fromEntries(outputs.map((output) => [output.name, read(output) ?? output.ifNull ?? null]));
+}
+
+/** Lists a cache and the caches behind it, nearest first. A table has none. */
+export function listCacheChain(design: FlowDesign, name: string): Cache[] {
+  const cache = findCache(design, name);
+  return cache ? [cache, ...listCacheChain(design, cache.source)] : [];
+}
+
+/** Identifies a query's entry in a cache by the statement and the values that it was given. */
+export const getEntryId = (cache: Cache, statement: StatementOf<'select'>, scope: Scope): string =>
+  [
+    cache.name,
+    statement.text.toLowerCase().replace(/^.*? from \S+/, ''),
+    ...listReferences('name', listOperands(statement.where)).map((name) => scope.names[name]),
+  ].join('|');
+
+export function createCacheEntry(
+  design: FlowDesign,
+  cache: Cache,
+  statement: StatementOf<'select'>,
+  rows: readonly Fields[],
+  scope: Scope,
+): CacheEntry {
+  const { equalities } = findStatementPath(getTable(design, statement.table), statement);
+  const key = Object.fromEntries(
+    equalities.map(({ column, values }) => [column, values.flatMap((value) => evaluate(value, scope))]),
+  );
+  return { cache: cache.name, key, rows, expires: scope.now + cache.ttlSeconds };
+}
+
+/** Whether a `delete` from a cache removes an entry, which it does if the entry's key or rows match the condition. */
+export const isInvalidated = (
+  { cache, key, rows }: CacheEntry,
+  statement: StatementOf<'delete'>,
+  scope: Scope,
+): boolean => cache === statement.table && [key, ...rows].some((row) => isTrue(statement.where, scope, row));
+
+/**
+ * Other readers can refill a cache at the worst moment, just before its source changes. This gives an entry above
+ * `source` the expiry that it would then have, so that staleness adds up along a chain.
+ *
+ * @param source A table that was written, or a cache that was invalidated.
+ * @param changedAt The latest time at which that could have happened, in seconds.
+ */
+export function assumeLatestFill(
+  design: FlowDesign,
+  entry: CacheEntry,
+  source: string,
+  changedAt: number,
+): CacheEntry {
+  const chain = listCacheChain(design, entry.cache);
+  const above = chain.slice(0, chain.findIndex((cache) => cache.source === source) + 1);
+  // A second write doesn't make an entry older, but an invalidation can end its wait for the cache below.
+  if (above.length === 0 || (entry.isOutdated && !findCache(design, source))) return entry;
+  return { ...entry, expires: changedAt + sumBy(above, ({ ttlSeconds }) => ttlSeconds), isOutdated: true };
+}

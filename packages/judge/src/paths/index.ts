@@ -1,0 +1,573 @@
+/** The Paths test: does every operation have a flow, can its data reach it, and can each store do what is asked of it? */
+
+import { DAY_MS, formatRoundedCount, joinWithAnd } from '@quorum/util';
+import { isEqual, uniq, uniqWith } from 'es-toolkit';
+import {
+  type CacheFeature,
+  type Feature,
+  getContract,
+  needsCopies,
+  type StatementFeature,
+  type TableFeature,
+  type TransactionFeature,
+} from '../catalog/contracts.ts';
+import { getSize } from '../catalog/index.ts';
+import { computesFromColumn, findStatementPath, listBreakableKeys } from '../notation/access.ts';
+import { abandonsTransaction, listBranches, listTransactionPaths } from '../notation/branches.ts';
+import { formatExpression } from '../notation/format.ts';
+import {
+  countCodes,
+  findSequenceStore,
+  getIdLength,
+  isCode,
+  isId,
+  isTimeOrderedId,
+  usesSequence,
+} from '../notation/ids.ts';
+import { type Lineage, listGeneratedReplies } from '../notation/lineage.ts';
+import {
+  findCache,
+  findStore,
+  getComponent,
+  getTable,
+  hasCounter,
+  listColumns,
+  listStatements,
+} from '../notation/names.ts';
+import {
+  type Assignment,
+  addsToColumn,
+  type Component,
+  type Condition,
+  type Flow,
+  type FlowDesign,
+  findTtl,
+  flattenStatements,
+  getPartitionKey,
+  isTableStatement,
+  LEASES_TABLE,
+  listAssignments,
+  listConjuncts,
+  listExpressions,
+  listFlowConditions,
+  listIndexedColumns,
+  listOperands,
+  listReferences,
+  listTerms,
+  listTestedColumns,
+  raisesErrors,
+  type Statement,
+  type StatementOf,
+  type Table,
+  type TableStatement,
+  usesFound,
+} from '../notation/syntax.ts';
+import type { Specification } from '../problem/specification.ts';
+import type { CauseKind } from '../verdict/bugs.ts';
+import type { TestFailure } from '../verdict/index.ts';
+import { listPageQueries } from './pages.ts';
+
+const reject = (headline: string, text: string, line?: number, causeKind?: CauseKind): TestFailure => ({
+  headline,
+  counterexample: [{ text, line }],
+  causeKind,
+});
+
+/** Why a store refuses something. It has a kind only if a lesson explains that limit. */
+interface Reason {
+  readonly text: string;
+  readonly kind?: CauseKind;
+}
+
+/** The limits that follow from what kind of store it is, unlike the details of one product's query language. */
+const BASIC_FEATURES: readonly Feature[] = [
+  'index',
+  'unique constraint',
+  'sequence',
+  'partial update',
+  'write to several rows',
+  'sort outside the key',
+  'short TTL',
+  'transaction',
+  'transaction across partitions',
+  'query in a transaction',
+  'result of a transaction',
+  'isolation level',
+  'change stream',
+];
+
+function* findMissingWork(
+  specification: Specification,
+  design: FlowDesign,
+  lineage: Lineage,
+): Generator<TestFailure> {
+  const operations = Object.entries(specification.operations).map(([name, operation]) => ({
+    ...operation,
+    name,
+    flow: design.flows.find(({ trigger }) => trigger.kind === 'operation' && trigger.operation === name),
+  }));
+  const empty = operations.filter(({ flow }) => !flow?.statements.length);
+  if (empty.length > 0)
+    yield {
+      headline: `Nothing handles ${joinWithAnd(empty.map(({ name }) => `\`${name}\``))}.`,
+      counterexample: empty.map(({ name, flow }) => ({
+        text: `\`on ${name}:\` needs at least one statement, indented below it.`,
+        line: flow?.line,
+      })),
+    };
+
+  const statements = listStatements(design);
+  for (const [name, { isRequired, description }] of Object.entries(specification.calls ?? {}))
+    if (isRequired && !statements.some((one) => one.verb === 'call' && one.name === name))
+      yield reject(`No flow ever calls \`${name}\`.`, `\`${name}\`: ${description}`);
+
+  for (const { name, flow, returns = [], pageSize = 0 } of operations) {
+    if (!flow) continue;
+    const own = flattenStatements(flow.statements);
+    const origins = own.flatMap((one) =>
+      one.verb === 'return' ? one.values.flatMap((value) => lineage.listContents(flow, value)) : [],
+    );
+    for (const field of returns.filter((one) => !origins.includes(one))) {
+      const columns = lineage.listTablesWith(field).map((table) => `\`${table.name}\``);
+      const storage =
+        columns.length > 0
+          ? `It is stored in ${joinWithAnd(columns)}, but no \`return\` of \`${name}\` has it.`
+          : 'No table stores it.';
+      yield reject(`\`${name}\` must return \`:${field}\`, and never does.`, storage, flow.line);
+    }
+    for (const statement of listPageQueries(specification, design, lineage, { flow, returns })) {
+      const table = getTable(design, statement.table);
+      const most = Math.min(statement.limit ?? Infinity, table.newest ?? Infinity);
+      if (most < pageSize)
+        yield reject(
+          `\`${name}\` must be able to list ${pageSize} rows.`,
+          `\`${statement.text}\` can find at most ${most}.`,
+          statement.line,
+        );
+    }
+  }
+}
+
+/** Lists the IDs that an operation gives out although they are too long, or too few for the problem's data. */
+function* findUnfitCodes(
+  { operations, fields }: Specification,
+  design: FlowDesign,
+  lineage: Lineage,
+): Generator<TestFailure> {
+  for (const flow of design.flows) {
+    const generates = flow.trigger.kind === 'operation' && operations[flow.trigger.operation]?.generates;
+    if (!generates) continue;
+    const { field, maxLength } = generates;
+    const needed = fields[field]?.distinct ?? 0;
+    for (const { value, line } of listGeneratedReplies(flow))
+      for (const id of lineage.listGenerators(value, flow, '').filter(isId)) {
+        const [text, length] = [formatExpression(id), getIdLength(id)];
+        if (length > maxLength)
+          yield reject(
+            `A \`${field}\` can have at most ${maxLength} characters.`,
+            `\`${text}\` takes ${length} in base62.`,
+            line,
+            'id-size',
+          );
+        if (isCode(id) && countCodes(length) < needed)
+          yield reject(
+            `The problem needs ${formatRoundedCount(needed)} different values of \`${field}\`.`,
+            `\`${text}\` has only ${formatRoundedCount(countCodes(length))}.`,
+            line,
+            'id-size',
+          );
+      }
+  }
+}
+
+/** Lists the comparisons of a time-ordered ID with the clock, whose units differ. */
+function* findIdsUsedAsTimes(design: FlowDesign, lineage: Lineage): Generator<TestFailure> {
+  if (!listTerms(listStatements(design).flatMap(listExpressions)).some(isTimeOrderedId)) return;
+  for (const flow of design.flows)
+    for (const { where, table, line } of listFlowConditions(flow))
+      for (const comparison of listConditions(where).filter(({ kind }) => kind === 'comparison')) {
+        const generators = listOperands(comparison).flatMap((one) =>
+          lineage.listGenerators(one, flow, table),
+        );
+        if (generators.some(isTimeOrderedId) && generators.some(({ kind }) => kind === 'now'))
+          yield reject(
+            'A time-ordered ID cannot be compared with a time.',
+            'It has a timestamp in some of its bits, but is not one. Store `now` in a column of its own, and compare that.',
+            line,
+          );
+      }
+}
+
+/** Returns the reason that a store's contract gives for refusing the first of the used features that it refuses. */
+function findRefusal<Used extends Feature>(
+  store: Component,
+  uses: Record<Used, boolean>,
+): Reason | undefined {
+  const refusals = getContract(store)?.refusals ?? {};
+  const feature = (Object.keys(uses) as Used[]).find((one) => uses[one] && refusals[one]);
+  const text = feature && refusals[feature]?.text;
+  return text
+    ? { text, kind: BASIC_FEATURES.includes(feature) ? 'unsupported-access' : undefined }
+    : undefined;
+}
+
+const listConditions = (condition: Condition | undefined): Condition[] =>
+  condition
+    ? [condition, ...('operands' in condition ? condition.operands.flatMap(listConditions) : [])]
+    : [];
+
+/** Whether a condition is true of a row whose columns are all null, as a store may take a missing row to be. */
+const holdsForNulls = (condition: Condition): boolean =>
+  'operands' in condition
+    ? condition.operands[condition.kind === 'and' ? 'every' : 'some'](holdsForNulls)
+    : condition.kind === 'null' && !condition.isNegated;
+
+/** Whether a value reads no column, or only adds to its own or subtracts from it. */
+function isConstantOrIncrement({ column, value }: Assignment): boolean {
+  const [read, other] = listReferences('column', [value]);
+  if (read === undefined) return true;
+  return !other && addsToColumn(value, column);
+}
+
+function recognizeStatement(
+  design: FlowDesign,
+  statement: TableStatement,
+): Record<StatementFeature, boolean> {
+  const { verb } = statement;
+  const table = getTable(design, statement.table);
+  const path = findStatementPath(table, statement);
+  const conditions = listConditions(statement.where);
+  const written = listAssignments(statement).map(({ column }) => column);
+  const upsert =
+    verb === 'insert' && typeof statement.onConflict === 'object' ? statement.onConflict : undefined;
+  const isPartial = verb === 'update' || upsert?.set !== undefined;
+  const omitsColumns =
+    upsert !== undefined && listColumns(design, table.name).some((one) => !written.includes(one));
+  const hasTtl = listStatements(design).some(
+    (one) => isTableStatement(one) && one.table === table.name && findTtl(one) !== undefined,
+  );
+  const order = 'orderBy' in statement ? statement.orderBy?.column : undefined;
+  const comparisons = conditions.filter((one) => one.kind === 'comparison');
+  const isOnKey = (condition: Condition) =>
+    listTestedColumns(condition).some((one) => table.key.includes(one));
+  const tests = listConjuncts(statement.where).filter((one) => !isOnKey(one));
+  const isOneRow =
+    path.isUnique &&
+    path.equalities.every(({ values }) => values.length === 1) &&
+    (verb === 'insert' ||
+      !comparisons.some(
+        (one) => one.isIn && listTestedColumns(one).some((column) => path.columns.includes(column)),
+      ));
+  const isGiven = (column: string) =>
+    path.isPrimaryKey && path.equalities.some((one) => one.column === column);
+  // The service makes any ID but a sequence's itself, so it needs no result to know one.
+  const isGenerated = (column: string) =>
+    !isPartial && listAssignments(statement).some((one) => one.column === column && isId(one.value));
+  const orderPosition = table.key.indexOf(order ?? '');
+  const ofTwoColumns = comparisons.filter((one) => listTestedColumns(one).length > 1);
+  return {
+    'partial update': isPartial,
+    'write to several rows': (verb === 'update' || verb === 'delete') && !(path.isPrimaryKey && isOneRow),
+    'short TTL': (findTtl(statement) ?? Infinity) < DAY_MS / 1000,
+    'partial write to an expiring row': hasTtl && (isPartial || omitsColumns),
+    or: conditions.some(({ kind }) => kind === 'or'),
+    inequality: comparisons.some(({ operator }) => operator === '!='),
+    'null test in a query': verb === 'select' && conditions.some(({ kind }) => kind === 'null'),
+    'write only if null': verb !== 'select' && tests.length > 0 && tests.every(holdsForNulls),
+    'comparison of two columns': ofTwoColumns.length > 0,
+    'arithmetic on two columns': ofTwoColumns.some((one) =>
+      listOperands(one).some((operand) => 'left' in operand),
+    ),
+    'function of a column': computesFromColumn(listExpressions(statement)),
+    sequence: usesSequence(listExpressions(statement)),
+    'value from another column': !listAssignments(statement).every(isConstantOrIncrement),
+    'result of a write':
+      verb !== 'select' &&
+      statement.outputs.some(({ column }) => column !== undefined && !isGenerated(column)),
+    'sort outside the key':
+      order !== undefined &&
+      !(orderPosition >= getPartitionKey(table).length && table.key.slice(0, orderPosition).every(isGiven)),
+    'lock on an aggregate':
+      verb === 'select' &&
+      statement.isForUpdate === true &&
+      statement.outputs.some(({ aggregate }) => aggregate),
+    'shift of a unique column':
+      verb === 'update' &&
+      !isOneRow &&
+      statement.limit !== 1 &&
+      statement.values.some(
+        ({ column, value }) =>
+          table.uniqueKeys.flatMap(listIndexedColumns).includes(column) &&
+          listReferences('column', [value]).length > 0,
+      ),
+  };
+}
+
+/** Whether an operation does anything but read from one cache store and reply. The exit of such a read follows a miss. */
+function hasOtherWork(design: FlowDesign, { trigger, statements }: Flow, store: Component): boolean {
+  const isWork = (one: Statement): boolean => {
+    if (one.verb === 'select' && findStore(design, one.table) === store) return false;
+    return one.verb === 'if' || one.verb === 'loop'
+      ? listBranches(one).flat().some(isWork)
+      : one.verb !== 'return';
+  };
+  return trigger.kind === 'operation' && statements.some(isWork);
+}
+
+function findUnsupportedTable(table: Table, store: Component): Reason | undefined {
+  const refusal = findRefusal<TableFeature>(store, {
+    index: table.indexes.length > 0,
+    'unique constraint': table.uniqueKeys.length > 0,
+  });
+  if (refusal) return refusal;
+  const partitionKey = getPartitionKey(table);
+  if (
+    getSize(store, 'shards') > 1 &&
+    table.uniqueKeys.some(({ columns }) => !partitionKey.every((column) => columns.includes(column)))
+  )
+    return {
+      text: `Rows are sharded by \`${partitionKey.join(', ')}\`, and a shard can enforce a unique constraint only among its own rows.`,
+      kind: 'cross-shard',
+    };
+  return undefined;
+}
+
+function findUnsupportedAccess(
+  design: FlowDesign,
+  flow: Flow,
+  statement: TableStatement,
+  store: Component,
+): Reason | undefined {
+  const { verb } = statement;
+  if (findCache(design, statement.table)) {
+    if (verb === 'select' && (statement.isForUpdate || statement.isOnReplica))
+      return { text: 'A cache has no locks, and no replicas to choose from.' };
+    return findRefusal<CacheFeature>(store, {
+      invalidation: verb === 'delete',
+      'work beside a hit': verb === 'select' && hasOtherWork(design, flow, store),
+    });
+  }
+  const table = getTable(design, statement.table);
+  const refusal = findRefusal(store, recognizeStatement(design, statement));
+  if (refusal) return refusal;
+  if (
+    verb === 'select' &&
+    statement.isOnReplica &&
+    (needsCopies(store) || store.type === 'local') &&
+    getSize(store, 'replicas') === 0
+  )
+    return { text: 'It has no replicas.' };
+  if (getSize(store, 'shards') > 1 && usesSequence(listExpressions(statement))) {
+    const { partition } = findStatementPath(table, statement);
+    if (!partition || partition.some(({ values }) => usesSequence(values)))
+      return {
+        text: `Each shard has its own sequence, so the statement must give the partition key, which decides the shard. To use one sequence for all shards, run \`select nextval() as id\` first.`,
+      };
+  }
+  const needsEveryRow =
+    verb === 'update' ||
+    (verb === 'insert' && statement.exit) ||
+    (verb === 'select' && statement.outputs.some(({ aggregate }) => aggregate && aggregate !== 'max'));
+  if (table.newest && needsEveryRow)
+    return {
+      text: `\`${table.name}\` drops all but its newest rows, so it can serve as a list, but not for counting, updating or detecting duplicates.`,
+    };
+  if (
+    verb !== 'select' &&
+    verb !== 'delete' &&
+    table.pieces &&
+    statement.outputs.length > 0 &&
+    hasCounter(design, table.name)
+  )
+    return {
+      text: `A write to \`${table.name}\` reaches only one of its pieces, so it cannot return the whole value.`,
+    };
+  return undefined;
+}
+
+/** `on conflict do nothing` covers every unique constraint, and the Races test follows SQL's errors. */
+const canBreakUniqueKey = (table: Table, statement: TableStatement): boolean =>
+  !raisesErrors(table, statement) &&
+  !(statement.verb === 'insert' && statement.onConflict === 'nothing') &&
+  listBreakableKeys(table, statement).length > 0;
+
+function recognizeTransaction(
+  design: FlowDesign,
+  flow: Flow,
+  { statements, isolation }: StatementOf<'transaction'>,
+): Record<TransactionFeature, boolean> {
+  const accesses = statements.filter(isTableStatement).map((statement) => {
+    const path = findStatementPath(getTable(design, statement.table), statement);
+    const key = [statement.table, path.equalities.map(({ values }) => values)];
+    return {
+      statement,
+      path,
+      key,
+      partition: [statement.table, path.partition?.map(({ values }) => values)],
+    };
+  });
+  const all = flattenStatements(flow.statements);
+  // A message carries every name that its sender knows.
+  const isUsedAfter = (statement: Statement, name: string) =>
+    all
+      .slice(all.indexOf(statement) + 1)
+      .some(
+        (one) =>
+          one.verb === 'send' ||
+          one.verb === 'call' ||
+          listReferences('name', listExpressions(one)).includes(name),
+      );
+  const hasWrite = accesses.some(({ statement }) => statement.verb !== 'select');
+  return {
+    transaction: true,
+    'isolation level': isolation !== undefined,
+    'fencing check': accesses.some(({ statement }) => statement.table === LEASES_TABLE),
+    'transaction across partitions': accesses.some(
+      ({ partition }) => !isEqual(partition, accesses[0]?.partition),
+    ),
+    'query in a transaction': accesses.some(({ path }) => !path.isUnique),
+    'result of a transaction':
+      hasWrite &&
+      accesses.some(
+        ({ statement }) =>
+          'outputs' in statement &&
+          statement.outputs.some(({ name, column }) => column !== undefined && isUsedAfter(statement, name)),
+      ),
+    'unhandled unique violation': accesses.some(
+      ({ statement }) => !statement.exit && canBreakUniqueKey(getTable(design, statement.table), statement),
+    ),
+    'row twice in a transaction':
+      uniqWith(accesses, (a, b) => isEqual(a.key, b.key)).length < accesses.length,
+  };
+}
+
+function findUnsupportedTransaction(
+  design: FlowDesign,
+  flow: Flow,
+  transaction: StatementOf<'transaction'>,
+): Reason | undefined {
+  const { statements } = transaction;
+  const outside = statements.find(
+    (one: Statement) =>
+      one.verb === 'call' || one.verb === 'send' || (isTableStatement(one) && findCache(design, one.table)),
+  );
+  if (outside)
+    return {
+      text: `\`${outside.text}\` happens outside the database, so it can neither commit nor roll back with the transaction.`,
+      kind: 'dual-write',
+    };
+  const accesses = statements.filter(isTableStatement).filter(({ table }) => findStore(design, table));
+  const [store, other] = uniq([
+    ...accesses.map(({ table }) => findStore(design, table)),
+    ...statements.flatMap((one) => findSequenceStore(design, one) ?? []),
+  ]);
+  if (!store) return undefined;
+  if (other)
+    return {
+      text: `It uses both \`${store.name}\` and \`${other.name}\`, and a transaction stays in one store.`,
+      kind: 'dual-write',
+    };
+  const refusal = findRefusal(store, recognizeTransaction(design, flow, transaction));
+  if (refusal) return refusal;
+  if (statements.some(({ verb }) => verb === 'wait') && !getContract(store)?.transactions?.isInteractive)
+    return { text: `A transaction in \`${store.name}\` is one atomic step, so it cannot \`wait\`.` };
+  const choice = statements.find(
+    (one) =>
+      one.exit &&
+      (one.verb !== 'if' || usesFound(one.condition)) &&
+      !listBranches(one).some(abandonsTransaction),
+  );
+  if (choice && getContract(store)?.transactions?.isCanceledByCondition)
+    return {
+      text: `A transaction in \`${store.name}\` is one request, which succeeds or fails as a whole, so it cannot choose its next step on line ${choice.line}. Return from that branch, or test \`found\` after the transaction.`,
+    };
+  if (accesses.some((one) => one.verb === 'select' && one.isOnReplica))
+    return { text: 'A transaction runs on the primary, so it cannot read from a replica.' };
+  const partitions = accesses.map((one) =>
+    findStatementPath(getTable(design, one.table), one).partition?.map(({ values }) => values),
+  );
+  if (
+    getSize(store, 'shards') > 1 &&
+    partitions.some((partition) => !partition || !isEqual(partition, partitions[0]))
+  )
+    return {
+      text: `A row's shard in \`${store.name}\` follows from its partition key, which is the start of its key, and these statements do not all give the same value for that.`,
+      kind: 'cross-shard',
+    };
+  return undefined;
+}
+
+/** Lists what a design asks of its stores that their contracts refuse. */
+export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
+  const describe = ({ name, type }: Component) => (name === type ? `\`${name}\`` : `\`${name}\` (${type})`);
+  for (const table of design.tables) {
+    const store = getComponent(design, table.store);
+    const reason = findUnsupportedTable(table, store);
+    if (reason)
+      yield reject(
+        `${describe(store)} cannot hold \`${table.name}\` as it is declared.`,
+        reason.text,
+        table.line,
+        reason.kind,
+      );
+  }
+  for (const { trigger, forEachRow, line } of design.flows) {
+    if (forEachRow && getTable(design, forEachRow.table).newest)
+      yield reject(
+        `\`for each row\` would miss rows of \`${forEachRow.table}\`.`,
+        'The table drops all but its newest rows, so their work would never be done.',
+        line,
+      );
+    const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
+    const reason = store && findRefusal(store, { 'change stream': true });
+    if (reason) yield reject(`${describe(store)} has no change stream.`, reason.text, line, reason.kind);
+    const isRewritten = (one: Statement) =>
+      trigger.kind === 'change' &&
+      isTableStatement(one) &&
+      one.table === trigger.table &&
+      (one.verb === 'insert' ? typeof one.onConflict === 'object' : one.verb !== 'select');
+    const orderReason =
+      store && findRefusal(store, { 'order of changes': listStatements(design).some(isRewritten) });
+    if (orderReason)
+      yield reject(`${describe(store)} doesn't report changes in order.`, orderReason.text, line);
+  }
+  for (const flow of design.flows)
+    for (const statement of flattenStatements(flow.statements)) {
+      const store = isTableStatement(statement) ? findStore(design, statement.table) : undefined;
+      const reason =
+        isTableStatement(statement) && store && findUnsupportedAccess(design, flow, statement, store);
+      if (reason)
+        yield reject(
+          `${describe(store)} cannot run this \`${statement.verb}\`.`,
+          reason.text,
+          statement.line,
+          reason.kind,
+        );
+      const transactionReason =
+        statement.verb === 'transaction' &&
+        listTransactionPaths(statement.statements)
+          .map((path) => findUnsupportedTransaction(design, flow, { ...statement, statements: path }))
+          .find(Boolean);
+      if (transactionReason)
+        yield reject(
+          'No store can run this transaction.',
+          transactionReason.text,
+          statement.line,
+          transactionReason.kind,
+        );
+    }
+}
+
+export function testPaths(
+  specification: Specification,
+  design: FlowDesign,
+  lineage: Lineage,
+): TestFailure | undefined {
+  const [failure] = [
+    ...findMissingWork(specification, design, lineage),
+    ...findUnsupportedUses(design),
+    ...findUnfitCodes(specification, design, lineage),
+    ...findIdsUsedAsTimes(design, lineage),
+  ];
+  return failure;
+}

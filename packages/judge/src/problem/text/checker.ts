@@ -1,0 +1,454 @@
+/**
+ * Decides whether a run satisfies a problem's rules. All the uncertainty is handled here, so that no rule has to: a run
+ * passes if some order of its concurrent requests, and some choice of the unanswered ones, satisfies all the rules at once.
+ */
+import { getOrThrow } from '@quorum/util';
+import { groupBy, isEqual, memoize, pick, range, sum } from 'es-toolkit';
+import { SearchLimitError } from '../budget.ts';
+import { type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../history.ts';
+import {
+  type Fields,
+  type Finding,
+  type Observer,
+  type ObserverLog,
+  START_TIME,
+  type Value,
+} from '../specification.ts';
+import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
+import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
+import type { ProblemModel } from './model.ts';
+import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
+import { type Check, type Expression, REPLY } from './syntax.ts';
+
+/** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
+export const NO_OTHER_REFUSALS = 'no other refusals';
+export type Obligation = Check | typeof NO_OTHER_REFUSALS;
+
+/** The work for one run, in rows and expressions. It doesn't depend on the machine, so neither does the verdict. */
+const MAX_WORK = 3e6;
+
+function createWorkLimit(): () => void {
+  let work = 0;
+  return () => {
+    if (++work > MAX_WORK)
+      throw new SearchLimitError(
+        'The problem’s rules take too long to check. Fewer nested queries, or fewer rows that may lag, would help.',
+      );
+  };
+}
+
+interface Failure {
+  readonly obligation: Obligation;
+  readonly moment: Moment;
+  readonly row: Row;
+  /** How many of the requests it takes to see the failure. */
+  readonly progress: number;
+  /** The earlier rows that rule out the other orders and choices. */
+  readonly witnesses?: readonly Row[];
+}
+
+/** A call that took effect twice is two rows, each with its own `id`. */
+type CallRow = Row & { readonly id: string };
+
+const listCallIds = (calls: Iterable<readonly [string, ThirdPartyCall]>, names?: readonly string[]) =>
+  [...calls]
+    .filter(([, { name }]) => names?.includes(name) ?? true)
+    .flatMap(([id, { count }]) => range(count).map((copy) => `${id} ${copy}`))
+    .sort();
+
+const createCallRows = (history: History): CallRow[] =>
+  Object.entries(history.observations.calls).flatMap(([key, call]) =>
+    listCallIds([[key, call]]).map((id) => ({
+      id,
+      table: call.name,
+      values: call.fields,
+      status: call.isAccepted ? 'ok' : 'refused',
+      position: Number.MAX_SAFE_INTEGER,
+      seconds: 0,
+    })),
+  );
+
+/** Whether a condition holds for a call that is about to be made. The third party sees only the calls before it. */
+export function isTrueOfCall(
+  model: ProblemModel,
+  condition: Expression,
+  { table, values }: Pick<Row, 'table' | 'values'>,
+  history: History,
+): boolean {
+  const calls = createCallRows(history);
+  const current = { table, values, position: 0, seconds: 0 };
+  const moment: Moment = {
+    current,
+    listRows: (name) => calls.filter((row) => row.table === name),
+    isUncertain: () => false,
+    isAtLeast: () => true,
+    isYoungerThan: () => false,
+  };
+  return new Evaluation(model, moment, () => 0, createWorkLimit()).isTrue(condition, {
+    row: current,
+    query: { table },
+  });
+}
+
+/** Checks one history of a scenario. */
+export class RunChecker {
+  readonly #model: ProblemModel;
+  readonly #plan: Plan;
+  readonly #history: History;
+  readonly #hasFault: boolean;
+  /** The requests that have been sent, or may have been. */
+  readonly #requests: readonly PlannedRequest[];
+  readonly #calls: readonly CallRow[];
+  readonly #spend = createWorkLimit();
+
+  /** @param hasBegun For a run that is still going on: whether a request's turn has come. */
+  constructor(
+    plan: Plan,
+    history: History,
+    hasFault: boolean,
+    hasBegun: (request: PlannedRequest) => boolean = () => true,
+  ) {
+    this.#model = plan.model;
+    this.#plan = plan;
+    this.#history = history;
+    this.#hasFault = hasFault;
+    this.#requests = plan.requests.filter(
+      (one) => hasBegun(one) && (!one.previous || this.#getReply(one.previous)?.status === 'ok'),
+    );
+    this.#calls = createCallRows(history).map((row) => this.#placeCall(row));
+  }
+
+  #getReply(key: string): Reply | undefined {
+    return this.#history.observations.replies[key];
+  }
+
+  #getNote(event: 'sent' | 'answered', key: string | undefined): Fields | undefined {
+    return this.#history.observations.notes?.[`${event} ${key}`];
+  }
+
+  #wasCalledBefore(row: CallRow, note: Fields | undefined): boolean {
+    return Array.isArray(note?.calls) && note.calls.includes(row.id);
+  }
+
+  /** Gives a call its time, and the fields that its own determine. Those that the design passed stay as they are, right or wrong. */
+  #placeCall(row: CallRow): CallRow {
+    const next = this.#requests.findIndex(
+      ({ key, phase }) => phase !== 'clients' && this.#wasCalledBefore(row, this.#getNote('sent', key)),
+    );
+    const { seconds = 0 } = this.#requests.at(Math.max(next, 0) - 1) ?? {};
+    return {
+      ...row,
+      seconds,
+      values: { ...this.#model.addKnownValues(row.values, this.#plan.actors), ...row.values },
+    };
+  }
+
+  /** A reply may have more than was asked for, such as the ID beside each post. */
+  #readResult({ operation: { result, returns: [field = ''] = [] } }: PlannedRequest, reply: Reply): Value {
+    const values = toList(reply.values);
+    if (result === 'value') return values;
+    const numbers = values.filter((value) => typeof value === 'number');
+    if (result === 'number') return sum(numbers);
+    return this.#model.isNumeric(field) ? numbers : values.filter((one) => this.#plan.isValueOf(field, one));
+  }
+
+  readonly #getValues = memoize((request: PlannedRequest): Fields => {
+    const reply = this.#getReply(request.key);
+    return request.operation.result && reply?.status === 'ok'
+      ? { ...request.values, [REPLY]: this.#readResult(request, reply) }
+      : request.values;
+  });
+
+  #chooseOrder(choose: Choose): PlannedRequest[] {
+    const { before = [], clients = [], later = [] } = groupBy(this.#requests, ({ phase }) => phase);
+    let scripts = Object.values(groupBy(clients, ({ script }) => script));
+    const ordered = [...before];
+    while (scripts.length > 0) {
+      ordered.push(...(scripts[choose(scripts.length)]?.splice(0, 1) ?? []));
+      scripts = scripts.filter((script) => script.length > 0);
+    }
+    return [...ordered, ...later];
+  }
+
+  /** Returns the requests as rows, in one of the ways in which they may have taken effect. */
+  #chooseRows(choose: Choose): Row[] {
+    const effective = new Set<string>();
+    return this.#chooseOrder(choose).map((request, position): Row => {
+      this.#spend();
+      const { key, client, operation, identity, phase, seconds } = request;
+      const answer = this.#getReply(key)?.status ?? NO_REPLY;
+      // After a fault, one copy of a request can be refused while another takes effect.
+      const isInDoubt = answer === NO_REPLY || (answer !== 'ok' && this.#hasFault && phase === 'clients');
+      const isAssumed = isInDoubt && !this.#model.isRead(operation.name) && choose(2) === 1;
+      const outcome = isAssumed ? 'ok' : answer;
+      const isRepeat =
+        effective.has(identity) && (outcome === 'ok' || (this.#hasFault && phase === 'clients'));
+      if (outcome === 'ok') effective.add(identity);
+      return {
+        table: operation.name,
+        values: this.#getValues(request),
+        status: isRepeat || outcome === NO_REPLY ? undefined : outcome,
+        position,
+        seconds,
+        request: { key, client, identity, isAssumed },
+      };
+    });
+  }
+
+  /**
+   * @param seconds The planned time, which leaves out pauses, as deadlines do.
+   * @param getLatestSeconds Returns the real time, or a later one.
+   */
+  #createMoment(
+    requests: readonly Row[],
+    calls: readonly Row[],
+    seconds: number,
+    getLatestSeconds = () => seconds,
+  ): Moment {
+    const { dataRows, isWindow, settlingSeconds, startSeconds } = this.#plan;
+    return {
+      listRows: (table) =>
+        dataRows.get(table) ??
+        (this.#model.calls.has(table) ? calls : requests).filter((row) => row.table === table),
+      isUncertain: () => false,
+      isAtLeast(row, wanted) {
+        const age = seconds - row.seconds;
+        if (age === Infinity) return true;
+        if (age > SETTLED_SECONDS / 2) return wanted === Infinity || wanted <= settlingSeconds;
+        // In a window, a delay can hold up the concurrent requests for half of the time.
+        return (isWindow && row.seconds === startSeconds ? age / 2 : age) >= wanted;
+      },
+      isYoungerThan: (row, wanted) => Math.max(seconds, getLatestSeconds()) - row.seconds < wanted,
+    };
+  }
+
+  #createRequestMoment(rows: readonly Row[], current: Row): Moment {
+    const { key, isAssumed } = current.request ?? {};
+    const sent = this.#getNote('sent', key);
+    // A request can take effect at any time after its server has crashed.
+    const answered = isAssumed ? undefined : this.#getNote('answered', key);
+    const calls = this.#calls.filter((row) => !answered || this.#wasCalledBefore(row, answered));
+    const earlier = rows.slice(0, current.position + 1);
+    return {
+      ...this.#createMoment(earlier, calls, current.seconds, () => Number(answered?.seconds ?? Infinity)),
+      current,
+      isUncertain: (row) => 'id' in row && !this.#wasCalledBefore(row as CallRow, sent),
+    };
+  }
+
+  #selectRow(evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) {
+    return evaluation.select(subject, undefined, lagSeconds, (one) => one === row)[0];
+  }
+
+  #canBe(moment: Moment, test: (evaluation: Evaluation) => boolean): boolean {
+    return canSatisfy((choose) => {
+      const evaluation = new Evaluation(this.#model, moment, choose, this.#spend);
+      return test(evaluation) || evaluation.hasReadLostReply;
+    });
+  }
+
+  #isMet(check: Check, moment: Moment, row: Row): boolean {
+    return this.#canBe(moment, (evaluation) => {
+      const scope = this.#selectRow(evaluation, check, row);
+      return !scope || evaluation.isTrue(check.condition, scope);
+    });
+  }
+
+  #isRefusalCovered(moment: Moment, row: Row): boolean {
+    const { refusals = [] } = getOrThrow(this.#model.operations, row.table);
+    return (
+      refusals.includes(row.status ?? '') &&
+      this.#model.checks.some(
+        (check) =>
+          check.subject.outcome === 'refused' &&
+          this.#canBe(moment, (evaluation) => this.#selectRow(evaluation, check, row) !== undefined),
+      )
+    );
+  }
+
+  #checkRequest(obligations: readonly Obligation[], rows: readonly Row[], row: Row): Failure | undefined {
+    const moment = this.#createRequestMoment(rows, row);
+    const isSettled = row.seconds - (rows[row.position - 1]?.seconds ?? 0) > SETTLED_SECONDS / 2;
+    const checks = this.#model.listImmediateChecks(row.table);
+    const obligation = obligations.find((one) =>
+      one === NO_OTHER_REFUSALS
+        ? row.status !== 'ok' && !this.#isRefusalCovered(moment, row)
+        : checks.includes(one) && (isSettled || !one.afterSeconds) && !this.#isMet(one, moment, row),
+    );
+    return obligation && { obligation, moment, row, progress: row.position + 1 };
+  }
+
+  /** Makes the checks that look at the outcome, as it is after this many requests and their background work. */
+  #checkOutcome(
+    obligations: readonly Obligation[],
+    rows: readonly Row[],
+    count: number,
+  ): Failure | undefined {
+    const { endSeconds, isWindow, dataRows } = this.#plan;
+    const next = this.#getNote('sent', rows[count]?.request?.key);
+    const calls = this.#calls.filter((row) => !next || this.#wasCalledBefore(row, next));
+    const seconds = endSeconds ?? (rows[count - 1]?.seconds ?? 0) + SETTLED_SECONDS;
+    const moment = this.#createMoment(rows.slice(0, count), calls, seconds);
+    for (const check of obligations) {
+      if (check === NO_OTHER_REFUSALS || this.#model.isImmediate(check) || isWindow) continue;
+      const row = this.#model
+        .listSources(check.subject.table)
+        .flatMap((source) => moment.listRows(source))
+        .find((one) => {
+          const age = (endSeconds ?? Infinity) - (dataRows.has(one.table) ? 0 : one.seconds);
+          return age === check.afterSeconds && !this.#isMet(check, moment, one);
+        });
+      if (row) return { obligation: check, moment, row, progress: count + 0.5 };
+    }
+    return undefined;
+  }
+
+  /** The outcome is checked whenever work has settled, because a later request could repair or excuse it. */
+  #findFirstFailure(obligations: readonly Obligation[], rows: readonly Row[]): Failure | undefined {
+    const earlyCount = this.#requests.filter(({ phase }) => phase !== 'later').length;
+    for (const row of rows) {
+      const count = row.position + 1;
+      const hasSettled = row.seconds >= SETTLED_SECONDS && rows[count]?.seconds !== row.seconds;
+      const isOutcome =
+        count === earlyCount || (hasSettled && (count === rows.length || !this.#model.isRead(row.table)));
+      const failure =
+        (row.status && this.#checkRequest(obligations, rows, row)) ||
+        (isOutcome && this.#checkOutcome(obligations, rows, count));
+      if (failure) return failure;
+    }
+    return undefined;
+  }
+
+  /** Tries every order and choice. If all of them fail, returns the failure of the one that explains the most. */
+  #findInevitable(findFailure: (rows: readonly Row[]) => Failure | undefined): Failure | undefined {
+    const failures = new Map<number, Failure>();
+    const canPass = canSatisfy((choose) => {
+      const failure = findFailure(this.#chooseRows(choose));
+      if (failure && !failures.has(failure.progress)) failures.set(failure.progress, failure);
+      return !failure;
+    });
+    if (canPass) return undefined;
+    const [furthest, ...others] = [...failures.values()].sort((a, b) => b.progress - a.progress);
+    return furthest && { ...furthest, witnesses: others.map(({ row }) => row) };
+  }
+
+  #describe({ obligation, moment, row, progress, witnesses = [] }: Failure): Finding {
+    const model = this.#model;
+    const replyCount = this.#requests.slice(0, progress).filter(({ key }) => this.#getReply(key)).length;
+    const rows = new Set([row, ...witnesses]);
+    const listKeys = () => [...rows].flatMap(({ request }) => request?.key ?? []);
+    if (obligation === NO_OTHER_REFUSALS) {
+      const message = `${describeRow(model, row)}, which no requirement allows.`;
+      return { message, replyKeys: listKeys(), callNames: [], replyCount };
+    }
+    const reasons: string[] = [];
+    this.#canBe(moment, (evaluation) => {
+      const scope = this.#selectRow(evaluation, obligation, row);
+      if (scope) reasons.push(explainFailure(evaluation, obligation, scope));
+      for (const found of evaluation.foundRows) rows.add(found);
+      return false;
+    });
+    const read = witnesses.find((one) => REPLY in one.values && one.table !== row.table);
+    const message = `${read ? `${describeRow(model, read)}. ` : ''}${describeBrokenCheck(model, obligation, row, reasons)}`;
+    return { message, replyKeys: listKeys(), callNames: model.listCallNames([obligation]), replyCount };
+  }
+
+  /**
+   * Checks a finished run against several rules together.
+   *
+   * @param rules The obligations of each. The earliest failure is reported, and blamed on the first rule that has it by itself.
+   */
+  findViolation(rules: readonly (readonly Obligation[])[]): [Obligation, Finding] | undefined {
+    const find = (obligations: readonly Obligation[]) =>
+      this.#findInevitable((rows) => this.#findFirstFailure(obligations, rows));
+    const joint = find(rules.flat());
+    if (!joint) return undefined;
+    const failure = rules.map(find).find((one) => one && one.progress <= joint.progress) ?? joint;
+    return [failure.obligation, this.#describe(failure)];
+  }
+
+  /** Checks a call that has just been made. */
+  checkCall(check: Check, id: string, getSeconds: () => number): Finding | undefined {
+    const row = this.#calls.findLast((one) => one.id.replace(/ \d$/, '') === id);
+    const failure =
+      row &&
+      this.#findInevitable((rows) => {
+        const moment = { ...this.#createMoment(rows, this.#calls, row.seconds, getSeconds), current: row };
+        return this.#isMet(check, moment, row) ? undefined : { obligation: check, moment, row, progress: 0 };
+      });
+    return failure && this.#describe(failure);
+  }
+
+  /** Whether a check had any row to look at. */
+  isApplied(check: Check): boolean {
+    const rows = this.#chooseRows(() => 0);
+    return rows.some(({ position, seconds }) =>
+      this.#canBe(
+        this.#createMoment(rows.slice(0, position + 1), this.#calls, seconds),
+        (evaluation) => evaluation.select(check.subject, undefined).length > 0,
+      ),
+    );
+  }
+}
+
+const getCallNoteKey = ({ model }: Plan, check: Check, hasFault: boolean) =>
+  `broken ${model.checks.indexOf(check)} ${hasFault}`;
+
+/** Returns how a call broke a check, as the observer noted at the time. */
+export function findCallViolation(
+  plan: Plan,
+  check: Check,
+  history: History,
+  hasFault: boolean,
+): Finding | undefined {
+  const { message, replyKeys = [] } =
+    history.observations.notes?.[getCallNoteKey(plan, check, hasFault)] ?? {};
+  if (typeof message !== 'string') return undefined;
+  return { message, replyKeys: toList(replyKeys).map(String), callNames: plan.model.listCallNames([check]) };
+}
+
+/**
+ * A history has no order or times, because recording them would multiply the states. The observer notes only what
+ * the checks need: which calls came before a request, roughly when it was answered, and whether a call broke a check.
+ */
+export function createObserver(plan: Plan): Observer {
+  const { model, requests, startSeconds } = plan;
+  const getSeconds = (log: ObserverLog) => log.trueTime - START_TIME;
+  return {
+    observeRequest(event, key, log) {
+      const request = requests.find((one) => one.key === key);
+      if (!request) return;
+      const { callNames, shortestWindowSeconds } = model.getNeeds(request.operation.name);
+      const isConcurrent = request.phase === 'clients';
+      const note: Record<string, Value> = {};
+      if (event === 'sent' && !isConcurrent && model.calls.size > 0) note.calls = listCallIds(log.calls);
+      else if (callNames.length > 0) note.calls = listCallIds(log.calls, callNames);
+      if (event === 'answered' && shortestWindowSeconds < Infinity) {
+        const prompt = startSeconds + shortestWindowSeconds / 2;
+        note.seconds = isConcurrent ? (getSeconds(log) <= prompt ? prompt : null) : getSeconds(log);
+      }
+      if (!isEqual(note, {})) log.addNote(`${event} ${key}`, note);
+    },
+    observeCall(id, { name }, log) {
+      const checks = model.listImmediateChecks(name);
+      if (checks.length === 0) return;
+      const { history } = log;
+      const hasBegun = ({ phase, key }: PlannedRequest) =>
+        phase === 'clients'
+          ? startSeconds === 0 || getSeconds(log) >= startSeconds
+          : history.observations.notes?.[`sent ${key}`] !== undefined;
+      let broken = checks;
+      // A step can't tell whether its run has had a fault, so it notes the result for both cases.
+      for (const hasFault of [false, true]) {
+        if (broken.length === 0) return;
+        const checker = new RunChecker(plan, history, hasFault, hasBegun);
+        broken = broken.filter((check) => {
+          const finding = checker.checkCall(check, id, () => getSeconds(log));
+          if (finding)
+            log.addNote(getCallNoteKey(plan, check, hasFault), pick(finding, ['message', 'replyKeys']));
+          return finding;
+        });
+      }
+    },
+  };
+}

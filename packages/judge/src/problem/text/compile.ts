@@ -1,0 +1,147 @@
+/** Turns a valid problem into the specification that the five tests read. */
+import { formatRoundedCount, joinWithAnd } from '@quorum/util';
+import { mapValues, omit, once, pick } from 'es-toolkit';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
+import {
+  type CallSpecification,
+  getPromiseDays,
+  type OperationSpecification,
+  type Script,
+  type Specification,
+  type Traffic,
+} from '../specification.ts';
+import { Cast } from './cast.ts';
+import { isTrueOfCall } from './checker.ts';
+import type { Operation, ProblemModel } from './model.ts';
+import { DEFAULT_DISTINCT_VALUES } from './parse.ts';
+import { listDeepScenarios, listRequirements, listScenarios } from './scenarios.ts';
+import type { Declaration, Expression, RequestText } from './syntax.ts';
+
+const SOURCE_KEYS = ['kind', 'at', 'references'] as const;
+
+const joinSentences = (sentences: readonly (string | false | 0 | undefined)[]) =>
+  sentences.filter(Boolean).join(' ');
+const quoteFields = (fields: readonly string[]) => joinWithAnd(fields.map((field) => `\`:${field}\``));
+
+function compileField(model: ProblemModel, name: string): Specification['fields'][string] {
+  const field = model.fields.get(name);
+  if (!field) return { distinct: DEFAULT_DISTINCT_VALUES, value: model.getUsualValue(name) };
+  const { description, owners, sameValuesAs, list } = field;
+  const generated = joinSentences([
+    owners.length > 0 && `Each belongs to one ${quoteFields(owners)}.`,
+    sameValuesAs && `It has the same values as \`:${sameValuesAs}\`.`,
+    list && `A list of ${list.length} values of \`:${list.of}\`.`,
+  ]);
+  return {
+    ...pick(field, ['distinct', 'bytes', 'has', 'shares', 'list']),
+    description: description ?? (generated || undefined),
+    value: model.getUsualValue(name),
+  };
+}
+
+function compileOperation(operation: Operation): OperationSpecification {
+  const { description, result, returns = [], pageSize, identifier, predecessor, retrySeconds } = operation;
+  const page = pageSize ? `up to ${pageSize} values of ` : '';
+  const retryWindow = retrySeconds ? `, and can come up to ${formatSpokenDuration(retrySeconds)} later` : '';
+  const sentences = joinSentences([
+    description,
+    result &&
+      !/\breturns\b/i.test(description) &&
+      `Returns ${result === 'field' ? page + quoteFields(returns) : `a ${result}`}.`,
+    predecessor && `It comes after a successful \`${predecessor}\`.`,
+    identifier && `A retry has the same ${quoteFields(identifier)}${retryWindow}.`,
+  ]);
+  return {
+    ...pick(operation, ['fields', 'refusals', 'returns', 'pageSize', 'p99Ms']),
+    description: sentences || 'A client sends it.',
+  };
+}
+
+function compileCall(model: ProblemModel, call: Declaration<'call'>): CallSpecification {
+  const { name, description, canBeRefused, refusedIf, ignoredIf, ...rest } = omit(call, SOURCE_KEYS);
+  const answer: CallSpecification['answer'] = (history, values) => {
+    const isTrue = (condition?: Expression) =>
+      condition && isTrueOfCall(model, condition, { table: name, values }, history);
+    return isTrue(refusedIf) ? 'refused' : isTrue(ignoredIf) ? 'ignored' : 'accepted';
+  };
+  return {
+    ...rest,
+    description:
+      description ||
+      joinSentences([
+        (canBeRefused ?? refusedIf) ? 'It can be refused.' : 'It is never refused.',
+        ignoredIf && 'Depending on the earlier calls, it may do nothing.',
+      ]),
+    ...((refusedIf ?? ignoredIf) && { answer }),
+  };
+}
+
+function compileLoad(model: ProblemModel, load: Declaration<'load'>): Traffic {
+  const { requests, given, ...figures } = omit(load, SOURCE_KEYS);
+  const first = model.operations.get((given[0] ?? requests[0])?.operation ?? '');
+  const prerequisites = (first ? model.listJourney(first) : []).slice(0, -1);
+  const earlier = [...prerequisites.map(({ name }) => ({ operation: name, fields: {} })), ...given];
+  const createScript = (list: readonly RequestText[], prefix: string): Script => [
+    'A',
+    ...list.map((request, index) => ({ ...request, as: `${prefix} ${index}` })),
+  ];
+  const usual = model
+    .list('field')
+    .flatMap(({ name, value }) => (value === undefined ? [] : [[name, value]]));
+  const cast = new Cast(model);
+  for (const client of ['A', 'B', 'C'] as const)
+    cast.add(client, [], { fields: { ...Object.fromEntries(usual), ...load.fields } });
+  return {
+    ...figures,
+    data: cast.createData(),
+    before: earlier.map((request, index) => createScript([request], `earlier ${index}`)),
+    clients: [createScript(requests, 'request')],
+  };
+}
+
+/** Without notes, nothing else would tell a designer how much data there is. */
+function describeSizes(fields: Specification['fields']): string {
+  const sizes = Object.entries(fields).map(
+    ([name, { distinct, bytes }]) =>
+      `${formatRoundedCount(distinct)} of \`:${name}\`${bytes ? ` (${formatRoundedCount(bytes)} bytes each)` : ''}`,
+  );
+  return `The data has this many values: ${joinWithAnd(sizes) || 'none'}.`;
+}
+
+export function compileProblem(model: ProblemModel): Specification {
+  const settings = model.list('setting').map(({ values }) => values);
+  const fields = Object.fromEntries(model.fieldNames.map((name) => [name, compileField(model, name)]));
+  const notes = settings.flatMap(({ simplifications = [] }) => simplifications);
+  const deepDives = settings.flatMap(({ deepDives = [] }) => deepDives);
+  const traffic = model.list('load').map((load) => compileLoad(model, load));
+  const hasRules = model.rules.length > 0;
+  const stated: Partial<Specification> = Object.assign({}, ...settings);
+  const getScenarios = once(() => listScenarios(model, getPromiseDays(specification)));
+  const specification: Specification = {
+    peakToAverage: 1,
+    monthlyBudget: Infinity,
+    notJudged: [...(hasRules ? [] : ['correctness']), ...(traffic.length > 0 ? [] : ['capacity', 'cost'])],
+    ...stated,
+    simplifications: notes.length > 0 || traffic.length === 0 ? notes : [describeSizes(fields)],
+    hints: settings.flatMap(({ hints = [] }) => hints),
+    faults: settings.flatMap(({ faults = [] }) => faults),
+    retentionDays: Object.assign({}, ...settings.map(({ retentionDays }) => retentionDays)),
+    deepDives: deepDives.length > 0 ? deepDives : undefined,
+    fields,
+    operations: mapValues(Object.fromEntries(model.operations), compileOperation),
+    calls: mapValues(Object.fromEntries(model.calls), (call) => compileCall(model, call)),
+    data: mapValues(Object.fromEntries(model.data), ({ fields, identifier, description }) => ({
+      fields,
+      description: description ?? `One row for each ${quoteFields(identifier)}.`,
+    })),
+    traffic,
+    steadyReads: model.reads.map(({ name }) => name),
+    requirements: listRequirements(model).map((one) => omit(one, ['obligations'])),
+    // A server loads every problem to show its brief, and only a worker needs the scenarios.
+    get scenarios() {
+      return getScenarios();
+    },
+    listDeepScenarios: hasRules ? () => listDeepScenarios(model, getPromiseDays(specification)) : undefined,
+  };
+  return specification;
+}

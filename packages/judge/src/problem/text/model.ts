@@ -1,0 +1,311 @@
+/** A problem's declarations by kind, and what follows from them. A follow-up has a model of its own. */
+import { difference, groupBy, intersection, isNil, memoize, once, pick, uniq, uniqBy } from 'es-toolkit';
+import type { Fields, Value } from '../specification.ts';
+import {
+  type Bodies,
+  type Check,
+  type Declaration,
+  type Expression,
+  listChildren,
+  listOperands,
+  type Query,
+  REPLY,
+} from './syntax.ts';
+
+export type Operation = Declaration<'operation'>;
+
+/** Fields that take their values together, from a short list. Any other field gets a made-up value, such as `seat-A`. */
+export interface ExampleSet {
+  readonly fields: readonly string[];
+  readonly rows: readonly Fields[];
+}
+
+/** The ways in which a second pair of accounts can meet the pair 1 and 2: at either end, reversed, or as a chain. */
+const PAIR_PATTERNS = [
+  [1, 2],
+  [2, 1],
+  [1, 3],
+  [3, 2],
+  [2, 3],
+];
+
+export const nameValue = (field: string, tag: string | number): string =>
+  `${field.replace(/_id$/, '')}-${tag}`;
+
+export const listFields = (parts: readonly { readonly fields: readonly string[] }[]): string[] =>
+  uniq(parts.flatMap(({ fields }) => fields));
+
+export class ProblemModel {
+  readonly declarations: readonly Declaration[];
+  readonly fields;
+  readonly operations;
+  readonly calls;
+  readonly data;
+  readonly views;
+  readonly rules;
+  readonly checks: readonly Check[];
+  /** Every expression and query that a check uses. */
+  readonly nodes: readonly (Expression | Query)[];
+  readonly fieldNames: readonly string[];
+  readonly exampleSets: readonly ExampleSet[];
+  readonly #byKind: Partial<Record<keyof Bodies, Declaration[]>>;
+
+  constructor(declarations: readonly Declaration[]) {
+    this.declarations = declarations;
+    this.#byKind = groupBy(declarations, ({ kind }) => kind);
+    const index = <Kind extends keyof Bodies>(kind: Kind): ReadonlyMap<string, Declaration<Kind>> =>
+      new Map(this.list(kind).map((one) => [one.name, one]));
+    this.fields = index('field');
+    this.operations = index('operation');
+    this.calls = index('call');
+    this.data = index('data');
+    this.views = index('view');
+    this.rules = this.list('rule');
+    this.checks = this.rules.flatMap(({ checks }) => checks);
+    this.nodes = this.listNodes(this.checks.flatMap(({ subject, condition }) => [subject, condition]));
+    this.fieldNames = uniq([
+      ...[...this.list('operation'), ...this.list('data')].flatMap(({ fields }) => fields),
+      ...this.list('call').flatMap(({ fields, returns = [] }) => [...fields, ...returns]),
+      ...this.list('field').flatMap(({ list }) => list?.of ?? []),
+    ]);
+    this.exampleSets = [...this.list('examples'), ...this.list('field').flatMap(listOwnExamples)];
+  }
+
+  list<Kind extends keyof Bodies>(kind: Kind): readonly Declaration<Kind>[] {
+    return (this.#byKind[kind] ?? []) as Declaration<Kind>[];
+  }
+
+  /** Lists the values that the text gives a field, other than null. */
+  readonly listExamples = memoize((field: string): Value[] =>
+    uniq(
+      [...this.exampleSets, ...this.list('data')].flatMap(({ rows = [] }) =>
+        rows.flatMap((row) => (isNil(row[field]) ? [] : [row[field]])),
+      ),
+    ),
+  );
+
+  isNumeric(field: string): boolean {
+    return typeof this.listExamples(field)[0] === 'number';
+  }
+
+  getUsualValue(field: string): Value | undefined {
+    const examples = this.exampleSets.find(({ fields }) => fields.includes(field));
+    return this.fields.get(field)?.value ?? examples?.rows[0]?.[field];
+  }
+
+  /** Lists the fields that an operation overwrites. A rule that asks for the `last` value of one implies that. */
+  readonly listChangedFields = memoize(({ name, fields, changedFields = [] }: Operation): string[] => {
+    const latest = this.nodes.flatMap((node) => {
+      const output =
+        'output' in node && this.listSources(node.query.table).includes(name) ? node.output : undefined;
+      return output?.kind === 'aggregate' && output.name === 'last' && output.operand?.kind === 'column'
+        ? output.operand.name
+        : [];
+    });
+    return intersection(fields, [...changedFields, ...latest]);
+  });
+
+  isWritten(field: string): boolean {
+    return this.list('operation').some((one) => this.listChangedFields(one).includes(field));
+  }
+
+  /** Returns the value that a field has before a request overwrites it. */
+  getOldValue(field: string, tag: string | number): Value {
+    return this.listExamples(field).at(-1) ?? `old-${nameValue(field, tag)}`;
+  }
+
+  /** Lists the functional dependencies: whoever has the same values of `key` has the same of `fields`. */
+  readonly #listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
+    ...this.list('operation').flatMap(({ name, identifier, fields }) => {
+      const followers = this.list('operation').filter(({ predecessor }) => predecessor === name);
+      const changed = followers.flatMap((one) => this.listChangedFields(one));
+      return identifier ? { key: identifier, fields: difference(fields, changed) } : [];
+    }),
+    ...this.list('field').flatMap(({ name, owners }) =>
+      owners.length > 0 ? { key: [name], fields: owners } : [],
+    ),
+    ...this.list('data').flatMap(({ identifier, fields, rows }) =>
+      rows ? [] : { key: identifier, fields: fields.filter((field) => !this.isWritten(field)) },
+    ),
+  ]);
+
+  /** Adds the fields that these determine. */
+  addDetermined(fields: readonly string[]): string[] {
+    const determined = this.#listDependencies().filter(({ key }) => key.every((one) => fields.includes(one)));
+    const more = uniq([...fields, ...listFields(determined)]);
+    return more.length > new Set(fields).size ? this.addDetermined(more) : more;
+  }
+
+  /** Sets the values that the others determine, as far as these actors show them. */
+  addKnownValues(given: Fields, actors: readonly { readonly values: Fields }[]): Fields {
+    const values = { ...given };
+    const unused = new Set(this.#listDependencies());
+    for (let size = Infinity; size > unused.size; ) {
+      size = unused.size;
+      for (const dependency of unused) {
+        const actor = actors.find((one) =>
+          dependency.key.every((field) => one.values[field] === values[field]),
+        );
+        if (actor && unused.delete(dependency)) Object.assign(values, pick(actor.values, dependency.fields));
+      }
+    }
+    return values;
+  }
+
+  /** Lists the operations, calls and data whose rows a table has. Views must not be circular. */
+  readonly listSources: (table: string) => string[] = memoize((table: string) =>
+    uniq(this.views.get(table)?.queries.flatMap((query) => this.listSources(query.table)) ?? [table]),
+  );
+
+  /** Lists a table's columns. In a union, a column that a row lacks is null. */
+  readonly listColumns = memoize((table: string): string[] =>
+    uniq(
+      this.listSources(table).flatMap((source) => {
+        const operation = this.operations.get(source);
+        const { fields = [] } = operation ?? this.calls.get(source) ?? {};
+        return (
+          this.data.get(source)?.fields ?? [
+            ...this.addDetermined(fields),
+            ...(operation?.result ? [REPLY] : []),
+          ]
+        );
+      }),
+    ),
+  );
+
+  hasCalls(table: string): boolean {
+    return this.listSources(table).some((source) => this.calls.has(source));
+  }
+
+  /** Lists everything inside these expressions and queries, and inside the views that they use. */
+  listNodes(roots: readonly (Expression | Query)[]): (Expression | Query)[] {
+    const nodes = new Set(roots);
+    for (const node of nodes) {
+      const view = 'kind' in node ? undefined : this.views.get(node.table);
+      for (const child of [...listChildren(node), ...(view?.queries ?? [])]) nodes.add(child);
+    }
+    return [...nodes];
+  }
+
+  /** Lists the queries of a check, starting with its subject. */
+  readonly listQueries = memoize(({ subject, condition }: Check): Query[] =>
+    this.listNodes([subject, condition]).filter((node): node is Query => !('kind' in node)),
+  );
+
+  /** Whether an operation only observes: it has an answer to give, and nothing depends on its having been sent. */
+  readonly isRead = memoize((name: string): boolean => {
+    const { result, refusals, identifier } = this.operations.get(name) ?? {};
+    const hasConsequence = (check: Check) =>
+      this.listQueries(check).some(
+        (query) => query.table === name && (query !== check.subject || (!result && check.afterSeconds)),
+      );
+    return (
+      Boolean(result ?? refusals) &&
+      !identifier &&
+      !this.checks.some(hasConsequence) &&
+      !this.list('operation').some(({ predecessor }) => predecessor === name)
+    );
+  });
+
+  /** Whether a check looks at what came before its row. For a read, `in the end` only selects the late ones. */
+  isImmediate({ subject, afterSeconds }: Check): boolean {
+    return afterSeconds === undefined || this.isRead(subject.table);
+  }
+
+  /** Lists the checks that are made at each row of an operation or a call. */
+  readonly listImmediateChecks = memoize((source: string): Check[] =>
+    this.checks.filter(
+      (check) => this.isImmediate(check) && this.listSources(check.subject.table).includes(source),
+    ),
+  );
+
+  /** Lists the operations that a client sends to get to this one, and then this one. */
+  listJourney(operation: Operation): Operation[] {
+    const predecessor = this.operations.get(operation.predecessor ?? '');
+    return [...(predecessor ? this.listJourney(predecessor) : []), operation];
+  }
+
+  /** A problem that has nothing but reads runs them as its journeys. */
+  get reads(): Operation[] {
+    const reads = this.list('operation').filter(({ name }) => this.isRead(name));
+    return reads.length < this.operations.size ? reads : [];
+  }
+
+  get journeys(): Operation[][] {
+    const { reads } = this;
+    return this.list('operation').flatMap((one) => (reads.includes(one) ? [] : [this.listJourney(one)]));
+  }
+
+  /** Returns the fields by which a query matches rows, and those that they determine. */
+  getKey({ sameFields, where }: Query): string[] {
+    const listMatched = (node: Expression): string[] =>
+      node.kind === '=' && node.left.kind === 'column' && node.right.kind === 'column'
+        ? [node.left.name, node.right.name]
+        : listOperands(node).flatMap(listMatched);
+    return this.addDetermined([...sameFields, ...(where ? listMatched(where) : [])]).sort();
+  }
+
+  readonly #listAllKeys = once(() =>
+    uniqBy(
+      [
+        ...this.nodes.flatMap((node) => ('query' in node ? [this.getKey(node.query)] : [])),
+        ...this.nodes.flatMap((node) =>
+          'groupBy' in node && node.groupBy
+            ? [this.getKey({ ...node, sameFields: [...node.sameFields, ...node.groupBy] })]
+            : [],
+        ),
+        ...this.listNodes(this.list('call').flatMap(({ refusedIf }) => refusedIf ?? [])).flatMap((node) =>
+          'query' in node ? [this.getKey(node.query)] : [],
+        ),
+        ...this.list('operation').flatMap(({ identifier }) =>
+          identifier ? [this.addDetermined(identifier).sort()] : [],
+        ),
+      ],
+      String,
+    ),
+  );
+
+  /** The sets of fields for which clients can contend. An empty one stands for a rule about all requests. */
+  get keys(): string[][] {
+    return this.#listAllKeys();
+  }
+
+  /** Whether whoever shares these fields sends the very same request of some operation. */
+  isIdentifying(fields: readonly string[]): boolean {
+    return this.list('operation').some(({ identifier }) => identifier?.every((one) => fields.includes(one)));
+  }
+
+  /** Lists the keys that concern both of two journeys. */
+  listKeys(first: readonly Operation[], second: readonly Operation[]): string[][] {
+    const columns = [first, second].map((journey) => journey.flatMap(({ name }) => this.listColumns(name)));
+    return this.keys.filter(
+      (key) => key.length === 0 || columns.every((all) => intersection(key, all).length > 0),
+    );
+  }
+
+  listCallNames(checks: readonly Check[]): string[] {
+    const tables = checks.flatMap((check) => this.listQueries(check)).map(({ table }) => table);
+    return uniq(tables.filter((table) => this.calls.has(table)));
+  }
+
+  /** Returns what must be recorded of an operation's requests for its checks. */
+  readonly getNeeds = memoize((operation: string) => {
+    const checks = this.listImmediateChecks(operation);
+    const windows = checks
+      .flatMap((check) => this.listQueries(check))
+      .flatMap((one) => one.windowSeconds ?? []);
+    return { callNames: this.listCallNames(checks), shortestWindowSeconds: Math.min(...windows) };
+  });
+}
+
+function listOwnExamples({ name, examples, sameValuesAs }: Declaration<'field'>): ExampleSet[] {
+  const sets: ExampleSet[] = examples
+    ? [{ fields: [name], rows: examples.map((value) => ({ [name]: value })) }]
+    : [];
+  if (!sameValuesAs) return sets;
+  const rows = PAIR_PATTERNS.map(([first = 0, second = 0]) => ({
+    [sameValuesAs]: nameValue(sameValuesAs, first),
+    [name]: nameValue(sameValuesAs, second),
+  }));
+  return [...sets, { fields: [sameValuesAs, name], rows }];
+}

@@ -1,0 +1,625 @@
+/**
+ * Decides who sends what. Nothing here depends on a design, so every design meets the same scenarios.
+ *
+ * A *journey* is a write, after the operations that must come before it. A *key* is a set of fields by which a rule
+ * matches rows, and therefore something for which two clients can contend. Faults multiply a search, so they are
+ * injected where one client acts or two contend for a key. The other pairs are there to catch a wrong key or condition.
+ */
+import { getOrThrow, joinWithAnd } from '@quorum/util';
+import { difference, intersection, pick, range, sumBy, takeWhile, uniq, uniqBy } from 'es-toolkit';
+import { formatSpokenDuration } from '../../units/spoken-duration.ts';
+import { LATE_RETRY_REQUESTS } from '../rules.ts';
+import type { Client, Fields } from '../specification.ts';
+import { TIMING } from '../timing.ts';
+import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from './cast.ts';
+import { listFields, type Operation, type ProblemModel } from './model.ts';
+import { type Declaration, isComparison, isCount, ProblemTextError, type Query } from './syntax.ts';
+import { listTimings } from './timings.ts';
+
+/** A scenario without its deadline and its later requests, which `plan.ts` adds. */
+export interface Outline {
+  readonly title: string;
+  readonly cast: Cast;
+  readonly before: readonly Visit[];
+  readonly clients: readonly Visit[];
+  readonly hasFaults: boolean;
+  /** The call that is refused for the first actor. */
+  readonly refusedCall?: string;
+  /** Exchanging A and B gives the same outline. */
+  readonly isSymmetric?: boolean;
+  /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. The others are long. */
+  readonly kind?: 'written' | 'reader' | 'crowd' | 'late retry';
+  readonly later?: readonly Visit[];
+  readonly startSeconds?: number;
+  readonly endSeconds?: number;
+}
+
+type Journey = readonly Operation[];
+
+/** The most requests that a scenario sends to fill a page, and to reach a number in a rule. */
+const MAX_PAGE_ROWS = 30;
+const MAX_COUNT = 100;
+
+/** An outline counts once for itself, and once for each time in the rules. */
+const MAX_SCENARIOS = 1500;
+const MAX_ATTEMPTS = 4000;
+
+/** The work of generating one list of outlines or scenarios. A request in a short scenario is about one unit. */
+const MAX_WORK = 30_000;
+
+/** Each request is compared with those before it, so the work grows with the square of a scenario's length. */
+export const estimateWork = (requestCount: number): number => requestCount * (1 + requestCount / 40);
+
+/** @throws ProblemTextError if there is too much work, because nothing can interrupt the generator. */
+export function assertAffordable({ rules: [rule] }: ProblemModel, work: number): void {
+  if (rule && work > MAX_WORK)
+    throw new ProblemTextError(
+      'These rules need too many scenarios. Use smaller counts, or fewer operations that write, tested values or durations, or split the problem in two.',
+      rule.at,
+    );
+}
+
+function* limitWork(outlines: Iterable<Outline>): Generator<Outline> {
+  let work = 0;
+  for (const outline of outlines) {
+    const requestCount = sumBy([...outline.before, ...outline.clients], ({ sends }) => sends.length);
+    work += Math.max(estimateWork(requestCount), MAX_WORK / MAX_ATTEMPTS);
+    assertAffordable(outline.cast.model, work);
+    yield outline;
+  }
+}
+
+const quote = (name: string) => `\`${name}\``;
+const describeJourney = (journey: Journey) => journey.map(({ name }) => quote(name)).join(' and then ');
+const describeVisit = ({ sends }: Visit) => describeJourney(sends.map(({ operation }) => operation));
+const describeValues = (values: Fields, owner = '') =>
+  Object.keys(values).length === 0
+    ? ''
+    : ` ${owner}${joinWithAnd(Object.entries(values).map(([field, value]) => `${quote(field)} is ${value}`))}.`;
+
+function describeOverlap(fields: readonly string[], a: Actor, b: Actor): string {
+  const same = fields.filter((field) => agreeOn([field], a.values, b.values));
+  return same.length > 0 ? ` with the same ${joinWithAnd(same.map(quote))}` : '';
+}
+
+/** Lists the ways to change one example of these fields. */
+const listVariations = (model: ProblemModel, fields: readonly string[]): Fields[] =>
+  model.exampleSets.flatMap((set) => (intersection(set.fields, fields).length > 0 ? set.rows.slice(1) : []));
+
+/**
+ * Returns the first and the second example of every field of a journey that is not part of a key. One write may have to
+ * differ from another in several at once, such as a version and a setting, before any read can tell them apart.
+ */
+function listContrasts(model: ProblemModel, journey: Journey, key: readonly string[]): Fields[] {
+  const free = difference(listFields(journey), [
+    ...key,
+    ...journey.flatMap(({ identifier = [] }) => identifier),
+  ]);
+  const sets = model.exampleSets.filter(
+    ({ fields, rows }) => rows.length > 1 && difference(fields, free).length === 0,
+  );
+  return [0, 1].map((index) => Object.assign({}, ...sets.map(({ rows }) => rows[index])));
+}
+
+const listDataFields = (model: ProblemModel) =>
+  difference(listFields(model.list('data')), listFields(model.list('operation')));
+
+/** Says which numbers exist from the start, such as the stock, and which example is being tried. */
+function describeSetup({ model, actors: [first] }: Cast, variation: Fields = {}): string {
+  const numbers = listDataFields(model).filter((field) => typeof first?.values[field] === 'number');
+  return describeValues({
+    ...Object.fromEntries(numbers.map((field) => [field, first?.values[field] ?? null])),
+    ...variation,
+  });
+}
+
+function addEarlierVisits(
+  cast: Cast,
+  journey: Journey,
+  shared: readonly string[],
+  count: number,
+  fields?: Fields,
+): Visit[] {
+  return range(1, count + 1).map((number) => ({
+    ...cast.createVisit(
+      cast.add('C', shared, { fields, tag: String(number).padStart(count < 10 ? 2 : 3, '0') }),
+      journey,
+    ),
+    isOmitted: number > 1 && number < count,
+  }));
+}
+
+function createSolo(model: ProblemModel, journey: Journey, fields: Fields = {}): Outline {
+  const cast = new Cast(model);
+  const clients = [cast.createVisit(cast.add('A', [], { fields }), journey)];
+  const title = `A sends ${describeJourney(journey)}.${describeSetup(cast, fields)}`;
+  return { title, cast, before: [], clients, hasFaults: true };
+}
+
+/** Has C make a visit first, so that there is something to overwrite or to conflict with. */
+function addEarlier(
+  outline: Outline,
+  journey: Journey,
+  shared: readonly string[],
+  count = 1,
+  fields?: Fields,
+): Outline {
+  const cast = new Cast(outline.cast.model, outline.cast.actors);
+  const visits = addEarlierVisits(cast, journey, shared, count, fields);
+  const [first, last] = [cast.actors[0], cast.actors.at(-1)] as [Actor, Actor];
+  const times = count > 1 ? ` ${count} times` : '';
+  const overlap = describeOverlap(listFields(journey), first, last);
+  const title = `${outline.title} Earlier, C sent ${describeJourney(journey)}${times}${overlap}.`;
+  return { ...outline, title, cast, before: [...visits, ...outline.before] };
+}
+
+/** Lists a copy of an outline for each call that can be refused. */
+const listRefusals = (outline: Outline): Outline[] =>
+  outline.cast.model
+    .list('call')
+    .filter(({ canBeRefused }) => canBeRefused)
+    .map(({ name }) => ({
+      ...outline,
+      title: `${outline.title} ${quote(name)} is refused for A.`,
+      refusedCall: name,
+      isSymmetric: false,
+    }));
+
+/** Reads that fill the caches come first. Then the writer reads its own write, or another client reads meanwhile. */
+function* addReaders(outline: Outline): Generator<Outline> {
+  const { cast, clients, title } = outline;
+  for (const operation of cast.model.reads)
+    for (const values of cast.listKeys(operation.fields, cast.actors.slice(0, 1))) {
+      const read = (client: Client) => cast.createVisit({ client, values }, [operation]);
+      yield {
+        ...outline,
+        kind: 'reader',
+        title: `${title} A then sends ${quote(operation.name)}.`,
+        before: [...outline.before, read('C')],
+        clients: clients.map((visit) => ({ ...visit, sends: [...visit.sends, ...read('A').sends] })),
+      };
+      yield {
+        ...outline,
+        kind: 'reader',
+        title: `${title} Meanwhile, B sends ${quote(operation.name)}.`,
+        clients: [...clients, read('B')],
+      };
+    }
+}
+
+/**
+ * Has each client make a journey. What they have in common, such as creating the thing that they share, comes first.
+ *
+ * @param variation.all Values for all clients.
+ * @param variation.second Values for B only.
+ */
+function createRace(
+  model: ProblemModel,
+  journeys: readonly Journey[],
+  shared: readonly string[],
+  variation: { all?: Fields; second?: Fields } = {},
+): Outline {
+  const cast = new Cast(model);
+  const visits = (['A', 'B', 'C'] as const).slice(0, journeys.length).map((client, index) => {
+    const fields = [variation.all, variation.second][index];
+    return cast.createVisit(cast.add(client, shared, { fields }), journeys[index] ?? []);
+  });
+  const [a, b] = cast.actors as [Actor, Actor];
+  const common = takeWhile(visits[0]?.sends ?? [], (send, index) =>
+    visits.every(({ sends }) => sends.slice(0, -1).map(identifySend)[index] === identifySend(send)),
+  );
+  const clients = visits.map((visit) => ({ ...visit, sends: visit.sends.slice(common.length) }));
+  const [same, another] = uniq(clients.map(describeVisit));
+  const [sender, ...otherSenders] = clients.map((visit) => `${visit.client} sends ${describeVisit(visit)}`);
+  const who = another
+    ? `${sender} while ${otherSenders.join(', and ')}`
+    : `${joinWithAnd(clients.map(({ client }) => client))} each send ${same}`;
+  const overlap = describeOverlap(
+    journeys.map(listFields).reduce((all, one) => intersection(all, one)),
+    a,
+    b,
+  );
+  return {
+    title: `${who}${overlap}.${describeSetup(cast, variation.all)}${describeValues(variation.second ?? {}, "B's ")}`,
+    cast,
+    before: common.length > 0 ? [{ client: 'C', sends: common }] : [],
+    clients,
+    hasFaults: true,
+    isSymmetric:
+      uniq(clients.slice(0, 2).map(describeVisit)).length === 1 &&
+      agreeOn(listFields(model.exampleSets), a.values, b.values),
+  };
+}
+
+const withoutFaults = (outline: Outline): Outline => ({ ...outline, hasFaults: false });
+
+/** Lists the largest sets of fields that two journeys can share while one field, or only their identifiers, differ. */
+function listNearMisses(model: ProblemModel, first: Journey, second: Journey): string[][] {
+  const fields = listFields([...first, ...second]);
+  function shareAllBut(different: readonly string[]): string[] {
+    let shared: string[] = [];
+    for (const field of fields.toReversed()) {
+      const more = model.addDetermined([...shared, field]);
+      if (intersection(more, different).length === 0) shared = more;
+    }
+    return shared;
+  }
+  const common = intersection(listFields(first), listFields(second));
+  return [...common.map((field) => shareAllBut([field])), shareAllBut([]), []];
+}
+
+function* listSolos(model: ProblemModel): Generator<Outline> {
+  const { journeys } = model;
+  for (const journey of journeys) {
+    const solo = createSolo(model, journey);
+    yield solo;
+    for (const fields of listVariations(model, [...listFields(journey), ...listDataFields(model)]))
+      yield createSolo(model, journey, fields);
+    const refusals = listRefusals(solo);
+    yield* refusals;
+    for (const outline of [solo, ...refusals.map(withoutFaults)]) yield* addReaders(outline);
+  }
+}
+
+function* listContests(model: ProblemModel, first: Journey, second: Journey): Generator<Outline> {
+  for (const key of model.listKeys(first, second)) {
+    yield createRace(model, [first, second], key);
+    for (const all of listVariations(model, listDataFields(model)))
+      yield createRace(model, [first, second], key, { all });
+    for (const pair of [
+      [first, second],
+      [second, first],
+    ] as const) {
+      const race = createRace(model, pair, key);
+      const [a, b] = race.cast.actors as [Actor, Actor];
+      if (!agreeOn(listFields(model.exampleSets), a.values, b.values)) yield race;
+      for (const fields of listVariations(model, listFields(pair[1])))
+        yield createRace(model, pair, key, { second: fields });
+      const [, changed = {}] = listContrasts(model, pair[1], key);
+      if (Object.keys(changed).length > 1)
+        yield withoutFaults(createRace(model, pair, key, { second: changed }));
+    }
+  }
+}
+
+function* listOtherPairs(model: ProblemModel, first: Journey, second: Journey): Generator<Outline> {
+  const pair = [first, second];
+  const keys = model.listKeys(first, second);
+  for (const shared of listNearMisses(model, first, second)) yield createRace(model, pair, shared);
+  for (const key of [...keys, []]) yield* listRefusals(createRace(model, pair, key));
+  for (const key of keys) {
+    for (const all of listVariations(model, listFields(first))) yield createRace(model, pair, key, { all });
+    // With three values, a write can fall between two that came before it.
+    for (const { fields, rows } of first === second ? model.exampleSets : [])
+      if (rows.length >= 3 && difference(fields, difference(listFields(first), key)).length === 0)
+        for (const shift of range(3)) {
+          const [all, other, earlier] = range(3).map((index) => rows[(index + shift) % 3]);
+          yield addEarlier(createRace(model, pair, key, { all, second: other }), first, key, 1, earlier);
+        }
+    const contrasts = listContrasts(model, first, key);
+    for (const all of [{}, contrasts[1]])
+      yield addEarlier(createRace(model, pair, key, { all }), model.journeys[0] ?? [], key, 1, contrasts[0]);
+  }
+}
+
+/** Lists the numbers of rows that matter to the rules: the limits of queries, and what counts are compared with. */
+export function* listRowCounts(model: ProblemModel): Generator<[Query, number]> {
+  for (const node of model.nodes) {
+    if (!('kind' in node)) {
+      if (node.limit && node.limit <= MAX_PAGE_ROWS) yield [node, node.limit];
+    } else if (isComparison(node))
+      for (const [side, other] of [
+        [node.left, node.right],
+        [node.right, node.left],
+      ] as const) {
+        if (side.kind !== 'select' || !isCount(side)) continue;
+        const bound = other.kind === 'select' ? other.output : other;
+        const count =
+          bound.kind === 'column' ? model.listExamples(bound.name)[0] : 'value' in bound && bound.value;
+        if (typeof count !== 'number') continue;
+        if (count > MAX_COUNT)
+          throw new ProblemTextError(
+            `No scenario has more than ${MAX_COUNT} requests, so this count would never be reached. Use a smaller number, which shows the same mistakes.`,
+            other.at,
+          );
+        yield [side.query, count];
+      }
+  }
+}
+
+/** Brings a count close to its limit, and lets clients race for the last places, of which there is one too few. */
+function* listCrowds(model: ProblemModel, clientCount = 2): Generator<Outline> {
+  for (const [query, count] of listRowCounts(model))
+    for (const journey of count >= clientCount ? model.journeys : []) {
+      const isCounted = model.listSources(query.table).includes(journey.at(-1)?.name ?? '');
+      if (!isCounted && !model.hasCalls(query.table)) continue;
+      const key = model.getKey(query);
+      const race = createRace(
+        model,
+        range(clientCount).map(() => journey),
+        key,
+      );
+      yield {
+        ...addEarlier(race, journey, key, Math.ceil(count) + 1 - clientCount),
+        kind: 'crowd',
+        hasFaults: !query.limit,
+      };
+    }
+}
+
+/** Requests that are refused partway through a window must not make it last longer. */
+function* listSecondWaves(model: ProblemModel): Generator<Outline> {
+  const windowed = [...listRowCounts(model)].filter(([query]) => query.windowSeconds);
+  const count = Math.max(1, ...windowed.map(([, rows]) => Math.ceil(rows)));
+  for (const { seconds } of listTimings(model).filter((one) => one.needsWrites && !one.isWindow))
+    for (const journey of model.journeys.filter((one) => one.at(-1)?.refusals))
+      for (const key of model.listKeys(journey, journey)) {
+        const solo = createSolo(model, journey);
+        const visits = addEarlierVisits(solo.cast, journey, key, 2 * count - 1);
+        const before = visits.map((visit, index) =>
+          index < count ? visit : { ...visit, atSeconds: seconds / 2 },
+        );
+        const title = `${solo.title} C began to send the same ${formatSpokenDuration(seconds / 2)} earlier.`;
+        yield { ...solo, title, before, startSeconds: seconds / 2, endSeconds: seconds, hasFaults: false };
+      }
+}
+
+/** Has A retry its last request after C has made some visits. */
+function createLateRetry(
+  model: ProblemModel,
+  journey: Journey,
+  between: { journey: Journey; shared: readonly string[]; count: number; fields?: Fields },
+  atSeconds = 0,
+): Outline {
+  const { cast, clients } = createSolo(model, journey);
+  const others = addEarlierVisits(cast, between.journey, between.shared, between.count, between.fields);
+  const retries = clients.map((visit) => ({ ...visit, sends: visit.sends.slice(-1), atSeconds }));
+  const times = between.count > 1 ? ` ${between.count} times` : '';
+  const when = between.count > 0 ? `after C has sent ${describeJourney(between.journey)}${times}` : 'later';
+  return {
+    title: `A sends ${describeJourney(journey.slice(-1))}, and retries it ${when}.`,
+    cast,
+    before: [...clients, ...others, ...retries],
+    clients: [],
+    startSeconds: atSeconds,
+    hasFaults: false,
+    kind: 'late retry',
+  };
+}
+
+/** A retry must not undo a newer request or restart a clock, and remembering the last few requests is not enough. */
+function* listLateRetries(model: ProblemModel): Generator<Outline> {
+  for (const journey of model.journeys) {
+    const { identifier, retrySeconds = 0 } = journey.at(-1) ?? {};
+    if (!identifier) continue;
+    for (const other of model.journeys)
+      for (const shared of model.listKeys(journey, other))
+        for (const fields of listContrasts(model, other, shared))
+          yield createLateRetry(model, journey, { journey: other, shared, count: 1, fields });
+    for (const { seconds, isWindow, holds, needsWrites } of listTimings(model)) {
+      if (isWindow || !needsWrites || !holds.includes('always')) continue;
+      const atSeconds = Math.min(seconds, TIMING.retryWindowSeconds) / 2;
+      yield {
+        ...createLateRetry(model, journey, { journey, shared: [], count: 0 }, atSeconds),
+        endSeconds: seconds,
+      };
+    }
+    const shared = model.fieldNames.filter((field) => field !== identifier.at(-1));
+    yield createLateRetry(
+      model,
+      journey,
+      { journey, shared, count: LATE_RETRY_REQUESTS - 1 },
+      retrySeconds * 0.98,
+    );
+  }
+}
+
+/** The clients share the rules' keys, unless a request gives other values. */
+function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): Outline {
+  const { name: title, fields, lines, hasFaults, refusedCall, at } = scenario;
+  const shared = model.keys.filter((key) => !model.isIdentifying(key)).flat();
+  const defaults = new Cast(model);
+  for (const client of ['A', 'B', 'C'] as const) defaults.add(client, shared, { fields });
+  const cast = new Cast(model);
+  const sent: (Actor & Send)[] = [];
+  let seconds = 0;
+  const steps = lines.flatMap((line) => {
+    if ('waitSeconds' in line) {
+      seconds += line.waitSeconds;
+      return [];
+    }
+    const visits = line.senders.map(({ client, requests }): Visit => {
+      let values = defaults.actors.find((one) => one.client === client)?.values ?? {};
+      const sends = requests.map((request) => {
+        const operation = getOrThrow(model.operations, request.operation);
+        // A client that has not sent the predecessor itself goes on from whoever did last.
+        const origins = sent.filter((one) => one.operation.name === operation.predecessor);
+        const origin = origins.some((one) => one.client === client) ? undefined : origins.at(-1);
+        const inherited =
+          origin &&
+          pick(origin.values, difference(origin.operation.fields, model.listChangedFields(operation)));
+        values = {
+          ...model.addKnownValues({ ...values, ...inherited, ...request.fields }, cast.actors),
+          ...request.fields,
+        };
+        cast.actors.push({ client, values });
+        sent.push({ client, operation, values });
+        return { operation, values };
+      });
+      return { client, sends, atSeconds: seconds };
+    });
+    return [{ visits, seconds }];
+  });
+  const race = steps.find(({ visits }) => visits.length > 1) ?? steps.at(-1);
+  if (!race) throw new ProblemTextError('A scenario needs a line such as `A sends hold then pay`.', at);
+  const [before, later] = [steps.slice(0, steps.indexOf(race)), steps.slice(steps.indexOf(race) + 1)];
+  if (later.some((step) => step.visits.length > 1 || step.seconds < seconds))
+    throw new ProblemTextError(
+      'A scenario can have one `while`. Any later `wait` must come right after it.',
+      at,
+    );
+  cast.actors.sort((a, b) => a.client.localeCompare(b.client));
+  return {
+    title,
+    cast,
+    before: before.flatMap(({ visits }) => visits),
+    clients: race.visits,
+    later: later.flatMap(({ visits }) => visits),
+    startSeconds: race.seconds,
+    endSeconds: seconds > race.seconds ? seconds : undefined,
+    hasFaults,
+    refusedCall,
+    kind: 'written',
+  };
+}
+
+const listPairs = (journeys: readonly Journey[]) =>
+  journeys.flatMap((second, index) => journeys.slice(0, index + 1).map((first) => [first, second] as const));
+
+function* generateOutlines(model: ProblemModel): Generator<Outline> {
+  const { journeys } = model;
+  const pairs = listPairs(journeys);
+  yield* listSolos(model);
+  for (const pair of pairs) yield* listContests(model, ...pair);
+  for (const journey of journeys)
+    for (const earlier of journeys)
+      for (const key of model.listKeys(journey, earlier)) {
+        const repeat = addEarlier(createSolo(model, journey), earlier, key);
+        const [old, changed] = listContrasts(model, journey, key);
+        const overwrite = addEarlier(createSolo(model, journey, changed), earlier, key, 1, old);
+        yield* [repeat, overwrite];
+        if (earlier === journeys[0]) for (const one of [repeat, overwrite]) yield* addReaders(one);
+      }
+  for (const scenario of model.list('scenario')) yield createWritten(model, scenario);
+  for (const pair of pairs)
+    for (const outline of listOtherPairs(model, ...pair)) yield withoutFaults(outline);
+  yield* listCrowds(model);
+  yield* listSecondWaves(model);
+  yield* listLateRetries(model);
+}
+
+/**
+ * Leaves out what can't be sent after these requests: a second copy of one that has an identifier or that only prepares
+ * the visit, and a new request that reuses another's identifier.
+ */
+export function omitRepeats(visit: Visit, earlier: readonly Visit[]): Visit {
+  const sent = earlier.flatMap(({ sends }) => sends);
+  const identities = new Set(sent.map(identifySend));
+  const sends = visit.sends.filter((send, index) => {
+    const isPreparation = visit.sends[index + 1]?.operation.predecessor === send.operation.name;
+    return !identities.has(identifySend(send)) || !(send.operation.identifier ?? isPreparation);
+  });
+  const reusesIdentifier = sends.some(({ operation: { identifier, predecessor }, values }) =>
+    sent.some(
+      (other) =>
+        identifier &&
+        !predecessor &&
+        String(other.operation.identifier) === String(identifier) &&
+        agreeOn(identifier, values, other.values),
+    ),
+  );
+  return { ...visit, sends: reusesIdentifier ? [] : sends };
+}
+
+/** Returns the outline without repeated requests, or nothing if that leaves a client with no race to run. */
+function normalizeOutline(outline: Outline): Outline[] {
+  if (outline.kind === 'written') return [outline];
+  const before: Visit[] = [];
+  for (const visit of outline.before)
+    before.push(
+      outline.kind === 'late retry' && visit === outline.before.at(-1) ? visit : omitRepeats(visit, before),
+    );
+  const clients = outline.clients.map((visit) => omitRepeats(visit, before));
+  const isPossible = clients.every(
+    (visit, index) =>
+      visit.sends.length > 0 &&
+      omitRepeats(visit, clients.slice(0, index)).sends.length === visit.sends.length,
+  );
+  const { model } = outline.cast;
+  const hasWrite = clients[0]?.sends.some(({ operation }) => !model.reads.includes(operation)) ?? true;
+  return isPossible && hasWrite ? [{ ...outline, before, clients }] : [];
+}
+
+/** Outlines that differ only in the names of their made-up values are the same. */
+function identifyOutline({ before, clients, cast, refusedCall, kind, title, endSeconds }: Outline): string {
+  if (kind === 'written') return title;
+  const { model } = cast;
+  const names = new Map<string, number>();
+  const rename = (field: string, value: unknown) => {
+    if (model.listExamples(field).length > 0) return value;
+    if (!names.has(String(value))) names.set(String(value), names.size);
+    return names.get(String(value));
+  };
+  const identifyVisit = ({ sends }: Visit) =>
+    sends.map(({ operation: { name }, values }) => [
+      name,
+      model.listColumns(name).map((one) => rename(one, values[one])),
+    ]);
+  return JSON.stringify([
+    before.map(identifyVisit),
+    clients.map(identifyVisit),
+    refusedCall,
+    endSeconds,
+    describeSetup(cast),
+  ]);
+}
+
+/**
+ * Lists a problem's outlines, the simplest first.
+ *
+ * @throws ProblemTextError if there would be too many, or if a written scenario can't be run.
+ */
+export function listOutlines(model: ProblemModel): Outline[] {
+  if (model.rules.length === 0) return [];
+  const outlines = new Map<string, Outline>();
+  const scenariosEach = listTimings(model).length + 1;
+  for (const generated of limitWork(generateOutlines(model))) {
+    for (const outline of normalizeOutline(generated)) {
+      const identity = identifyOutline(outline);
+      if (Number(outline.hasFaults) > Number(outlines.get(identity)?.hasFaults ?? -1))
+        outlines.set(identity, outline);
+    }
+    assertAffordable(model, (MAX_WORK * outlines.size * scenariosEach) / MAX_SCENARIOS);
+  }
+  return [...outlines.values()];
+}
+
+/** Lists each choice of three journeys. Two that are equal come first, because the search can exchange only A and B. */
+function* listTriples(journeys: readonly Journey[]): Generator<readonly [Journey, Journey, Journey]> {
+  for (const pair of journeys) for (const third of journeys) yield [pair, pair, third];
+  for (const [last, third] of journeys.entries())
+    for (const [middle, second] of journeys.slice(0, last).entries())
+      for (const first of journeys.slice(0, middle)) yield [first, second, third];
+}
+
+function* generateThreeClientOutlines(model: ProblemModel): Generator<Outline> {
+  for (const triple of listTriples(model.journeys)) {
+    const [first, second, third] = triple;
+    for (const key of intersection(model.listKeys(first, second), model.listKeys(first, third))) {
+      const race = createRace(model, triple, key);
+      yield race;
+      for (const all of listVariations(model, listDataFields(model)))
+        yield createRace(model, triple, key, { all });
+      for (const fields of listVariations(model, listFields(second)))
+        yield createRace(model, triple, key, { second: fields });
+      yield* listRefusals(race);
+    }
+  }
+  yield* listCrowds(model, 3);
+  for (const pair of listPairs(model.journeys))
+    for (const race of listContests(model, ...pair))
+      for (const read of model.reads)
+        for (const values of race.cast.listKeys(read.fields, race.cast.actors.slice(0, 1)))
+          yield {
+            ...race,
+            title: `${race.title} Meanwhile, C sends ${quote(read.name)}.`,
+            clients: [...race.clients, race.cast.createVisit({ client: 'C', values }, [read])],
+            isSymmetric: false,
+          };
+}
+
+/** Lists the races in which a third client contends for the same key or reads it, for Deep check. */
+export const listThreeClientOutlines = (model: ProblemModel): Outline[] =>
+  uniqBy([...limitWork(generateThreeClientOutlines(model))].flatMap(normalizeOutline), identifyOutline).map(
+    withoutFaults,
+  );

@@ -1,0 +1,219 @@
+/** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
+import { formatRoundedCount, formatTruncatedInlineCode } from '@quorum/util';
+import { readDuration } from '../../notation/expressions.ts';
+import { type Slot, type Token, TokenReader } from '../../notation/tokens.ts';
+import type { Value } from '../history.ts';
+import { CLIENT_SUFFIX } from '../history.ts';
+import { START_TIME } from '../specification.ts';
+import { type Expression, type Position, ProblemTextError, type Reference } from './syntax.ts';
+
+// Unlike a design's strings, a sentence can have apostrophes and `#` in it.
+const TOKEN =
+  /(?:#|--).*|["“](?<sentence>[^"”]*)["”]|['‘](?<string>[^'’]*)['’]|(?<![\w)"”]):(?<name>[a-z_]\w*)|(?<word>[a-z_]\w*(?:-[a-z]\w*)*)|(?<number>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)|(?<symbol>[<>!=]=|<>|\S)/giu;
+const TOKEN_KINDS = ['sentence', 'string', 'name', 'word', 'number', 'symbol'] as const;
+
+/** Matches what a browser or a chat app could turn into a tag, a link, a mention or formatting, and invisible characters. */
+const MARKUP = /<[^\s=\d]|@\w|\]\(|:\/\/|www\.|[*~|_`]{2}|&#?\w+;|^[#>]|\p{C}/iu;
+
+const MAX_SENTENCE_CHARS = 400;
+const MAX_NAME_CHARS = 40;
+const MAX_FIGURE = 1e15;
+const MAX_YEARS = 10;
+const MAX_DEPTH = 12;
+const MAX_EXPANDED_TOKENS = 1000;
+
+const MULTIPLIERS = { thousand: 1e3, k: 1e3, million: 1e6, billion: 1e9, trillion: 1e12 };
+const SECONDS_PER_PERIOD = { s: 1, second: 1, min: 60, minute: 60, h: 3600, hour: 3600, day: 86_400 };
+
+/** What each `let` so far stands for, and how many tokens that would be if it were written out. */
+type Formulas = Map<string, { readonly expression: Expression; readonly size: number }>;
+
+/** Returns a reader for each declaration, which is a line at the left margin and the indented lines below it. */
+export function splitIntoDeclarations(text: string): ProblemReader[] {
+  const declarations: (Token & Position)[][] = [];
+  let margin = Infinity;
+  for (const [index, source] of text.split('\n').entries())
+    for (const match of source.matchAll(TOKEN)) {
+      const kind = TOKEN_KINDS.find((group) => match.groups?.[group] !== undefined);
+      if (!kind) continue;
+      const value = match.groups?.[kind] ?? '';
+      const isQuoted = kind === 'sentence' || kind === 'string';
+      if (match.index <= margin) {
+        margin = match.index;
+        declarations.push([]);
+      }
+      declarations.at(-1)?.push({
+        kind,
+        value: isQuoted ? value : value.toLowerCase().replace('<>', '!=').replace('==', '='),
+        source: /\S/.test(source[match.index - 1] ?? '') ? match[0] : ` ${match[0]}`,
+        line: index + 1,
+        column: match.index + 1,
+      });
+    }
+  const formulas: Formulas = new Map();
+  return declarations.map((tokens) => new ProblemReader(tokens, formulas));
+}
+
+export class ProblemReader extends TokenReader {
+  readonly references: Reference[] = [];
+  readonly #positions: readonly Position[];
+  readonly #formulas: Formulas;
+  #size: number;
+  #depth = 0;
+
+  constructor(tokens: (Token & Position)[], formulas: Formulas) {
+    super({ number: tokens[0]?.line ?? 1, indent: 0, tokens, block: [] });
+    this.#positions = tokens;
+    this.#formulas = formulas;
+    this.#size = tokens.length;
+  }
+
+  defineFormula(name: string, expression: Expression): void {
+    if (this.#formulas.has(name)) this.fail(`\`${name}\` is defined already. Choose another name.`);
+    this.#formulas.set(name, { expression: { ...expression, formula: name }, size: this.#size });
+  }
+
+  /** Formulas that use each other can double in size with every line, which the limit prevents. */
+  findFormula(name: string): Expression | undefined {
+    const { expression, size = 0 } = this.#formulas.get(name) ?? {};
+    this.#size += size;
+    if (expression && this.#size > MAX_EXPANDED_TOKENS)
+      this.fail('This is too long with its formulas written out. Use fewer of them.');
+    return expression;
+  }
+
+  /** The position of the next token, or at the end, of the last. */
+  get at(): Position {
+    const { line = 1, column = 1 } = this.#positions[this.position] ?? this.#positions.at(-1) ?? {};
+    return { line, column };
+  }
+
+  /** Reads something that can contain itself. The limit keeps a hostile text from overflowing the stack. */
+  nest<Result>(read: () => Result): Result {
+    if (++this.#depth > MAX_DEPTH)
+      this.fail(`Conditions can be nested at most ${MAX_DEPTH} deep. Give a part a name with \`view\`.`);
+    const result = read();
+    this.#depth--;
+    return result;
+  }
+
+  /** Consumes the phrase that comes next, if it is one of the keys, and returns its value. */
+  acceptKey<Result>(choices: Readonly<Record<string, Result>>): Result | undefined {
+    return Object.entries(choices).find(([phrase]) => this.accept(phrase))?.[1];
+  }
+
+  readName(slot: Slot = 'a new name'): string {
+    const { at } = this;
+    const name = this.readWord(slot);
+    if (name.length <= MAX_NAME_CHARS && /^[a-z][a-z\d_]*$/.test(name) && !MARKUP.test(name)) return name;
+    throw new ProblemTextError(
+      `A name starts with a letter, and has up to ${MAX_NAME_CHARS} letters, digits and single underscores.`,
+      at,
+    );
+  }
+
+  readReference(kind: Reference['kind']): string {
+    const { at } = this;
+    const name = this.readName(kind === 'operation' ? 'an operation' : `a ${kind}`);
+    this.references.push({ kind, name, at });
+    return name;
+  }
+
+  /** Reads items that are joined by a word such as `and`. */
+  readJoined<Item>(word: string, readItem: () => Item): Item[] {
+    const items = [readItem()];
+    while (this.accept(word)) items.push(readItem());
+    return items;
+  }
+
+  acceptSentence(): string | undefined {
+    const { at } = this;
+    if (this.isAt('"') || this.isAt('“')) this.fail('A sentence needs its closing quote on the same line.');
+    const sentence = this.acceptToken('sentence', 'a "sentence"')?.trim();
+    if (sentence === undefined) return undefined;
+    if (sentence === '' || sentence.length > MAX_SENTENCE_CHARS)
+      throw new ProblemTextError(`A sentence has 1 to ${MAX_SENTENCE_CHARS} characters.`, at);
+    const markup = MARKUP.exec(sentence);
+    if (!markup && sentence.split('`').length % 2 === 1) return sentence;
+    throw new ProblemTextError(
+      'A sentence is plain text, with names between pairs of backticks. It can’t have tags, links, mentions, formatting or invisible characters.',
+      { ...at, column: at.column + 1 + (markup?.index ?? sentence.lastIndexOf('`')) },
+    );
+  }
+
+  readSentence(): string {
+    return this.acceptSentence() ?? this.failUnexpected();
+  }
+
+  /** Reads a positive figure, such as `1,200` or `1.8 billion`. */
+  acceptFigure(): number | undefined {
+    const { at } = this;
+    const digits = this.acceptToken('number', 'a number')?.replaceAll(',', '');
+    if (digits === undefined) return undefined;
+    const figure = Number((Number(digits) * (this.acceptKey(MULTIPLIERS) ?? 1)).toPrecision(15));
+    if (figure >= 1e-6 && figure <= MAX_FIGURE) return figure;
+    throw new ProblemTextError('A figure must be between 0.000001 and 1,000 trillion.', at);
+  }
+
+  readFigure(least = 0, most = MAX_FIGURE): number {
+    const { at } = this;
+    const figure = this.acceptFigure() ?? this.failUnexpected();
+    if (figure >= least && figure <= most) return figure;
+    const bound = figure < least ? `at least ${least}` : `at most ${formatRoundedCount(most)}`;
+    throw new ProblemTextError(`This figure must be ${bound}.`, at);
+  }
+
+  /** Reads a percentage, and returns it as a share from 0 to 1. */
+  readShare(percent = this.readFigure()): number {
+    if (percent > 100 && this.isAt('%')) this.fail('A share can be at most 100%.');
+    this.expect('%');
+    return Number((percent / 100).toPrecision(12));
+  }
+
+  /** Reads a rate such as `500/s` or `2 million per day`, and returns it per second. */
+  readRate(): number {
+    const count = this.readFigure(0, 1e10);
+    if (!this.acceptOneOf(['/', 'per'])) this.failUnexpected();
+    return count / (this.acceptKey(SECONDS_PER_PERIOD) ?? this.failUnexpected());
+  }
+
+  readSeconds(): number {
+    const { at } = this;
+    const seconds = readDuration(this);
+    if (seconds <= MAX_YEARS * 365 * 86_400) return seconds;
+    throw new ProblemTextError(`A duration can be at most ${MAX_YEARS} years.`, at);
+  }
+
+  /** Unlike the times in a rule, the time that a call takes can be under a millisecond. */
+  readMilliseconds(): number {
+    if (!this.isAt('ms', 1)) return Math.round(this.readSeconds() * 1000);
+    const milliseconds = this.readFigure(0, 1e9);
+    this.expect('ms');
+    return milliseconds;
+  }
+
+  readDays(): number {
+    const days = this.readSeconds() / 86_400;
+    return Number.isInteger(days) ? days : this.fail('This must be a whole number of days.');
+  }
+
+  acceptScalar(): string | number | undefined {
+    const { at } = this;
+    if (this.isAt('-') && this.accept('-')) return -(this.acceptNumber() ?? this.failUnexpected());
+    const value = this.acceptNumber() ?? this.acceptToken('string', "a 'string'");
+    if (typeof value !== 'string' || /^[a-z\d][\w -]{0,39}$/i.test(value.replace(CLIENT_SUFFIX, '?')))
+      return value;
+    throw new ProblemTextError(
+      `${formatTruncatedInlineCode(value)} can’t be a value. Use up to 40 letters, digits, spaces, hyphens and underscores. The endings -A, -B, -C and -R belong to the judge’s clients.`,
+      at,
+    );
+  }
+
+  /** Reads a number, a string, a list of them in parentheses, `null`, or a time such as `now - 5 h`. */
+  readValue(): Value {
+    if (this.accept('null')) return null;
+    if (this.accept('now')) return START_TIME - (this.accept('-') ? this.readSeconds() : 0);
+    const readScalar = () => this.acceptScalar() ?? this.failUnexpected();
+    return this.isAt('(') ? this.readListInParentheses(readScalar) : readScalar();
+  }
+}

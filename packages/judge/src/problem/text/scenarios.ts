@@ -1,0 +1,159 @@
+/** Turns outlines into the scenarios and rules that the Races test searches. */
+import { getOrThrow } from '@quorum/util';
+import { sumBy } from 'es-toolkit';
+import type { History } from '../history.ts';
+import {
+  getLastCheckTime,
+  type Requirement,
+  type Rule,
+  type RuleContext,
+  type Scenario,
+  START_TIME,
+} from '../specification.ts';
+import { DEFAULT_HORIZON_SECONDS } from '../timing.ts';
+import {
+  createObserver,
+  findCallViolation,
+  NO_OTHER_REFUSALS,
+  type Obligation,
+  RunChecker,
+} from './checker.ts';
+import type { ProblemModel } from './model.ts';
+import {
+  assertAffordable,
+  estimateWork,
+  listOutlines,
+  listThreeClientOutlines,
+  type Outline,
+} from './outlines.ts';
+import { createPlan, type Plan } from './plan.ts';
+import { listTimings, type Timing } from './timings.ts';
+
+const STRENGTHS: readonly Rule['holds'][] = ['normally', 'without faults', 'always'];
+
+export const SUCCEEDS = 'A request succeeds, unless a requirement allows its refusal.';
+
+/** Lists the rules of the text, and the one that every problem with rules has. */
+export const listRequirements = ({ rules }: ProblemModel): (Requirement & { obligations: Obligation[] })[] =>
+  rules.length === 0
+    ? []
+    : [
+        ...rules.map(({ name, holds, promiseDays, checks }) => ({
+          requirement: name,
+          holds,
+          promiseDays,
+          obligations: checks,
+        })),
+        { requirement: SUCCEEDS, holds: 'normally', isImplied: true, obligations: [NO_OTHER_REFUSALS] },
+      ];
+
+/** @param strongest The scenario has only the disturbances that a rule of this strength must survive. */
+function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
+  const { model } = plan;
+  // A retry is a fault, so the other rules say nothing about it.
+  const requirements = listRequirements(model).filter(
+    ({ holds }) => !plan.hasLateRetry || holds === 'always',
+  );
+  const obligationsBySentence = new Map(requirements.map((one) => [one.requirement, one.obligations]));
+
+  // The rules are checked together, and the search then asks each of them about the same run.
+  const results = new WeakMap<RuleContext, ReturnType<RunChecker['findViolation']>>();
+  function checkRun(history: History, context: RuleContext) {
+    if (!results.has(context)) {
+      const active = context.rules.map(({ requirement }) => getOrThrow(obligationsBySentence, requirement));
+      results.set(
+        context,
+        new RunChecker(plan, history, context.hasFault).findViolation([...new Set(active)]),
+      );
+    }
+    return results.get(context);
+  }
+
+  return requirements.flatMap(({ obligations, ...requirement }) => {
+    const checks = obligations.filter((one) => one !== NO_OTHER_REFUSALS);
+    const atEnd: Rule = {
+      ...requirement,
+      holds: STRENGTHS.find((one) => one === requirement.holds || one === strongest) ?? strongest,
+      checked: 'at the end',
+      findViolation(history, context = { rules: [atEnd], hasFault: true }) {
+        const [broken, finding] = checkRun(history, context) ?? [];
+        return broken && obligations.includes(broken) && finding;
+      },
+      appliesTo: (history) =>
+        checks.length === 0 || checks.some((check) => new RunChecker(plan, history, false).isApplied(check)),
+    };
+    const callChecks = checks.filter(
+      (check) => model.isImmediate(check) && model.hasCalls(check.subject.table),
+    );
+    const atCalls: Rule = {
+      ...atEnd,
+      checked: 'at every step',
+      findViolation: (history, context) =>
+        callChecks
+          .map((check) => findCallViolation(plan, check, history, context?.hasFault ?? true))
+          .find(Boolean),
+    };
+    return callChecks.length > 0 ? [atCalls, atEnd] : [atEnd];
+  });
+}
+
+function createScenario(outline: Outline, timing: Timing | undefined, promiseDays: number): Scenario {
+  const days = Math.min(
+    ...outline.cast.model.rules.map((rule) => rule.promiseDays ?? promiseDays),
+    promiseDays,
+  );
+  // A pause can take half of the time that a scenario follows.
+  const settlingSeconds = Math.min(DEFAULT_HORIZON_SECONDS, getLastCheckTime(days) - START_TIME) / 2;
+  const plan = createPlan(outline, timing, settlingSeconds);
+  const strongest = STRENGTHS.findLast((one) => outline.hasFaults && (timing?.holds.includes(one) ?? true));
+  return {
+    ...plan.situation,
+    title: outline.title,
+    isWritten: outline.kind === 'written',
+    isSymmetric: outline.isSymmetric ?? false,
+    observer: createObserver(plan),
+    rules: createRules(plan, strongest ?? 'normally'),
+  };
+}
+
+function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: Timing): boolean {
+  if (kind === 'reader') return needsReads;
+  // A long outline has too many rows to try every choice of those that a read may miss.
+  if (kind === 'crowd') return needsWrites;
+  return endSeconds === undefined && kind !== 'late retry';
+}
+
+/**
+ * Lists each outline without a deadline, and with each that the rules state.
+ *
+ * @throws ProblemTextError if that is too much work.
+ */
+export function listScenarios(
+  model: ProblemModel,
+  promiseDays: number,
+  outlines = listOutlines(model),
+): Scenario[] {
+  const timings = listTimings(model);
+  let work = 0;
+  return outlines
+    .flatMap((outline) => {
+      return [undefined, ...timings.filter((timing) => isTriedAt(outline, timing))].map((timing) => {
+        const scenario = createScenario(outline, timing, promiseDays);
+        const { before = [], clients, later = [] } = scenario;
+        work += estimateWork(sumBy([...before, ...clients, ...later], ([, ...requests]) => requests.length));
+        assertAffordable(model, work);
+        return scenario;
+      });
+    })
+    .filter(({ rules }) => rules.length > 0);
+}
+
+/** Lists the scenarios of Deep check: three clients without faults, and each scenario that has a fault with two. */
+export function listDeepScenarios(model: ProblemModel, promiseDays: number): Scenario[] {
+  return [
+    ...listScenarios(model, promiseDays, listThreeClientOutlines(model)),
+    ...listScenarios(model, promiseDays).flatMap((scenario): Scenario[] =>
+      scenario.rules.some(({ holds }) => holds === 'always') ? [{ ...scenario, maxFaults: 2 }] : [],
+    ),
+  ];
+}

@@ -1,0 +1,16 @@
+/** The model checker’s parts, for tools that replay or measure a search, or compare it with a real server. Start reading at `search/index.ts`. */
+
+export { CONTRACTS, type Contract } from './catalog/contracts.ts';
+export { describeViolation } from './explain/counterexample.ts';
+export { END } from './interpreter/instruction.ts';
+export { Machine } from './interpreter/machine.ts';
+export type { State } from './interpreter/move.ts';
+export { compileProgram, getInstruction, type Program } from './interpreter/program.ts';
+export { getLastState, runUntilQuiet } from './interpreter/sequential.ts';
+export type { Run } from './interpreter/state.ts';
+export { createRequestRun, createRun, findClient } from './interpreter/step.ts';
+export { getTableName, readOutputs } from './interpreter/storage.ts';
+export { evaluate, isTrue } from './interpreter/values.ts';
+export { findUnsupportedUses } from './paths/index.ts';
+export { createSearchBudget, SearchLimitError } from './problem/budget.ts';
+export { searchForViolation, type Violation } from './search/index.ts';

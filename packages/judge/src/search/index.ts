@@ -1,0 +1,416 @@
+/**
+ * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
+ * and one pause. A run that has neither can have slow work, one slow clock or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
+ * A scenario of Deep check can have a second fault in place of the pause.
+ *
+ * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
+ * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
+ * lookup.
+ *
+ * Three reductions make it smaller without changing any verdict:
+ * - Symmetry: if clients A and B do the same things, a state and its mirror image are one.
+ * - Partial order: a step that commutes with all others, such as a reply, is taken at once.
+ * - Subsumption: a state is skipped if it was already searched with more faults or pauses to spare.
+ */
+
+import { getOrThrow, requireDefined } from '@quorum/util';
+import { isEqual, partition, takeWhile } from 'es-toolkit';
+import { Machine } from '../interpreter/machine.ts';
+import type { Move, State } from '../interpreter/move.ts';
+import type { Program } from '../interpreter/program.ts';
+import { EndlessWorkError, getEndTime, runUntilQuiet } from '../interpreter/sequential.ts';
+import type { InternedRun } from '../interpreter/state.ts';
+import { listStatements } from '../notation/names.ts';
+import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
+import { CLIENT_SUFFIX } from '../problem/history.ts';
+import { type Scenario, type Script, START_TIME } from '../problem/specification.ts';
+import type { SearchBounds } from '../verdict/index.ts';
+import {
+  BOTH_FAULTS,
+  FAULT,
+  JITTER,
+  listApplicableRules,
+  listDisturbances,
+  listMoves,
+  PAUSE,
+  SECOND_FAULT,
+  setUpScenario,
+  TOLERATED,
+} from './legal-moves.ts';
+import { type BrokenRule, Referee } from './referee.ts';
+import { describeBusiestFlows } from './state-explosion.ts';
+import { IntList, StateSet } from './state-set.ts';
+
+/**
+ * The order in which the sets of disturbances are searched. Each comes after its subsets. All the scenarios have the
+ * first stage before any has the second, which is far larger, so only one scenario at a time holds that in memory.
+ */
+const STAGES = [
+  [0, JITTER],
+  [PAUSE, FAULT, FAULT | PAUSE, BOTH_FAULTS],
+];
+
+const BYTES_PER_NODE = 100;
+
+/** The parent of the first node. */
+const NO_NODE = -1;
+
+export interface Violation {
+  readonly scenario: Scenario;
+  readonly machine: Machine;
+  /** The rule that was broken, and how. This is absent if the work never finishes. */
+  readonly broken?: BrokenRule;
+  readonly before: readonly Move[];
+  readonly moves: readonly Move[];
+  readonly later: readonly Move[];
+}
+
+/** The moves to a state in which transactions wait for each other's locks. */
+export type Deadlock = Pick<Violation, 'scenario' | 'machine' | 'before' | 'moves'>;
+
+type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
+
+/**
+ * A node is the number of a state in the `StateSet`, whose label is the disturbances. Those that have the same label are
+ * a layer. They are numbered consecutively, in order of depth.
+ */
+interface Layer {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
+function isSymmetric(
+  { design }: Program,
+  { clients, later = [], clientFields, refusedCalls, isSymmetric }: Scenario,
+): boolean {
+  const swap = ([client, ...requests]: Script): Script => [
+    ({ A: 'B', B: 'A', C: 'C', R: 'R' } as const)[client],
+    ...requests,
+  ];
+  const scripts = [clients, later];
+  return (
+    (isSymmetric ??
+      (!clientFields &&
+        !refusedCalls &&
+        !JSON.stringify(scripts).match(CLIENT_SUFFIX) &&
+        scripts.every((phase) =>
+          phase.every((script) => phase.some((other) => isEqual(other, swap(script)))),
+        ))) &&
+    // Taking the first or the last rows favors a client, because A's keys sort first.
+    !listStatements(design).some(
+      (statement) => 'newest' in statement || ('limit' in statement && statement.limit !== undefined),
+    )
+  );
+}
+
+class ScenarioSearch {
+  readonly #scenario: Scenario;
+  readonly #machine: Machine;
+  readonly #isReduced: boolean;
+  readonly allowedDisturbances: number;
+  spentBytes = 0;
+  #lastRecheckSeconds = 0;
+  readonly #states: StateSet;
+  readonly #parents = new IntList();
+  readonly #depths = new IntList();
+  readonly #layers = new Map<number, Layer>();
+  /** The moves within the current layer, as pairs of nodes. A node that is known to finish leads to `NO_NODE`. */
+  #edges = new IntList();
+  #referee: Referee;
+  #disturbances = 0;
+  #before: readonly Move[] = [];
+  #firstDeadlockedNode: number | undefined;
+
+  constructor(program: Program, scenario: Scenario, budget: SearchBudget, isReduced: boolean) {
+    const tolerated = scenario.rules.reduce((all, { holds }) => all | TOLERATED[holds], JITTER);
+    this.allowedDisturbances = tolerated & (scenario.maxFaults === 2 ? BOTH_FAULTS : ~SECOND_FAULT);
+    this.#scenario = scenario;
+    const spend = (bytes: number) => {
+      this.spentBytes += bytes;
+      budget.spend(bytes);
+    };
+    this.#machine = new Machine(program, scenario, { spend }, (this.allowedDisturbances & FAULT) !== 0);
+    this.#states = new StateSet(this.#machine);
+    this.#isReduced = isReduced;
+    this.#referee = new Referee(this.#machine, scenario.rules);
+  }
+
+  /** The disturbances of the last layer that this scenario has. */
+  get lastDisturbances(): number {
+    return this.allowedDisturbances & ~JITTER || JITTER;
+  }
+
+  get stateCount(): number {
+    return this.#states.size;
+  }
+
+  get bounds(): ScenarioBounds {
+    return {
+      clients: new Set(this.#scenario.clients.map(([client]) => client)).size,
+      faults: this.allowedDisturbances & FAULT ? this.#machine.environment.maxFaults : 0,
+      pauseSeconds: this.allowedDisturbances & PAUSE ? this.#machine.clock.maxPauseSeconds : 0,
+      horizonSeconds: Math.max(this.#lastRecheckSeconds, getEndTime(this.#machine) - START_TIME),
+    };
+  }
+
+  /** Returns the first deadlock that the search has met, which has the fewest disturbances and then the fewest moves. */
+  findDeadlock(): Deadlock | undefined {
+    return this.#firstDeadlockedNode === undefined ? undefined : this.#report(this.#firstDeadlockedNode);
+  }
+
+  /** Searches the runs that have exactly these disturbances. The sets that come earlier must have been searched. */
+  search(disturbances: number): Violation | undefined {
+    if (disturbances & ~this.allowedDisturbances) return undefined;
+    const rules = listApplicableRules(this.#scenario, disturbances);
+    // Layers that have the same rules share their results.
+    if (rules.length < this.#referee.rules.length) this.#referee = new Referee(this.#machine, rules);
+    this.#disturbances = disturbances;
+    const start = this.#states.size;
+    let current = NO_NODE;
+    try {
+      if (disturbances === 0) this.#start();
+      const sources = [JITTER, PAUSE, disturbances & SECOND_FAULT || FAULT]
+        .filter((bit) => bit & disturbances)
+        .map((bit) => ({ bit, ...getOrThrow(this.#layers, disturbances & ~bit) }));
+      let next = start;
+      for (
+        let depth = 0;
+        next < this.#states.size || sources.some((source) => source.start < source.end);
+        depth++
+      ) {
+        for (; next < this.#states.size && this.#depths.get(next) <= depth; next++) {
+          current = next;
+          const violation = this.#expand(current);
+          if (violation) return violation;
+        }
+        for (const source of sources)
+          for (; source.start < source.end && this.#depths.get(source.start) <= depth; source.start++)
+            for (const { state } of this.#listDisturbances(source.start, source.bit))
+              this.#add(state, source.start);
+      }
+      const layer = { start, end: this.#states.size };
+      this.#layers.set(disturbances, layer);
+      const trapped = findTrappedNode(layer, this.#edges);
+      this.#edges = new IntList();
+      return trapped === undefined ? undefined : this.#report(trapped);
+    } catch (error) {
+      if (error instanceof SearchLimitError)
+        error.causes = describeBusiestFlows(this.#machine.program, this.#states);
+      if (!(error instanceof EndlessWorkError)) throw error;
+      const violation = this.#report(current);
+      return { ...violation, moves: [...violation.moves, ...error.moves] };
+    }
+  }
+
+  #start(): void {
+    const machine = this.#machine;
+    const { before, state } = setUpScenario(machine);
+    this.#before = before;
+    // Work that feeds itself can make new states forever, so one run in a fixed order looks for it first.
+    runUntilQuiet(machine, state, getEndTime(machine));
+    this.#states.isSymmetric =
+      this.#isReduced && isSymmetric(machine.program, this.#scenario) && isOwnMirror(machine, state);
+    this.#add(state, NO_NODE);
+  }
+
+  /** Returns the node of a state, which is in an earlier layer if one with fewer disturbances covers it. */
+  #add(state: State, parent: number): number {
+    const node = this.#states.add(state, this.#disturbances, this.#isReduced ? this.#disturbances : 0);
+    if (node === this.#parents.length) {
+      this.#machine.budget.spend(BYTES_PER_NODE);
+      this.#parents.push(parent);
+      this.#depths.push(parent === NO_NODE ? 0 : this.#depths.get(parent) + 1);
+    }
+    return node;
+  }
+
+  #addEdge(from: number, to: number): void {
+    this.#edges.push(from);
+    this.#edges.push(to);
+  }
+
+  #expand(node: number): Violation | undefined {
+    const machine = this.#machine;
+    const state = this.#states.getState(node);
+    const broken = this.#referee.check(state, this.#disturbances);
+    if (broken) return { ...this.#report(node), broken };
+
+    const ready = machine.listReadyRuns(state);
+    const moves = listMoves(
+      machine,
+      state,
+      ready,
+      this.#disturbances,
+      this.#findIndependentRun(state, ready),
+    );
+    if (!moves) return this.#finish(node, state);
+    // A cycle of waits takes at least two transactions that hold locks.
+    if (moves[1]?.events[0]?.kind === 'deadlock') this.#firstDeadlockedNode ??= node;
+
+    for (const move of moves) this.#addEdge(node, this.#add(move.state, node));
+    return undefined;
+  }
+
+  #findIndependentRun(state: State, ready: readonly InternedRun[]): InternedRun | undefined {
+    return this.#isReduced ? ready.find((run) => this.#machine.isIndependent(state, run)) : undefined;
+  }
+
+  #listDisturbances(node: number, bit: number): Move[] {
+    const state = this.#states.getState(node);
+    const ready = this.#machine.listReadyRuns(state);
+    const independent = this.#findIndependentRun(state, ready);
+    return listDisturbances(this.#machine, state, ready, this.#states.getLabel(node), bit, independent);
+  }
+
+  #finish(node: number, quiet: State): Violation | undefined {
+    this.#addEdge(node, NO_NODE);
+    const { failure, recheckSeconds } = this.#referee.finish(quiet, this.#disturbances);
+    this.#lastRecheckSeconds = Math.max(this.#lastRecheckSeconds, recheckSeconds);
+    if (!failure) return undefined;
+    const violation = this.#report(node);
+    return { ...violation, ...failure, moves: [...violation.moves, ...failure.moves] };
+  }
+
+  #report(last: number): Violation {
+    const moves: Move[] = [];
+    for (let node = last; node !== NO_NODE; node = this.#parents.get(node))
+      moves.push(this.#findMoveTo(node));
+    return {
+      scenario: this.#scenario,
+      machine: this.#machine,
+      before: this.#before,
+      moves: moves.reverse(),
+      later: [],
+    };
+  }
+
+  /** Only states are stored, so the move that first led to a node is found again among those of its parent. */
+  #findMoveTo(node: number): Move {
+    const machine = this.#machine;
+    const parent = this.#parents.get(node);
+    if (parent === NO_NODE) return { state: this.#states.getState(node), events: [] };
+    const state = this.#states.getState(parent);
+    const bit = this.#states.getLabel(node) & ~this.#states.getLabel(parent);
+    const moves = bit
+      ? this.#listDisturbances(parent, bit)
+      : listMoves(machine, state, machine.listReadyRuns(state), this.#states.getLabel(parent));
+    return requireDefined(
+      moves?.find((move) => this.#states.isEqual(node, move.state)),
+      'the move to a state that was reached',
+    );
+  }
+}
+
+function isOwnMirror(machine: Machine, state: State): boolean {
+  const listIds = ({ world, runs }: State) => [world.id, runs.map(({ id }) => id).sort()];
+  return isEqual(listIds(state), listIds(machine.getMirror(state)));
+}
+
+/** Finds a node from which no sequence of moves reaches the end. The nodes of earlier layers all do. */
+function findTrappedNode({ start, end }: Layer, edges: IntList): number | undefined {
+  const canFinish = new Uint8Array(end - start);
+  // Most moves lead to a later node, so a pass from the back settles nearly all of them.
+  for (let hasChanged = true; hasChanged; ) {
+    hasChanged = false;
+    for (let i = edges.length - 2; i >= 0; i -= 2) {
+      const [from, to] = [edges.get(i) - start, edges.get(i + 1) - start];
+      if (canFinish[from] || (to >= 0 && !canFinish[to])) continue;
+      canFinish[from] = 1;
+      hasChanged = true;
+    }
+  }
+  const index = canFinish.indexOf(0);
+  return index === -1 ? undefined : start + index;
+}
+
+/**
+ * Searches all the scenarios of a problem.
+ *
+ * @param isReduced False turns the reductions off, which is how the tests check them.
+ * @returns The first violation. If there is none, the bounds that were searched and the first deadlock, if any.
+ * @throws SearchLimitError from the budget.
+ */
+export function searchForViolation(
+  program: Program,
+  scenarios: readonly Scenario[],
+  budget: SearchBudget,
+  isReduced = true,
+): { violation?: Violation; stateCount: number; bounds?: SearchBounds; deadlock?: Deadlock } {
+  const unfinished = new Map<Scenario, ScenarioSearch>();
+  const scenarioBounds: ScenarioBounds[] = [];
+  let stateCount = 0;
+  let deadlock: Deadlock | undefined;
+
+  /** Once a scenario has failed, the others are searched only for a failure with fewer disturbances. */
+  function searchStage(group: readonly Scenario[], stage: readonly number[]): Violation | undefined {
+    let layers = stage;
+    let violation: Violation | undefined;
+    let limitError: SearchLimitError | undefined;
+    for (const scenario of group) {
+      const search =
+        layers[0] === 0 ? new ScenarioSearch(program, scenario, budget, isReduced) : unfinished.get(scenario);
+      if (!search) continue;
+      stateCount -= search.stateCount;
+      layers = takeWhile(layers, (disturbances) => {
+        try {
+          const found = search.search(disturbances);
+          violation = found ?? violation;
+          return !found;
+        } catch (error) {
+          if (!(error instanceof SearchLimitError)) throw error;
+          limitError ??= error;
+          return false;
+        }
+      });
+      stateCount += search.stateCount;
+      deadlock ??= limitError ? undefined : search.findDeadlock();
+      scenarioBounds.push(search.bounds);
+      if (layers.length === stage.length && !stage.includes(search.lastDisturbances))
+        unfinished.set(scenario, search);
+      else {
+        unfinished.delete(scenario);
+        budget.spend(-search.spentBytes);
+      }
+    }
+    if (limitError && !violation) throw limitError;
+    return violation;
+  }
+
+  // A scenario without concurrent clients is a long script, so any other counterexample is easier to read, even with a fault.
+  for (const group of partition(scenarios, ({ clients }) => clients.length > 0))
+    for (const stage of STAGES) {
+      const violation = searchStage(group, stage);
+      if (violation) return { violation, stateCount };
+    }
+  const getLargest = (key: keyof ScenarioBounds) =>
+    Math.max(0, ...scenarioBounds.map((bounds) => bounds[key]));
+  const bounds = {
+    scenarios: scenarios.length,
+    states: stateCount,
+    clients: getLargest('clients'),
+    faults: getLargest('faults'),
+    pauseSeconds: getLargest('pauseSeconds'),
+    horizonSeconds: getLargest('horizonSeconds'),
+  };
+  return { stateCount, bounds, deadlock };
+}
+
+export type Disturbance = 'none' | 'fault' | 'pause';
+
+/**
+ * Searches one scenario, with up to one disturbance of one kind.
+ *
+ * @throws SearchLimitError from the budget.
+ */
+export function searchScenario(
+  program: Program,
+  scenario: Scenario,
+  disturbance: Disturbance,
+  budget: SearchBudget,
+): Violation | undefined {
+  const search = new ScenarioSearch(program, scenario, budget, true);
+  const violation = search.search(0) ?? search.search(JITTER);
+  if (violation || disturbance === 'none') return violation;
+  return search.search(disturbance === 'fault' ? FAULT : PAUSE);
+}

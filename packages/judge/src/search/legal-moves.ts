@@ -1,0 +1,107 @@
+/** Which moves a run of a scenario may make. The search tries them all, and a player of `puzzle/attack.ts` chooses among them. */
+
+import type { DelayLimits } from '../interpreter/clock.ts';
+import type { Machine } from '../interpreter/machine.ts';
+import type { Move, State } from '../interpreter/move.ts';
+import { findUsefulTick, getEndTime, getLastState, runScripts } from '../interpreter/sequential.ts';
+import { type InternedRun, isAsleep } from '../interpreter/state.ts';
+import type { Rule, Scenario } from '../problem/specification.ts';
+import { TIMING } from '../problem/timing.ts';
+
+/** The disturbances that a run has had, as bits. */
+export const FAULT = 1;
+export const PAUSE = 2;
+/** Slow work, clock skew or a collision of two codes. Every rule must hold under it, since nothing has failed. */
+export const JITTER = 4;
+export const SECOND_FAULT = 8;
+export const BOTH_FAULTS = FAULT | SECOND_FAULT;
+
+/** The disturbances under which each kind of rule must hold. */
+export const TOLERATED: Record<Rule['holds'], number> = {
+  normally: JITTER,
+  'without faults': JITTER | PAUSE,
+  always: JITTER | PAUSE | BOTH_FAULTS,
+};
+
+export const listApplicableRules = ({ rules }: Scenario, disturbances: number): Rule[] =>
+  rules.filter(({ holds }) => !(disturbances & ~TOLERATED[holds]));
+
+/** Runs the earlier requests, and returns the state in which the concurrent ones are about to begin. */
+export function setUpScenario(machine: Machine): { before: Move[]; state: State } {
+  const before = runScripts(machine, machine.initialState, 'before');
+  const state = machine.startScripts(
+    machine.outlastClockSkew(getLastState(machine.initialState, before)),
+    machine.environment.listScripts('clients'),
+  );
+  return { before, state };
+}
+
+function getDelayLimits(machine: Machine, disturbances: number): DelayLimits {
+  const pauseSeconds = disturbances & FAULT ? TIMING.retryWindowSeconds : machine.clock.maxPauseSeconds;
+  return { endTime: getEndTime(machine), pauseSeconds };
+}
+
+/**
+ * Lists the moves that need no further disturbance. Returns undefined once all work has finished.
+ *
+ * @param independent A run whose next step may as well come first, so that no other is listed.
+ */
+export function listMoves(
+  machine: Machine,
+  state: State,
+  ready: readonly InternedRun[],
+  disturbances: number,
+  independent?: InternedRun,
+): Move[] | undefined {
+  const moves = machine.listSteps(state, independent ? [independent] : ready);
+  if (moves.length === 0) moves.push(...machine.listDeadlockBreaks(state));
+  // Runs can be blocked by one that sleeps, and then only time can help them.
+  const isIdle =
+    ready.length === 0 || (moves.length === 0 && state.runs.some(({ value }) => isAsleep(value)));
+  if (isIdle && !findUsefulTick(machine, state)) {
+    const wait = machine.clock.waitForDeadline(state, getEndTime(machine));
+    if (!wait) return undefined;
+    moves.push(wait);
+  } else if (!independent) moves.push(...machine.listTicks(state));
+  if (independent || disturbances === 0) return moves;
+  const cause = disturbances & PAUSE ? 'pause' : disturbances & JITTER ? 'slow work' : undefined;
+  moves.push(...machine.clock.listLongerDelays(state, cause, ready, getDelayLimits(machine, disturbances)));
+  return moves;
+}
+
+/**
+ * Lists the moves that add the disturbance `bit` to those that the run has had.
+ *
+ * @param independent A run whose next step may as well come before any disturbance but its own.
+ */
+export function listDisturbances(
+  machine: Machine,
+  state: State,
+  ready: readonly InternedRun[],
+  disturbances: number,
+  bit: number,
+  independent?: InternedRun,
+): Move[] {
+  if (bit === SECOND_FAULT)
+    return listDisturbances(machine, state, ready, disturbances, FAULT, independent).map((move) => ({
+      ...move,
+      state: machine.forgetLastWrites(move.state),
+    }));
+  const next = independent ? [independent] : ready;
+  if (bit !== FAULT) {
+    const limits = getDelayLimits(machine, disturbances | bit);
+    const delays = independent
+      ? []
+      : machine.clock.listDelays(state, bit === PAUSE ? 'pause' : 'slow work', ready, limits);
+    if (bit === PAUSE) return delays;
+    return [...delays, ...machine.listSkews(state, next), ...machine.listCollisions(state, next)];
+  }
+  if (machine.clock.hasHadLongPause(state.world)) return [];
+  // An instance can crash or lose a key before the independent step, which may be one of its own.
+  const instanceFaults = machine.listInstanceFaults(state);
+  return [
+    ...machine.listRunFaults(state, next),
+    ...(independent ? [] : machine.listFailovers(state)),
+    ...instanceFaults,
+  ];
+}

@@ -1,0 +1,246 @@
+/** What the judge answers. The field names appear in the JSON output and in stored submissions. */
+
+import type { NotationError } from '../notation/syntax.ts';
+import type { CauseKind } from './bugs.ts';
+
+/** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
+export const JUDGE_VERSION = 5;
+
+/**
+ * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
+ * and with them the sizes that the stores need.
+ */
+export const TEST_NAMES = ['Paths', 'Races', 'Capacity', 'Load', 'Faults'] as const;
+export type TestName = (typeof TEST_NAMES)[number];
+
+/** The broad classes of a rejection, which the JSON output has. What a learner is told comes from `findBug` instead. */
+export type DesignMistake =
+  | 'data-model'
+  | 'race'
+  | 'repeated-request'
+  | 'repeated-message'
+  | 'partial-failure'
+  | 'lost-lease'
+  | 'stale-read'
+  | 'stale-cache'
+  | 'overload'
+  | 'sizing'
+  | 'lost-server'
+  | 'outage'
+  | 'cold-cache';
+
+/**
+ * The largest multiple of the peak that the judge speaks about. Beyond it, limits that the judge doesn't know
+ * would come first, such as the quotas of an account.
+ */
+export const MAX_TRAFFIC = 100;
+
+export interface Verdict {
+  readonly verdict: 'accepted' | 'rejected' | 'not-judged';
+  readonly judgeVersion: number;
+  /** The test that failed or could not be completed. */
+  readonly test: TestName | null;
+  readonly passedTests: readonly TestName[];
+  /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
+  readonly headline: string;
+  /** For a rejection by the Races test, the title of the problem's scenario. Older stored verdicts have none. */
+  readonly scenario?: string;
+  /** The requirement that was broken, as the problem states it. */
+  readonly requirement: string | null;
+  /** The broad class of a rejection. In older stored verdicts, it is missing or a guess, so never show it. */
+  readonly mistake?: DesignMistake;
+  /** The cause of a rejection, if the judge identified it. Older stored verdicts have none for Paths and Races. */
+  readonly causeKind?: CauseKind;
+  /**
+   * Why the design was rejected. For Races, this is the shortest sequence of events that breaks the requirement, without
+   * the steps that don't matter to it. For the other tests, it is the reasoning or the arithmetic.
+   */
+  readonly counterexample: readonly CounterexampleStep[];
+  /** The steps that were left out of `counterexample`, in order, if there are any. */
+  readonly foldedSteps?: readonly FoldedStep[];
+  /** Mistakes in the text. If there are any, no test has run, and the verdict is `not-judged`. */
+  readonly errors: readonly NotationError[];
+  /** US dollars per month, without traffic to users. It is null if the Capacity test did not run. */
+  readonly monthlyCost: number | null;
+  /**
+   * The multiple of the peak load at which the first component is full. It is null if the Capacity test did not run, or
+   * if nothing is full at 100 times the peak, as when every component scales by itself.
+   */
+  readonly headroom: {
+    readonly factor: number;
+    readonly limitedBy: string;
+    /** The services that state no size, which the factor assumes to grow. Older stored verdicts have no list. */
+    readonly growingServices?: readonly string[];
+  } | null;
+  /** The components with their sizes and costs. It is empty if the Capacity test did not run. */
+  readonly components: readonly ComponentUsage[];
+  /** The parts of the problem that this verdict says nothing about. */
+  readonly notJudged: readonly string[];
+  /** How far the Races test searched. It is null unless that test passed. Older stored verdicts have none. */
+  readonly bounds?: SearchBounds | null;
+  /** What can go wrong without breaking a requirement. Only older stored verdicts lack the list. */
+  readonly warnings?: readonly VerdictWarning[];
+  /** Marks the `failure` of a Deep check, whose title and diagram don't say "Rejected". */
+  readonly isDeep?: true;
+}
+
+/** The limits of a search. Each is the largest over the problem's scenarios, so some scenarios have less. */
+export interface SearchBounds {
+  readonly scenarios: number;
+  /** The distinct states that were visited, in all scenarios together. */
+  readonly states: number;
+  /** The clients that send requests concurrently. */
+  readonly clients: number;
+  /** The crashes, duplicates, lost leases and failovers in one run. */
+  readonly faults: number;
+  /** The length of a run's one pause, or 0 if no scenario allows a pause. */
+  readonly pauseSeconds: number;
+  /** How long the search waits for timers, delays and expirations. */
+  readonly horizonSeconds: number;
+  /** The further searches that the design called for, as phrases such as `a reader racing with the cache`. */
+  readonly variants?: readonly string[];
+}
+
+/** Something that the design survives, but that its author should know of. It never changes the verdict. */
+export interface VerdictWarning {
+  readonly kind: 'deadlock';
+  readonly headline: string;
+  /** The shortest sequence of events that leads to it, in the first scenario in which it was found. */
+  readonly trace: readonly CounterexampleStep[];
+}
+
+/** What a search beyond the usual bounds found. It never changes a verdict. */
+export interface DeepCheck {
+  readonly result: 'holds' | 'fails' | 'undecided';
+  /** Complete sentences that say which bounds were searched, or what it takes to break a requirement. */
+  readonly headline: string;
+  /** The counterexample, in the shape of a rejection by the Races test. Don't show it under the word "Rejected". */
+  readonly failure?: Verdict;
+}
+
+/** One change that weakens an accepted design. */
+export interface DesignChange {
+  /** The line of the accepted design, starting at 1. */
+  readonly line: number;
+  /** An imperative in lowercase, such as "drop `for update`". */
+  readonly change: string;
+}
+
+/** What a problem's rules catch and miss, as the weakened versions of an accepted design show. */
+export interface ProblemAudit {
+  readonly rules: readonly {
+    readonly requirement: string;
+    /** This is false only if every run of the accepted design was searched, and the rule applied to no row in any. */
+    readonly isApplied: boolean;
+    /** A change that breaks the rule. The verdict's line numbers are those of the accepted design. */
+    readonly example?: DesignChange & { readonly verdict: Verdict };
+  }[];
+  /** The changes after which the design is still accepted. */
+  readonly survivors: readonly DesignChange[];
+  /** How many of the `totalCount` changes were decided. It is less if time or memory ran out. */
+  readonly triedCount: number;
+  readonly totalCount: number;
+}
+
+/** Returns the verdict for a design on which no test has finished. */
+export const createUnjudgedVerdict = (headline: string, notJudged: Verdict['notJudged']): Verdict => ({
+  verdict: 'not-judged',
+  judgeVersion: JUDGE_VERSION,
+  test: null,
+  passedTests: [],
+  headline,
+  requirement: null,
+  counterexample: [],
+  errors: [],
+  monthlyCost: null,
+  headroom: null,
+  components: [],
+  notJudged,
+  bounds: null,
+  warnings: [],
+});
+
+/** Returns the verdict for a design whose worker had to be stopped. */
+export const createTimeoutVerdict = (notJudged: Verdict['notJudged']): Verdict =>
+  createUnjudgedVerdict(
+    'The judge ran out of time or memory, so it can’t say whether this design is right. A busy machine can cause this, so submit it again. If it keeps happening, use fewer timers, queues and steps, or run `quorum design judge` in a terminal, where there is no time limit.',
+    notJudged,
+  );
+
+export interface CounterexampleStep {
+  /** A complete sentence. Inline code is in backticks. */
+  readonly text: string;
+  /** The line of the design that the step concerns, starting at 1. */
+  readonly line?: number;
+  /** Marks the step at which things went wrong, with a sentence that says how. At most one step has it. */
+  readonly cause?: string;
+  /** Marks the few steps of a race that explain its `cause`. Older stored verdicts have none. */
+  readonly isDecisive?: boolean;
+  /** What a decisive step read or wrote, such as `door = 1`. */
+  readonly values?: string;
+  /** How a sequence diagram shows the step. Only the steps of a race have this. */
+  readonly event?: SequenceEvent;
+  /** The rows that differ from the step before. The first step of a race also has the rows that exist already. */
+  readonly changes?: readonly RowChange[];
+}
+
+export interface FoldedStep extends Pick<CounterexampleStep, 'text' | 'line'> {
+  /** The number of the counterexample's step that it follows, or 0 if it comes before the first. */
+  readonly after: number;
+}
+
+export interface RowChange {
+  /** A table or a cache. */
+  readonly table: string;
+  /** Identifies the row throughout the counterexample. */
+  readonly id: number;
+  /** The values as text, by column. It is null if the row is gone. */
+  readonly row: Readonly<Record<string, string>> | null;
+  /** An open transaction has written or deleted the row, and others still see the version before. */
+  readonly pending?: 'write' | 'delete';
+}
+
+/** An arrow between participants, or a note. A participant is a client, a component or a third party. */
+export interface SequenceEvent {
+  readonly kind: 'request' | 'reply' | 'read' | 'write' | 'send' | 'delivery' | 'call' | 'fault' | 'time';
+  /** The passage of time has no participants, and a fault has only `from`. */
+  readonly from?: string;
+  readonly to?: string;
+  /** A few words, such as `insert seats`. */
+  readonly label: string;
+  /** The client whose request caused the step, such as `A`. */
+  readonly client?: string;
+  /** No row matched, the key was taken or the call was refused. */
+  readonly hasFailed?: boolean;
+}
+
+export interface ComponentUsage {
+  readonly name: string;
+  /** The type and size, such as `postgres, 8 vCPUs, standby`. */
+  readonly description: string;
+  /** US dollars per month. */
+  readonly monthlyCost: number;
+  /**
+   * The share (0 to 1) of its scarcest resource in use at the peak, or null if it scales by itself. With `billedUse`, this
+   * is about its hottest key, and is null if that is far from its limit.
+   */
+  readonly utilization: number | null;
+  /**
+   * For a component that is billed by use, what it does at the peak, such as `1,200 writes per second and 40 GB stored`.
+   * Older stored verdicts have none.
+   */
+  readonly billedUse?: string;
+}
+
+/** The result of a test that did not pass. */
+export interface TestFailure {
+  /** The test ran out of time or cannot model the design, so the verdict is `not-judged`. */
+  readonly isUndecided?: boolean;
+  readonly headline: string;
+  readonly scenario?: string;
+  readonly requirement?: string;
+  readonly mistake?: DesignMistake;
+  readonly causeKind?: CauseKind;
+  readonly counterexample: readonly CounterexampleStep[];
+  readonly foldedSteps?: readonly FoldedStep[];
+}
