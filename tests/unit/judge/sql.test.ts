@@ -246,6 +246,7 @@ it.each([
     "IF NOT EXISTS (SELECT * FROM t) THEN RETURN 'taken'; END IF;",
     'select 1 from t\n  if not found: return taken',
   ],
+  ['SELECT n FROM t\n  FOR NO KEY UPDATE SKIP LOCKED', 'from t for no key update skip locked'],
   ['SELECT n FROM t; RETURN n + 1', 'return :n + 1'],
   ['CALL charge(:order_id)', 'call charge'],
   ['SELECT * FROM t', 'select n, note from t'],
@@ -305,6 +306,8 @@ it.each([
   ['CREATE TABLE t (a INT PRIMARY KEY, b INT) SHARD BY (b)', 'Write `PRIMARY KEY (b, a)`'],
   ['CREATE TABLE t (a INT PRIMARY KEY) ENGINE = MEMORY', 'End the table with `IN memory`'],
   ['CREATE TABLE t (seat INT PRIMARY KEY) TTL 2 days', 'cannot expire'],
+  [inFlow('SELECT n FROM t FOR KEY SHARE'), 'no `FOR KEY SHARE`'],
+  [inFlow('SELECT n FROM t FOR UPDATE NOWAIT'), 'no `NOWAIT`'],
   [inFlow(':paid = call charge'), 'Write `call charge`.'],
   [inFlow('UPDATE t SET note = "HELD"'), "For a string, write `'HELD'`"],
   [

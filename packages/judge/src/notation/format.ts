@@ -212,7 +212,7 @@ function listClauses(statement: Statement): Clause[] {
         formatWhere(where),
         orderBy && `order by ${formatOrder(orderBy)}`,
         formatLimit(limit),
-        isForUpdate && 'for update',
+        isForUpdate && (statement.allowsKeyShare ? 'for no key update' : 'for update'),
         skipsLocked && 'skip locked',
         isOnReplica && 'on replica',
       ];

@@ -21,6 +21,7 @@ import {
   assertOwnQualifiers,
   type ConflictClause,
   readInto,
+  readLock,
   readOrder,
   readTableName,
 } from './sql/clauses.ts';
@@ -204,8 +205,8 @@ function readSelect(reader: TokenReader): StatementBody {
   const where = readWhere(reader);
   const orderBy = reader.accept('order by') ? readOrder(reader) : undefined;
   let limit = readLimit(reader);
-  const isForUpdate = reader.accept('for update');
-  const skipsLocked = isForUpdate && reader.accept('skip locked');
+  const lock = readLock(reader);
+  const { isForUpdate } = lock;
   if (isForUpdate && limit === undefined && reader.acceptSql('limit')) limit = readCount(reader);
   if (limit !== undefined && outputs.some(({ aggregate }) => aggregate))
     reader.fail(
@@ -219,8 +220,7 @@ function readSelect(reader: TokenReader): StatementBody {
     where,
     orderBy,
     limit,
-    isForUpdate,
-    skipsLocked,
+    ...lock,
     isOnReplica,
   };
 }

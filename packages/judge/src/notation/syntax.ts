@@ -210,6 +210,8 @@ export type StatementBody =
       readonly skipsLocked?: boolean;
       /** A subquery picks the rows by these columns, which must be a key for the clauses above to mean the same. */
       readonly pickedBy?: readonly string[];
+      /** That subquery locks its rows `FOR NO KEY UPDATE`, and not `FOR UPDATE`. */
+      readonly allowsKeyShare?: boolean;
       readonly outputs: readonly Output[];
     }
   | {
@@ -226,6 +228,8 @@ export type StatementBody =
       readonly orderBy?: Order;
       readonly limit?: number;
       readonly isForUpdate?: boolean;
+      /** Its lock is `FOR NO KEY UPDATE`, which doesn't conflict with the lock that a foreign key takes on its parent. */
+      readonly allowsKeyShare?: boolean;
       readonly skipsLocked?: boolean;
       readonly isOnReplica?: boolean;
       /** It sees only this many of each partition's last rows. No text sets this: see `search/bounds/limits.ts`. */

@@ -153,7 +153,7 @@ const CLAUSE_WORDS =
   );
 
 function startsClause([first, second, third]: readonly Token[], isIndented: boolean): boolean {
-  if (isWord(first, 'for')) return isWord(second, 'update', 'share');
+  if (isWord(first, 'for')) return isWord(second, 'update', 'share') || isWord(third, 'key', 'share');
   // A component or an operation can have any name.
   if (!isWord(first, 'on')) return isWord(first, ...CLAUSE_WORDS) && !isWord(second, ':', 'transaction');
   return (
@@ -182,7 +182,7 @@ const isUnfinished = (tokens: readonly Token[]): boolean =>
 /** `SET` is a clause only of an `UPDATE` that has none yet. Otherwise, it gives a variable its value. */
 function lacksSet({ tokens }: Line): boolean {
   const index = tokens.findLastIndex((token) => isWord(token, 'update', 'set'));
-  return isWord(tokens[index], 'update') && !isWord(tokens[index - 1], 'for');
+  return isWord(tokens[index], 'update') && !isWord(tokens[index - 1], 'for', 'key');
 }
 
 /** @param hasEnded The line above ends with a semicolon. */

@@ -170,7 +170,7 @@ function describeSelect(select: StatementOf<'select'>, context: StatementContext
   const them = isOne ? 'it' : 'them';
   const staleness = describeStaleness(select, design);
   const lock = isForUpdate
-    ? `and locks ${them} ${isInTransaction ? 'until the transaction ends' : 'only for this step'}`
+    ? `and locks ${them} ${isInTransaction ? 'until the transaction ends' : 'only for this step'}${select.allowsKeyShare ? ` (new rows can still refer to ${them})` : ''}`
     : isLockRelevant && !staleness && `without locking ${them}`;
   const lease = findFencedLease(select, scope);
   if (lease)

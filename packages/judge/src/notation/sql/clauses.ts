@@ -122,6 +122,24 @@ export function acceptFetchFirst(reader: TokenReader): number | undefined {
   return count;
 }
 
+type Lock = Pick<StatementOf<'select'>, 'isForUpdate' | 'allowsKeyShare' | 'skipsLocked'>;
+
+export function readLock(reader: TokenReader): Lock {
+  const weak = reader.acceptSql('for share', 'for key share');
+  if (weak)
+    reader.fail(
+      `The judge has no shared row locks, so there is no \`${weak.toUpperCase()}\`. Write \`FOR UPDATE\` or \`FOR NO KEY UPDATE\`.`,
+    );
+  const allowsKeyShare = reader.acceptSql('for no key update') !== undefined;
+  const isForUpdate = allowsKeyShare || reader.accept('for update');
+  if (isForUpdate && reader.isAt('nowait'))
+    reader.fail(
+      'There is no `NOWAIT`. Leave it out to wait for the lock, or write `SKIP LOCKED` and test `FOUND`.',
+    );
+  const skipsLocked = isForUpdate && reader.accept('skip locked');
+  return { isForUpdate, ...(allowsKeyShare && { allowsKeyShare }), skipsLocked };
+}
+
 /** Reads `WHERE id = (SELECT id FROM table … LIMIT 1 FOR UPDATE SKIP LOCKED)`, which is how PostgreSQL claims a job. */
 export function acceptPickingSubquery(
   reader: TokenReader,
@@ -138,13 +156,14 @@ export function acceptPickingSubquery(
   if (!reader.acceptSql(`where ${spelled} ( select ${pickedBy.join(' , ')} from ${table}`)) return undefined;
   const where = readWhere(reader);
   const orderBy = reader.accept('order by') ? readOrder(reader) : undefined;
-  const isLockFirst = reader.accept('for update skip locked');
+  const early = readLock(reader);
   reader.expect('limit');
   const limit = readCount(reader);
-  if (!isLockFirst) reader.expect('for update skip locked');
+  const { skipsLocked, allowsKeyShare } = early.isForUpdate ? early : readLock(reader);
+  if (!skipsLocked) reader.failUnexpected();
   if (limit > 1 && spelled.endsWith('=')) reader.failUnexpected();
   reader.expect(')');
-  return { where, orderBy, limit, skipsLocked: true, pickedBy };
+  return { where, orderBy, limit, skipsLocked, pickedBy, ...(allowsKeyShare && { allowsKeyShare }) };
 }
 
 /** Reads the arguments of a call, which can be followed by `idempotency_key => value`. */

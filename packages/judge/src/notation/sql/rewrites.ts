@@ -157,7 +157,6 @@ const REASONS = new Map(
       'Values are opaque, so there is no `LIKE`. Store what you search by in a column of its own.',
     'case when': FORMULA_REASON,
     distinct: 'There is no `SELECT DISTINCT`. Give the table a key that keeps each value once.',
-    'share nowait': 'The only row locks are `FOR UPDATE` and `FOR UPDATE SKIP LOCKED`.',
     over: 'There are no window functions. For a rank, count the rows that come before.',
     raise: 'To refuse a request, `return` one of its refusals.',
     'savepoint exception': 'To handle a failed write, end it with `else` and the steps to take.',
