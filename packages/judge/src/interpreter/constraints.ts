@@ -13,10 +13,9 @@ export function findViolatedConstraint(
   hasParent: (key: ForeignKey, row: Fields) => boolean,
 ): string | undefined {
   const isNull = (column: string) => (row[column] ?? null) === null;
-  const missing = table.columns?.find(
-    ({ name, isRequired }) => (isRequired || table.key.includes(name)) && isNull(name),
-  );
-  if (missing) return `${missing.name} NOT NULL`;
+  const missing =
+    table.key.find(isNull) ?? table.columns?.find(({ name, isRequired }) => isRequired && isNull(name))?.name;
+  if (missing) return `${missing} NOT NULL`;
   // A check passes if it is unknown because of a null, and a foreign key that has a null refers to nothing.
   const check = table.checks?.find((condition) => isTrue(negate(condition), scope, row));
   if (check) return `CHECK (${formatCondition(check)})`;

@@ -30,6 +30,9 @@ import { findViolatedConstraint } from './constraints.ts';
 import { type CacheEntry, EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import {
   compareForSorting,
+  compareValues,
+  findExtreme,
+  sumNumbers,
   evaluate,
   evaluateAssignments,
   isList,
@@ -135,7 +138,7 @@ function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
     // Sorting is stable, so the least significant column goes first.
     for (const { column, isDescending } of listSortKeys(order).reverse())
       rows.sort(
-        (a, b) => compareForSorting(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
+        (a, b) => compareValues(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
       );
   }
   // As when an index is read backward, ties come in the reverse order of their keys.
@@ -250,7 +253,7 @@ function insertRow(
 ): Fields[] | StatementResult | Interruption {
   const { onConflict, where } = statement;
   // PostgreSQL checks the proposed row before it looks for a conflict, except for its foreign keys.
-  const violation = table.columns && findViolatedConstraint(table, row, scope, () => true);
+  const violation = findViolatedConstraint(table, row, scope, () => true);
   if (violation) return { ...NO_ROWS, violation };
   const key = findConflictKey(statement) ?? { columns: table.key };
   const conflictAddress = findConflictAddress(view, table, key, row, scope);
@@ -345,6 +348,8 @@ export function executeStatement(
       return { ...NO_ROWS, violation, refusedBy: key.columns, refusedRows: rows };
     }
   }
+  if (statement.verb !== 'select' && rows.length > 1 && statement.outputs[0]?.isVariable)
+    return { ...NO_ROWS, violation: 'INTO one row' };
   return { rows, changes, isLockOnly: statement.verb === 'select' };
 }
 
@@ -367,8 +372,8 @@ export function readOutputs(
     if (isDistinct) return new Set(values.filter((value) => value !== null).map(String)).size;
     if (aggregate === 'count') return column ? values.filter((value) => value !== null).length : rows.length;
     if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.isEmptySumNull) return null;
-    if (aggregate === 'sum') return numbers.reduce((total, value) => total + value, 0);
-    if (aggregate) return numbers.length > 0 ? Math[aggregate](...numbers) : null;
+    if (aggregate === 'sum') return sumNumbers(numbers);
+    if (aggregate) return findExtreme(aggregate, values);
     if (values.length <= 1) return values[0] ?? null;
     const list = values.flat();
     if (list.length > MAX_LIST_LENGTH)

@@ -1,4 +1,5 @@
 /** Evaluates expressions and conditions on the values that a run can see. */
+import { formatExpression } from '../notation/format.ts';
 import { FULL_HASH_LENGTH } from '../notation/ids.ts';
 import {
   type ArithmeticOperator,
@@ -38,14 +39,39 @@ const toList = (value: Value): readonly Value[] => (isList(value) ? value : [val
 export const toSingle = (value: Value | undefined): Value =>
   value !== undefined && isList(value) ? toSingle(value[0]) : (value ?? null);
 
+/** Rounds half away from zero, as PostgreSQL's `numeric` does. Shifting in decimal keeps 1.005 from counting as 1.00499…. */
+export function roundTo(value: number, places: number): number {
+  const shifted = Number((Math.abs(value) * 10 ** places).toPrecision(15));
+  return (Math.sign(value) * Math.round(shifted)) / 10 ** places + 0;
+}
+
+/** Amounts are decimal, so 0.1 + 0.2 is 0.3. A number as large as this may be a time, which must match the clock's to the bit. */
+const MAX_DECIMAL = 1e5;
+const DECIMAL_PLACES = 10;
+
+const toDecimal = (value: number): number =>
+  Number.isInteger(value) || Math.abs(value) >= MAX_DECIMAL ? value + 0 : roundTo(value, DECIMAL_PLACES);
+
+/** SQL raises an error, and which rows it evaluates first is up to the planner, so the judge gives no verdict. */
+export class DivisionByZeroError extends SearchLimitError {
+  constructor(division: Expression) {
+    super(
+      `\`${formatExpression(division)}\` can divide by zero, which is an error. Test the divisor first, or write \`NULLIF(divisor, 0)\`.`,
+    );
+  }
+}
+
 export const OPERATIONS: Readonly<Record<ArithmeticOperator, (left: number, right: number) => number>> = {
   '+': (left, right) => left + right,
   '-': (left, right) => left - right,
   '*': (left, right) => left * right,
   '/': (left, right) => left / right,
+  '%': (left, right) => left - right * Math.trunc(toDecimal(left / right)),
+  round: roundTo,
+  abs: Math.abs,
   min: Math.min,
   max: Math.max,
-  floor: (left, right) => Math.floor(left / right),
+  floor: (left, right) => Math.floor(toDecimal(left / right)),
   coalesce: (left) => left,
 };
 
@@ -104,35 +130,64 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
         evaluate(expression.right, scope, row, elapsedSeconds)
       );
     default: {
-      const operands = [expression.left, expression.right];
-      const values = operands.map((one) => toSingle(evaluate(one, scope, row, elapsedSeconds)));
-      // As in PostgreSQL's `least` and `greatest`, a null is left out.
-      if ((expression.kind === 'min' || expression.kind === 'max') && values.includes(null))
-        return values[0] ?? values[1] ?? null;
-      // A counter that doesn't exist yet counts as 0 in DynamoDB and Redis, and so does a name in a service's own code.
-      const [left, right] = operands.map(
-        (one, index) =>
-          values[index] ?? ('left' in one || (scope.doNullsPropagate && one.kind === 'column') ? null : 0),
-      );
+      const { kind } = expression;
+      const values = [expression.left, expression.right].map((one) => {
+        const value = toSingle(evaluate(one, scope, row, elapsedSeconds));
+        // A counter that doesn't exist yet counts as 0 in DynamoDB and Redis.
+        const isCounter = one.kind === 'column' && !scope.doNullsPropagate && kind !== 'min' && kind !== 'max';
+        return value ?? (isCounter ? 0 : null);
+      });
+      if (kind === 'min' || kind === 'max') return findExtreme(kind, values);
+      const [left, right] = values;
       if (typeof left !== 'number' || typeof right !== 'number') return null;
-      const result = OPERATIONS[expression.kind](left, right);
-      return Number.isFinite(result) ? result : null;
+      if (right === 0 && (kind === '/' || kind === '%' || kind === 'floor'))
+        throw new DivisionByZeroError(expression);
+      // A parameter that has a fraction is no integer, whatever it is divided by.
+      const isTruncated = expression.isInteger && Number.isInteger(left) && Number.isInteger(right);
+      const result = isTruncated ? Math.trunc(left / right) : OPERATIONS[kind](left, right);
+      return Number.isFinite(result) ? toDecimal(result) : null;
     }
   }
 }
 
 export function evaluateAssignments(assignments: readonly Assignment[], scope: Scope, row?: Fields): Fields {
   const values: Record<string, Value> = {};
-  for (const { column, value } of assignments) values[column] = evaluate(value, scope, row);
+  for (const { column, value, scale } of assignments) {
+    const result = evaluate(value, scope, row);
+    values[column] = scale !== undefined && typeof result === 'number' ? roundTo(result, scale) : result;
+  }
   return values;
 }
 
-/** As in SQL, nothing compares to null. Ids are opaque, so only numbers and times have an order. */
+export const sumNumbers = (values: readonly number[]): number =>
+  values.reduce((total, value) => toDecimal(total + value), 0);
+
+const RANDOM_ID = /^(uuid|random)\d/;
+
+/**
+ * Orders the values that a design compares or sorts by. Random IDs are numbered as they are made, so they come in
+ * reverse, or a design could take them for a sequence.
+ */
+export function compareValues(left: Value | undefined, right: Value | undefined): number {
+  const isRandom =
+    typeof left === 'string' && typeof right === 'string' && RANDOM_ID.test(left) && RANDOM_ID.test(right);
+  return isRandom ? compareForSorting(right, left) : compareForSorting(left, right);
+}
+
+/** As in PostgreSQL's `least`, `greatest`, `min` and `max`, nulls are left out. A number and a text have no order. */
+export function findExtreme(kind: 'min' | 'max', values: readonly Value[]): Value {
+  const sorted = values.filter((value) => value !== null && !isList(value)).sort(compareValues);
+  if (sorted.some((value) => typeof value !== typeof sorted[0])) return null;
+  return sorted.at(kind === 'min' ? 0 : -1) ?? null;
+}
+
+/** As in SQL, nothing compares to null. */
 function compare(left: Value, operator: ComparisonOperator, right: Value): boolean {
   if (left === null || right === null) return false;
   if (operator === '=' || operator === '!=') return (left === right) === (operator === '=');
-  if (typeof left !== 'number' || typeof right !== 'number') return false;
-  return { '<': left < right, '<=': left <= right, '>': left > right, '>=': left >= right }[operator];
+  if (typeof left !== typeof right || isList(left)) return false;
+  const order = compareValues(left, right);
+  return order === 0 ? operator.endsWith('=') : order < 0 === operator.startsWith('<');
 }
 
 /** A real clock has moved on by the time a stored time is compared, so a deadline of `now` has already passed. */
@@ -167,7 +222,7 @@ export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fie
   }
 }
 
-/** Orders the values of a key or of an `order by` column. As in PostgreSQL, null comes last. */
+/** Orders the values of a key, in which the judge lists rows. As in PostgreSQL, null comes last. */
 export function compareForSorting(left: Value | undefined, right: Value | undefined): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
   const nullOrder = Number((left ?? null) === null) - Number((right ?? null) === null);

@@ -1,12 +1,16 @@
 /** Parses values, durations and conditions. */
 import { FULL_HASH_LENGTH } from './ids.ts';
 import {
+  acceptCasts,
   acceptInterval,
   acceptRowCountTest,
   acceptSqlPredicate,
   acceptSqlTerm,
+  addCast,
+  compareRows,
   negate,
   readColumn,
+  toNumber,
 } from './sql/values.ts';
 import {
   type ArithmeticOperator,
@@ -14,9 +18,10 @@ import {
   COMPARISON_OPERATORS,
   type Condition,
   type Expression,
+  flattenExpression,
   type Index,
 } from './syntax.ts';
-import { findWord, isInCase, type TokenReader } from './tokens.ts';
+import { findWord, isInCase, markAsSql, type TokenReader } from './tokens.ts';
 
 const SECONDS_PER_UNIT = { ms: 0.001, s: 1, min: 60, h: 3600, days: 86_400 };
 const SECONDS_PER_SPELLED_UNIT = new Map(
@@ -78,7 +83,7 @@ export function readDelay(reader: TokenReader): Expression {
 const isAtOneOf = (reader: TokenReader, words: readonly string[], offset = 0): boolean =>
   words.some((word) => reader.isAt(word, offset));
 
-const SIGNS = ['+', '-', '*', '/'];
+const SIGNS = ['+', '-', '*', '/', '%'];
 
 /** SQL's names are accepted too, because its own `min` and `max` are aggregates. */
 const LIST_FUNCTIONS = new Map<string, ArithmeticOperator>([
@@ -137,24 +142,57 @@ function acceptIdFunction(reader: TokenReader, kind: string): Expression | undef
     : { kind, inputs, length: FULL_HASH_LENGTH };
 }
 
+function roundDown(operand: Expression): Expression {
+  return operand.kind === '/' && !operand.casts
+    ? { ...operand, kind: 'floor' }
+    : { kind: 'floor', left: operand, right: toNumber(1) };
+}
+
+const invertSign = (right: Expression): Expression => ({ kind: '-', left: toNumber(0), right });
+
+/** The functions that take one or two values, by their name and the number of values. */
+const FUNCTIONS = new Map<string, (left: Expression, right: Expression) => Expression>([
+  // An encoding keeps different numbers different, which is all that the judge can see of it.
+  ['base62 1', (left) => left],
+  ['floor 1', roundDown],
+  ['ceil 1', (left) => invertSign(roundDown(invertSign(left)))],
+  ['ceiling 1', (left) => invertSign(roundDown(invertSign(left)))],
+  ['abs 1', (left) => ({ kind: 'abs', left, right: toNumber(0) })],
+  ['round 1', (left) => ({ kind: 'round', left, right: toNumber(0) })],
+  ['round 2', (left, right) => ({ kind: 'round', left, right })],
+  ['mod 2', (left, right) => ({ kind: '%', left, right })],
+  // A time is a number of seconds already.
+  ['to_timestamp 1', (left) => addCast(left, 'timestamptz')],
+  [
+    'nullif 2',
+    (left, right) => ({
+      kind: 'case',
+      condition: { kind: 'comparison', left, operator: '=', right: [right] },
+      left: { kind: 'literal', value: null },
+      right: left,
+    }),
+  ],
+]);
+
 /** Reads what follows the name of a function. */
 function readFunction(reader: TokenReader, name: string): Expression {
   const id = acceptIdFunction(reader, name);
   if (id) return id;
-  // An encoding keeps different numbers different, which is all that the judge can see of it.
-  if (name === 'base62') return readInParentheses(reader);
-  if (name === 'floor') {
-    const operand = readInParentheses(reader);
-    return operand.kind === '/'
-      ? { ...operand, kind: 'floor' }
-      : { kind: 'floor', left: operand, right: { kind: 'literal', value: 1, isDuration: false } };
+  if (FUNCTIONS.has(`${name} 1`) || FUNCTIONS.has(`${name} 2`)) {
+    if (name !== 'floor' && name !== 'base62') markAsSql(reader.peek(-1));
+    const values = reader.readListInParentheses(() => readExpression(reader));
+    const [left = toNumber(0), right = left] = values;
+    return (
+      FUNCTIONS.get(`${name} ${values.length}`)?.(left, right) ??
+      reader.fail(`\`${name}\` takes ${FUNCTIONS.has(`${name} 1`) ? 'one value' : 'two values'}.`)
+    );
   }
   if (name.includes('advisory'))
     reader.fail('There are no advisory locks. Lock a row with `FOR UPDATE`, or write `lease :name`.');
   const kind = LIST_FUNCTIONS.get(name);
   if (!kind)
     reader.fail(
-      `There is no function \`${name}\`. A value can use \`now\`, \`min\`, \`max\`, \`floor\` and \`coalesce\`, and for IDs, \`uuid\`, \`uuidv7\`, \`snowflake\`, \`nextval\`, \`random\` and \`hash\`.`,
+      `There is no function \`${name}\`. A value can use \`now\`, \`min\`, \`max\`, \`floor\`, \`ceil\`, \`round\`, \`abs\`, \`nullif\` and \`coalesce\`, and for IDs, \`uuid\`, \`uuidv7\`, \`snowflake\`, \`nextval\`, \`random\` and \`hash\`.`,
     );
   const operands = reader.readListInParentheses(() => readExpression(reader));
   if (operands.length === 1 && kind !== 'coalesce')
@@ -187,24 +225,22 @@ function readCases(reader: TokenReader, subject: Expression | undefined): Expres
   return { kind: 'case', condition, left: readExpression(reader), right: readCases(reader, subject) };
 }
 
-/** These casts change no value that the judge has. */
-const HARMLESS_CASTS = ['text', 'uuid', 'json', 'jsonb', 'numeric', 'float', 'timestamp', 'timestamptz'].map(
-  (type) => `:: ${type}`,
-);
+/** Some forms repeat their operands, so nesting them could double the size of a value each time. */
+const MAX_VALUE_PARTS = 500;
 
 function readTerm(reader: TokenReader): Expression {
-  if (
+  const isCase =
     reader.isAt('case') &&
     isInCase(
       reader.line.tokens.slice(reader.position, findWord(reader.line.tokens, ['then'], reader.position)),
-    )
-  ) {
-    reader.skipSql(1);
-    return readCases(reader, reader.isAt('when') ? undefined : readExpression(reader));
-  }
-  const term = acceptSqlTerm(reader, () => readExpression(reader)) ?? readPlainTerm(reader);
-  reader.acceptSql(...HARMLESS_CASTS);
-  return term;
+    );
+  if (isCase) reader.skipSql(1);
+  const term = isCase
+    ? readCases(reader, reader.isAt('when') ? undefined : readExpression(reader))
+    : (acceptSqlTerm(reader, () => readExpression(reader)) ?? readPlainTerm(reader));
+  if (term.kind === 'case' && flattenExpression(term).length > MAX_VALUE_PARTS)
+    reader.fail('This value is too long. Give its parts names, as in `SELECT … AS part`.');
+  return acceptCasts(reader, term);
 }
 
 function readPlainTerm(reader: TokenReader): Expression {
@@ -214,18 +250,24 @@ function readPlainTerm(reader: TokenReader): Expression {
   const text = reader.acceptToken('string', "a 'string'");
   if (text !== undefined) {
     // The problem's own values contain a hyphen, so a design can't name one and treat it specially.
-    if (!/^[\w ]{0,40}$/.test(text))
+    if (!/^([\w ]{0,40}|-?\d{1,9}(\.\d{1,9})?)$/.test(text))
       reader.fail('A string can have up to 40 letters, digits, spaces and underscores.');
     return { kind: 'literal', value: text };
   }
   const sign = reader.isAt('-') && reader.accept('-') ? -1 : 1;
-  if (sign === -1 && reader.peek()?.kind === 'name')
-    return { kind: '-', left: { kind: 'literal', value: 0, isDuration: false }, right: readTerm(reader) };
+  if (sign === -1 && (reader.isAt('(') || (reader.peek()?.kind ?? 'symbol').match(/name|word/)))
+    return invertSign(readTerm(reader));
   const number = reader.acceptNumber();
   if (number !== undefined) {
     reader.offer(...Object.keys(SECONDS_PER_UNIT));
     const unit = reader.peek()?.kind === 'word' ? acceptUnit(reader) : undefined;
-    return { kind: 'literal', value: sign * number * (unit ?? 1), isDuration: unit !== undefined };
+    const isDecimal = Number.isInteger(number) && reader.peek(-1)?.source.includes('.');
+    return {
+      kind: 'literal',
+      value: sign * number * (unit ?? 1),
+      isDuration: unit !== undefined,
+      ...(isDecimal && { isDecimal }),
+    };
   }
   if (sign === -1) reader.failUnexpected();
   if (reader.accept('now')) {
@@ -236,10 +278,11 @@ function readPlainTerm(reader: TokenReader): Expression {
   reader.offer('uuidv7 ( )', 'snowflake ( )', 'nextval ( )', 'random ( 7 )');
   const constant = reader.acceptOneOf(['null', 'true', 'false']);
   if (constant) return { kind: 'literal', value: constant === 'null' ? null : constant };
+  const isQualified = reader.isAt('.', 1);
   const column = readColumn(reader);
   if (reader.isAt('(')) return readFunction(reader, column);
   const quoted = /["“](.*)./.exec(reader.peek(-1)?.source ?? '')?.[1];
-  return { kind: 'column', name: column, ...(quoted && { quoted }) };
+  return { kind: 'column', name: column, ...(quoted && { quoted }), ...(isQualified && { isQualified }) };
 }
 
 /** Reads operands with operators of equal precedence between them, which apply from left to right. */
@@ -249,13 +292,14 @@ function readChain(
   first: Expression,
   readOperand: (reader: TokenReader) => Expression,
 ): Expression {
+  if (reader.isAt('%')) markAsSql(reader.peek());
   const kind = isAtOneOf(reader, operators) && reader.acceptOneOf(operators);
   return kind
     ? readChain(reader, operators, { kind, left: first, right: readOperand(reader) }, readOperand)
     : first;
 }
 
-const readProduct = (reader: TokenReader) => readChain(reader, ['*', '/'], readTerm(reader), readTerm);
+const readProduct = (reader: TokenReader) => readChain(reader, ['*', '/', '%'], readTerm(reader), readTerm);
 
 export function readExpression(reader: TokenReader): Expression {
   const first = readProduct(reader);
@@ -277,7 +321,7 @@ export function readAssignment(reader: TokenReader): Assignment {
   return { column, value: readExpression(reader) };
 }
 
-const WORDS_AFTER_VALUE = [...SIGNS, ...COMPARISON_OPERATORS, 'in', 'not', 'is', 'between'];
+const WORDS_AFTER_VALUE = [...SIGNS, ...COMPARISON_OPERATORS, 'in', 'not', 'is', 'between', '::'];
 
 /** Whether the parenthesis that comes next encloses a value and not a condition, which the token after its partner shows. */
 function isAtValueInParentheses(reader: TokenReader): boolean {
@@ -288,7 +332,28 @@ function isAtValueInParentheses(reader: TokenReader): boolean {
   return isAtOneOf(reader, WORDS_AFTER_VALUE, offset);
 }
 
+/** Reads `(a, b) < (:a, :b)` or `(a, b) IN ((1, 2), (3, 4))`, if a row of several values comes next. */
+function acceptRowComparison(reader: TokenReader): Condition | undefined {
+  const { tokens } = reader.line;
+  const end = reader.isAt('(') ? findWord(tokens, [',', ')'], reader.position + 1) - reader.position : 0;
+  if (!end || !reader.isAt(',', end) || reader.isAt('select', 1)) return undefined;
+  markAsSql(reader.peek());
+  const readRow = () => reader.readListInParentheses(() => readExpression(reader));
+  const left = readRow();
+  const operator = reader.acceptOneOf([...COMPARISON_OPERATORS, 'in', 'not in']) ?? reader.failUnexpected();
+  const isList = operator === 'in' || operator === 'not in';
+  const operands = (isList ? reader.readListInParentheses(readRow) : [readRow()]).map((right) =>
+    right.length === left.length
+      ? compareRows(left, isList ? '=' : operator, right)
+      : reader.fail('Both rows of a comparison must have the same number of values.'),
+  );
+  const condition: Condition = (operands.length === 1 && operands[0]) || { kind: 'or', operands };
+  return operator === 'not in' ? negate(condition) : condition;
+}
+
 function readComparison(reader: TokenReader): Condition {
+  const rowComparison = acceptRowComparison(reader);
+  if (rowComparison) return rowComparison;
   if (!isAtValueInParentheses(reader) && reader.accept('(')) {
     const condition = readCondition(reader);
     reader.expect(')');

@@ -39,6 +39,8 @@ function formatSeconds(seconds: number): string {
 }
 
 export function formatExpression(expression: Expression): string {
+  const { casts, ...operand } = expression;
+  if (casts) return [formatOperand(operand, 3), ...casts].join('::');
   switch (expression.kind) {
     case 'name':
       return `:${expression.name}`;
@@ -61,12 +63,16 @@ export function formatExpression(expression: Expression): string {
       return `hash${formatList([...inputs.map(formatExpression), ...(isImplied ? [] : [String(length)])])}`;
     }
     case 'literal': {
-      const { value, isDuration } = expression;
+      const { value, isDuration, isDecimal } = expression;
+      if (isDecimal) return `${value}.0`;
       if (typeof value === 'string') return `'${value}'`;
       return value !== null && isDuration ? formatSeconds(value) : String(value);
     }
+    case 'abs':
+      return `abs(${formatExpression(expression.left)})`;
     case 'min':
     case 'max':
+    case 'round':
     case 'coalesce':
       return `${expression.kind}(${formatExpression(expression.left)}, ${formatExpression(expression.right)})`;
     case 'case':
@@ -85,7 +91,7 @@ export function formatExpression(expression: Expression): string {
 }
 
 const getPrecedence = ({ kind }: Expression): number =>
-  kind === '+' || kind === '-' ? 1 : kind === '*' || kind === '/' ? 2 : 3;
+  kind === '+' || kind === '-' ? 1 : kind === '*' || kind === '/' || kind === '%' ? 2 : 3;
 
 const formatOperand = (operand: Expression, leastPrecedence: number): string =>
   getPrecedence(operand) < leastPrecedence ? `(${formatExpression(operand)})` : formatExpression(operand);

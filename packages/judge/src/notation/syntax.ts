@@ -293,6 +293,8 @@ export interface Order {
 export interface Assignment {
   readonly column: string;
   readonly value: Expression;
+  /** The column keeps this many decimal places, and the value may have more. */
+  readonly scale?: number;
 }
 
 /** A column or an aggregate that a statement makes known as `:name`. `count(*)` has no column. */
@@ -304,7 +306,7 @@ export interface Output {
   readonly isDistinct?: boolean;
   /** The constant that `COALESCE` puts in place of a null. */
   readonly ifNull?: string | number;
-  /** `INTO` named it, so it can also be written without its colon. */
+  /** `INTO` named it, so it holds one value, and can also be written without its colon. */
   readonly isVariable?: boolean;
 }
 
@@ -312,10 +314,15 @@ export const ISOLATION_LEVELS = ['repeatable read', 'serializable'] as const;
 
 export const AGGREGATES = ['count', 'sum', 'max', 'min'] as const;
 
-/** `floor` divides and rounds down, so `floor(x)` has 1 on the right. `/` never rounds. */
-export type ArithmeticOperator = '+' | '-' | '*' | '/' | 'min' | 'max' | 'floor' | 'coalesce';
+/** `floor` divides and rounds down, so `floor(x)` has 1 on the right. `round` has the decimal places there, and `abs` has 0. */
+export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | 'min' | 'max' | 'floor' | 'round' | 'abs' | 'coalesce';
 
-export type Expression =
+export type Expression = ExpressionBody & {
+  /** The types that it is cast to, innermost first. `sql/meaning.ts` replaces them with what they do. */
+  readonly casts?: readonly string[];
+};
+
+type ExpressionBody =
   | {
       readonly kind: 'name' | 'column';
       readonly name: string;
@@ -323,12 +330,26 @@ export type Expression =
       readonly isCondition?: boolean;
       /** The identifier as it was written between double quotes. */
       readonly quoted?: string;
+      /** It was written with its table. `sql/meaning.ts` removes this. */
+      readonly isQualified?: boolean;
     }
   /** A duration is a number of seconds. */
-  | { readonly kind: 'literal'; readonly value: string | number | null; readonly isDuration?: boolean }
+  | {
+      readonly kind: 'literal';
+      readonly value: string | number | null;
+      readonly isDuration?: boolean;
+      /** It is a whole number with a decimal point, such as `2.0`, which SQL doesn't take for an integer. */
+      readonly isDecimal?: boolean;
+    }
   | { readonly kind: 'now' }
   | IdExpression
-  | { readonly kind: ArithmeticOperator; readonly left: Expression; readonly right: Expression }
+  | {
+      readonly kind: ArithmeticOperator;
+      readonly left: Expression;
+      readonly right: Expression;
+      /** It is SQL's division of integers, which drops the remainder. */
+      readonly isInteger?: boolean;
+    }
   /** It is `left` if the condition holds, and otherwise `right`. */
   | {
       readonly kind: 'case';

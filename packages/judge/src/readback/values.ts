@@ -103,7 +103,13 @@ export function describeValue(value: Expression, scope: Scope): string {
     case '*':
       return `${describeOperand(value.left)} times ${describeOperand(value.right)}`;
     case '/':
-      return `${describeOperand(value.left)} divided by ${describeOperand(value.right)}`;
+      return `${describeOperand(value.left)} divided by ${describeOperand(value.right)}${value.isInteger ? ' (without the remainder)' : ''}`;
+    case '%':
+      return `the remainder of ${describeValue({ kind: '/', left: value.left, right: value.right }, scope)}`;
+    case 'abs':
+      return `the absolute value of ${describeOperand(value.left)}`;
+    case 'round':
+      return `${describeOperand(value.left)} (rounded to ${describeOperand(value.right)} decimal places)`;
     case 'min':
     case 'max':
       return `the ${value.kind === 'min' ? 'lesser' : 'greater'} of ${describeOperand(value.left)} and ${describeOperand(value.right)}`;

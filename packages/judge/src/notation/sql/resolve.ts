@@ -11,6 +11,7 @@ import {
   type Expression,
   type FlowDesign,
   flattenStatements,
+  hasSqlMeaning,
   isTableStatement,
   mapStatements,
   type NotationError,
@@ -24,7 +25,8 @@ import {
 } from '../syntax.ts';
 import { collectError, NotationSyntaxError } from '../tokens.ts';
 import { DEFAULT_VALUE, UNNAMED_COLUMN } from './clauses.ts';
-import { CURRENT_TIMESTAMP, EXCLUDED_PREFIX } from './values.ts';
+import { applySqlMeaning, isNumberType } from './meaning.ts';
+import { addCast, CURRENT_TIMESTAMP, EXCLUDED_PREFIX } from './values.ts';
 
 function fail({ line }: { line: number }, message: string): never {
   throw new NotationSyntaxError(message, line);
@@ -76,7 +78,9 @@ function completeRow(table: Table, given: readonly Assignment[], place: { line: 
 const replaceColumns = <Node>(node: Node, replace: (name: string) => Expression | undefined): Node =>
   cloneDeepWith(node, (part) => {
     const replacement = part?.kind === 'column' && !part.quoted ? replace(part.name) : undefined;
-    return replacement && { ...replacement, ...(part.isCondition && { isCondition: true }) };
+    if (!replacement) return undefined;
+    const casts: string[] = part.casts ?? [];
+    return { ...casts.reduce(addCast, replacement), ...(part.isCondition && { isCondition: true }) };
   });
 
 function resolveConflictTarget(
@@ -122,13 +126,14 @@ function resolveStatement(design: FlowDesign, statement: Statement): Statement {
       );
   if (!table || statement.verb !== 'insert') return statement;
   const values = completeRow(table, statement.values, statement);
-  const findProposed = (name: string): Expression | undefined =>
-    name.startsWith(EXCLUDED_PREFIX)
-      ? (values.find(({ column }) => EXCLUDED_PREFIX + column === name)?.value ?? {
-          kind: 'literal',
-          value: null,
-        })
-      : undefined;
+  const { columns } = table;
+  function findProposed(name: string): Expression | undefined {
+    if (!name.startsWith(EXCLUDED_PREFIX)) return undefined;
+    const column = name.slice(EXCLUDED_PREFIX.length);
+    const value = values.find((one) => one.column === column)?.value ?? { kind: 'literal', value: null };
+    const type = columns?.find((one) => one.name === column)?.type ?? '';
+    return isNumberType(type) ? addCast(value, type) : value;
+  }
   const { onConflict, where } = statement;
   const conflictTarget = resolveConflictTarget(table, statement);
   return {
@@ -155,8 +160,12 @@ function resolveBareWords(brief: Brief, design: FlowDesign): FlowDesign {
     const refusals = (trigger.kind === 'operation' && brief.operations[trigger.operation]?.refusals) || [];
     const replies = ['ok', RETRY_STATUS, ...refusals];
     return mapStatements({ ...design, flows: [flow] }, (statement): Statement => {
-      const toName = (name: string) =>
-        beforeStatement.get(statement)?.has(name) ? ({ kind: 'name', name } as const) : undefined;
+      const toName = (word: string) => {
+        const known = [...(beforeStatement.get(statement) ?? [])];
+        // A column that was selected beside a parameter of the same name is known by its table.
+        const name = known.findLast((one) => one.endsWith(`.${word}`)) ?? known.find((one) => one === word);
+        return name ? ({ kind: 'name', name } as const) : undefined;
+      };
       if (statement.verb === 'return') {
         const { status, values } = statement;
         const reply = replies.find((one) => isEqual(values, [{ kind: 'literal', value: one }]));
@@ -228,8 +237,11 @@ function resolveTable(brief: Brief, design: FlowDesign, table: Table): Table {
   };
 }
 
-/** Replaces `*` with the table's columns. It leaves out the fields of the request, which are like a query's parameters. */
-function expandAllColumns(brief: Brief, design: FlowDesign): FlowDesign {
+/**
+ * Replaces `*` with the table's columns, except for the fields of the request, which are like a query's parameters. In
+ * SQL, a parameter also keeps its value if a query lists a column of its name, which then becomes `table.column`.
+ */
+function resolveOutputs(brief: Brief, design: FlowDesign): FlowDesign {
   const { fromTrigger } = findKnownNames(brief, design, 'all');
   const fields = Object.values(brief.operations).flatMap((operation) => operation.fields);
   const flows = design.flows.flatMap((flow) => {
@@ -238,9 +250,11 @@ function expandAllColumns(brief: Brief, design: FlowDesign): FlowDesign {
     return mapStatements({ ...design, flows: [flow] }, (statement) => {
       if (!isTableStatement(statement)) return statement;
       const columns = listColumns(design, statement.table).filter((column) => !isParameter(column));
-      const outputs = statement.outputs.flatMap((output): Output | Output[] =>
-        output.name === '*' ? columns.map((column) => ({ name: column, column })) : output,
-      );
+      const outputs = statement.outputs.flatMap((output): Output | Output[] => {
+        if (output.name === '*') return columns.map((column) => ({ name: column, column }));
+        const isHidden = hasSqlMeaning(design) && !output.isVariable && isParameter(output.name);
+        return isHidden ? { ...output, name: `${statement.table}.${output.name}` } : output;
+      });
       return { ...statement, outputs };
     }).flows;
   });
@@ -306,9 +320,9 @@ export function resolveSql(
     (one) => collectError(errors, () => resolveStatement(withTables, one)) ?? one,
   );
   if (!usesSql) return { design, errors };
-  const expanded = expandAllColumns(brief, resolveClock(design));
+  const expanded = resolveOutputs(brief, resolveClock(design));
   const flows = expanded.flows.map((flow) =>
     flow.trigger.kind === 'operation' ? { ...flow, statements: addReplies(flow.statements) } : flow,
   );
-  return { design: resolveBareWords(brief, { ...expanded, flows }), errors };
+  return { design: applySqlMeaning(resolveBareWords(brief, { ...expanded, flows }), errors), errors };
 }

@@ -1,4 +1,5 @@
 /** SQL's spellings of values and conditions, each of which becomes one that the notation has. */
+import { zip } from 'es-toolkit';
 import type { ComparisonOperator, Condition, Expression } from '../syntax.ts';
 import { markAsSql, type TokenReader } from '../tokens.ts';
 
@@ -43,15 +44,41 @@ export function readColumn(reader: TokenReader): string {
   return prefix + reader.readWord('a column');
 }
 
+export const toNumber = (value: number): Expression => ({ kind: 'literal', value, isDuration: false });
+
+/** Rounds a time down to a multiple of some seconds. */
+export function truncateTime(time: Expression, seconds: number): Expression {
+  const right: Expression = { kind: 'literal', value: seconds, isDuration: true };
+  return { kind: '*', left: { kind: 'floor', left: time, right }, right };
+}
+
+/** Reads a type, and returns it as `numeric(12, 2)` or `character varying`, without its schema. */
+export function readTypeName(reader: TokenReader): string {
+  if (reader.isAt('.', 1)) reader.skipSql(2);
+  const name = [reader.readWord('a new name'), reader.acceptSql('precision', 'varying')].join(' ').trim();
+  const sizes =
+    reader.isAt('(') && reader.readListInParentheses(() => reader.acceptNumber() ?? reader.failUnexpected());
+  reader.acceptSql('with time zone', 'without time zone');
+  return `${name}${sizes ? `(${sizes.join(', ')})` : ''}${reader.acceptSql('[ ]') ? '[]' : ''}`;
+}
+
+export const addCast = (value: Expression, type: string): Expression => ({
+  ...value,
+  casts: [...(value.casts ?? []), type],
+});
+
+/** Reads any number of `::type` after a value. */
+export const acceptCasts = (reader: TokenReader, value: Expression): Expression =>
+  reader.acceptSql('::') ? acceptCasts(reader, addCast(value, readTypeName(reader))) : value;
+
 /** Reads what follows `date_trunc(`. Months and years are left out, because their lengths vary. */
 function readTruncation(reader: TokenReader, readValue: () => Expression): Expression {
   const seconds = findUnit(reader.acceptToken('string', "a 'string'")?.toLowerCase()) ?? Infinity;
   if (seconds > 86_400) reader.fail("`date_trunc` takes `'second'`, `'minute'`, `'hour'` or `'day'`.");
   reader.expect(',');
-  const right: Expression = { kind: 'literal', value: seconds, isDuration: true };
-  const left: Expression = { kind: 'floor', left: readValue(), right };
+  const time = readValue();
   reader.expect(')');
-  return { kind: '*', left, right };
+  return truncateTime(time, seconds);
 }
 
 export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression): Expression | undefined {
@@ -68,7 +95,16 @@ export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression):
   if (reader.acceptSql('extract ( epoch from')) {
     const seconds = readValue();
     reader.expect(')');
-    return seconds;
+    return addCast(seconds, 'numeric');
+  }
+  if (reader.acceptSql('extract ('))
+    reader.fail("`EXTRACT` takes only `EPOCH`. For the hour or the day of a time, use `date_trunc('hour', …)`.");
+  if (reader.acceptSql('cast (')) {
+    const value = readValue();
+    reader.expect('as');
+    const type = readTypeName(reader);
+    reader.expect(')');
+    return addCast(value, type);
   }
   if (reader.acceptSql('date_trunc (')) return readTruncation(reader, readValue);
   const shift = reader.acceptSql('date_add (', 'date_sub (');
@@ -98,32 +134,58 @@ const compare = (left: Expression, operator: ComparisonOperator, right: Expressi
   right: [right],
 });
 
-/**
- * Returns SQL's `NOT` of a condition, under which a comparison with null still doesn't hold.
- *
- * @param includesUnknown The result holds whenever the condition doesn't, as the `ELSE` of an `IF` does.
- */
-export function negate(condition: Condition, includesUnknown = false): Condition {
+/** Returns SQL's `NOT` of a condition, under which a comparison with null still doesn't hold. */
+export function negate(condition: Condition): Condition {
   if ('operands' in condition)
-    return join(
-      condition.kind === 'and' ? 'or' : 'and',
-      ...condition.operands.map((operand) => negate(operand, includesUnknown)),
-    );
+    return join(condition.kind === 'and' ? 'or' : 'and', ...condition.operands.map(negate));
   if (condition.kind !== 'comparison') return { ...condition, isNegated: !condition.isNegated };
   const { isIn, isNotIn, ...comparison } = condition;
-  const opposite: Condition = {
+  return {
     ...comparison,
     operator: OPPOSITES[condition.operator],
     ...(isIn && { isNotIn: true }),
     ...(isNotIn && { isIn: true }),
   };
-  // An empty list counts as null, and yet `not in` it holds.
-  const nullable = [condition.left, ...(isNotIn ? [] : condition.right)].filter(
-    ({ kind }) => kind !== 'literal' && kind !== 'now',
-  );
-  return includesUnknown && nullable.length > 0
-    ? join('or', opposite, ...nullable.map((value) => testNull(value)))
-    : opposite;
+}
+
+/** Returns `IS NOT DISTINCT FROM`. It is never unknown, so its negation holds if only one side is null. */
+function testSameness(left: Expression, right: Expression): Condition {
+  if (right.kind === 'literal')
+    return right.value === null ? testNull(left) : join('and', compare(left, '=', right), testNull(left, true));
+  const isEqual = join('and', compare(left, '=', right), testNull(left, true), testNull(right, true));
+  return join('or', isEqual, join('and', testNull(left), testNull(right)));
+}
+
+/** Compares two rows of equal length. The first pair that differs decides an order, as in a dictionary. */
+export function compareRows(
+  lefts: readonly Expression[],
+  operator: ComparisonOperator,
+  rights: readonly Expression[],
+): Condition {
+  const pairs = zip(lefts, rights);
+  const tests = pairs.map(([left, right]) => compare(left, operator, right));
+  if (operator === '=' || operator === '!=') return join(operator === '=' ? 'and' : 'or', ...tests);
+  const sign = operator.startsWith('<') ? '<' : '>';
+  // In this form, the first column has a bound of its own, which an index can use.
+  return pairs
+    .slice(0, -1)
+    .reduceRight(
+      (rest, [left, right]) =>
+        join('and', compare(left, `${sign}=`, right), join('or', compare(left, sign, right), rest)),
+      tests.at(-1) ?? join('and'),
+    );
+}
+
+/** Reads what `ANY` or `ALL` compares with: `ARRAY[1, 2]` or a name that holds a list, in any parentheses and with any casts. */
+function readArray(reader: TokenReader, readValue: () => Expression): Expression[] {
+  const isNested = reader.acceptSql('(');
+  const isListed = !isNested && reader.acceptSql('array [');
+  const values = isNested ? readArray(reader, readValue) : isListed ? reader.readList(readValue) : [readValue()];
+  if (isNested || isListed) reader.expect(isNested ? ')' : ']');
+  if (!isNested && !isListed && values[0]?.kind === 'literal')
+    reader.fail('Write the values as `IN (a, b)`, or as `ARRAY[a, b]`.');
+  while (reader.acceptSql('::')) readTypeName(reader);
+  return values;
 }
 
 /** Reads a test of how many rows the last statement changed, as MySQL writes it. */
@@ -153,21 +215,20 @@ export function acceptSqlPredicate(
     const range = join('and', compare(left, '>=', low), compare(left, '<=', readValue()));
     return between === 'between' ? range : negate(range);
   }
-  if (reader.acceptSql('= any (')) {
-    const right = [readValue()];
-    reader.expect(')');
-    return { kind: 'comparison', left, operator: '=', right, isIn: true };
+  const quantifier = reader.acceptSql('= any', '!= all');
+  if (quantifier) {
+    const test: Condition = { kind: 'comparison', left, operator: '=', right: readArray(reader, readValue), isIn: true };
+    return quantifier === '= any' ? test : negate(test);
   }
   const distinct = reader.acceptSql('is distinct from', 'is not distinct from');
   if (distinct) {
-    const right = readValue();
-    const isSame = join('or', compare(left, '=', right), join('and', testNull(left), testNull(right)));
-    return distinct.includes('not') ? isSame : negate(isSame, true);
+    const test = testSameness(left, readValue());
+    return distinct.includes('not') ? test : negate(test);
   }
   const truth = reader.acceptSql('is true', 'is false', 'is not true', 'is not false');
   if (truth) {
-    const test = compare(left, '=', { kind: 'literal', value: truth.endsWith('true') ? 'true' : 'false' });
-    return truth.includes('not') ? negate(test, true) : test;
+    const test = testSameness(left, { kind: 'literal', value: truth.endsWith('true') ? 'true' : 'false' });
+    return truth.includes('not') ? negate(test) : test;
   }
   if (!('name' in left) || !(reader.isAtEnd || CONDITION_ENDS.some((word) => reader.isAt(word))))
     return undefined;
