@@ -2,13 +2,15 @@
 
 export { CONTRACTS, type Contract } from './catalog/contracts.ts';
 export { describeViolation } from './explain/counterexample.ts';
+export { createRequestRun } from './interpreter/clients.ts';
+export { createRun } from './interpreter/frame.ts';
 export { END } from './interpreter/instruction.ts';
 export { Machine } from './interpreter/machine.ts';
 export type { State } from './interpreter/move.ts';
 export { compileProgram, getInstruction, type Program } from './interpreter/program.ts';
+export type { Run } from './interpreter/run.ts';
+export { findClient } from './interpreter/run.ts';
 export { getLastState, runUntilQuiet } from './interpreter/sequential.ts';
-export type { Run } from './interpreter/state.ts';
-export { createRequestRun, createRun, findClient } from './interpreter/step.ts';
 export { getTableName, readOutputs } from './interpreter/storage.ts';
 export { evaluate, isTrue } from './interpreter/values.ts';
 export { findUnsupportedUses } from './paths/index.ts';

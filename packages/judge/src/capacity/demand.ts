@@ -4,8 +4,8 @@ import { requireDefined } from '@quorum/util';
 import { isEqual, maxBy, sum, sumBy, uniqBy } from 'es-toolkit';
 import { findContract, getContract, needsConsensus } from '../catalog/contracts.ts';
 import { type Catalog, getSize } from '../catalog/index.ts';
+import { listCacheChain } from '../interpreter/caches.ts';
 import type { Program } from '../interpreter/program.ts';
-import { listCacheChain } from '../interpreter/storage.ts';
 import {
   type AccessPath,
   type ColumnBound,

@@ -3,13 +3,14 @@
  * general pattern, and states only facts about the trace. None knows a problem, and none says how to repair the design.
  * A finder names the kind of bug only if its pattern leaves no doubt about it.
  */
+
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, partition, uniq } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { restrictToInstance } from '../interpreter/instances.ts';
 import type { Machine } from '../interpreter/machine.ts';
-import { describeRows } from '../interpreter/step.ts';
-import { executeStatement, getTableName, type View } from '../interpreter/storage.ts';
+import { findLandingTime, isAbandoned } from '../interpreter/run.ts';
+import { describeRows, executeStatement, getTableName, type View } from '../interpreter/storage.ts';
 import { compareForSorting, isList } from '../interpreter/values.ts';
 import { type Cell, getContents, toRecord, type World } from '../interpreter/world.ts';
 import { endsFlow } from '../notation/branches.ts';
@@ -308,9 +309,9 @@ class CauseFinder {
   }
 
   #findLateEffect(): Cause | undefined {
-    const at = this.#events.filter(isStatementEvent).find(({ event }) => event.run.isAbandoned);
+    const at = this.#events.filter(isStatementEvent).find(({ event }) => isAbandoned(event.run));
     if (!at) return undefined;
-    const hasTimedOut = at.event.run.landsBy !== undefined;
+    const hasTimedOut = findLandingTime(at.event.run) !== undefined;
     const reason = hasTimedOut
       ? this.#disturbances.find(
           ({ event, move }) =>

@@ -2,14 +2,15 @@
 
 import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { isEqual, partition, uniq } from 'es-toolkit';
+import { listCacheChain } from '../interpreter/caches.ts';
+import type { Event } from '../interpreter/events.ts';
 import type { StoredData } from '../interpreter/layout.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move } from '../interpreter/move.ts';
 import { getInstruction } from '../interpreter/program.ts';
+import type { Run } from '../interpreter/run.ts';
+import { findClient, findLandingTime, isAbandoned } from '../interpreter/run.ts';
 import { getLastState } from '../interpreter/sequential.ts';
-import type { Run } from '../interpreter/state.ts';
-import { type Event, findClient } from '../interpreter/step.ts';
-import { listCacheChain } from '../interpreter/storage.ts';
 import { findCache, findStore, getTable } from '../notation/names.ts';
 import {
   type Cache,
@@ -93,7 +94,7 @@ function describeInstanceFault(event: InstanceFault): CounterexampleStep {
   const reaction = event.isRetried ? 'will try again' : clients.length > 1 ? 'give up' : 'gives up';
   const sentences = [
     `Instance ${instance} of \`${service.name}\` crashes and loses what it had in memory.`,
-    event.runs.some(({ request, wakesAt }) => !request && wakesAt) && 'That includes a delayed message.',
+    event.runs.some(({ request, phase }) => !request && phase.wakesAt) && 'That includes a delayed message.',
     clients.length > 0 && `${joinWithAnd(clients)} ${reaction}.`,
   ];
   return toStep(sentences.filter(Boolean).join(' '), 'crash');
@@ -300,7 +301,7 @@ class Narrator {
       case 'lose lease':
         return fault(`${name} pauses and loses its lease without noticing.`, 'loses its lease');
       case 'crash':
-        if (run.isAbandoned)
+        if (isAbandoned(run))
           return fault(`${name} crashes, and nothing retries ${this.#quoteStep(run)}.`, 'crash');
         return fault(
           `${name} crashes${run.request && !run.hasReplied ? `, and ${client} gives up` : ''}.`,
@@ -391,8 +392,8 @@ class Narrator {
   ): { text: string; event?: SequenceEvent } | undefined {
     const { specification, design } = this.#machine.program;
     const { flow, run } = actor;
-    const name = run.isAbandoned
-      ? `In the ${run.landsBy ? 'attempt that timed out' : 'abandoned attempt'}, ${actor.name}`
+    const name = isAbandoned(run)
+      ? `In the ${findLandingTime(run) ? 'attempt that timed out' : 'abandoned attempt'}, ${actor.name}`
       : actor.name;
     const details = Object.keys(values).length > 0 ? formatFields(values) : undefined;
     if (statement.verb === 'send') {
@@ -429,13 +430,13 @@ class Narrator {
       const to = specification.calls?.[statement.name]?.party ?? flow.service;
       return {
         text:
-          run.landsBy === undefined
+          findLandingTime(run) === undefined
             ? `${name} calls \`${statement.name}\` with ${details}${result}.`
             : `The call that timed out reaches \`${to}\`: \`${statement.name}\` with ${details}${result}.`,
         event: {
           kind: 'call',
           to,
-          label: `${run.isAbandoned ? 'late ' : ''}${statement.name}`,
+          label: `${isAbandoned(run) ? 'late ' : ''}${statement.name}`,
           hasFailed: !isFound,
         },
       };
@@ -708,7 +709,7 @@ export function describeDeadlock({ scenario, machine, before, moves }: Deadlock)
   const { state } = getElementOrThrow(moves, moves.length - 1);
   const waits = machine.listReadyRuns(state).flatMap(({ value: run }) => {
     const instruction = getInstruction(machine.program, run);
-    if (!run.locks || instruction.kind !== 'statement') return [];
+    if (!run.transaction || instruction.kind !== 'statement') return [];
     const { text, line } = instruction.statement;
     const { service } = getElementOrThrow(machine.program.flows, run.flow).flow;
     const client = findClient(run);

@@ -2,12 +2,14 @@
  * Links the moves of a finished search to each other. The search keeps runs anonymous so that equal states merge, and a
  * reader needs to know which request each step came from.
  */
+
 import { getElementOrThrow } from '@quorum/util';
 import { omit } from 'es-toolkit';
+import type { Event } from '../interpreter/events.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
-import type { Run } from '../interpreter/state.ts';
-import { type Event, findClient } from '../interpreter/step.ts';
+import type { Run } from '../interpreter/run.ts';
+import { findClient, findLandingTime, hasStarted, isAbandoned } from '../interpreter/run.ts';
 import { type Cell, type Entry, findEntry, getContents, type World } from '../interpreter/world.ts';
 import type { Flow } from '../notation/syntax.ts';
 import type { ScriptPhase } from '../problem/specification.ts';
@@ -62,7 +64,14 @@ const getWork = ({ flow, start, request }: Run): string =>
 
 /** Identifies a run by what the passing of time leaves alone. */
 const getSignature = (run: Run): string =>
-  JSON.stringify([getWork(run), run.next, run.names, run.hasStarted, run.isAbandoned, run.landsBy]);
+  JSON.stringify([
+    getWork(run),
+    run.next,
+    run.names,
+    hasStarted(run),
+    isAbandoned(run),
+    findLandingTime(run),
+  ]);
 
 /** Lists the signatures of the runs in a state, including those that wait in a lane. */
 const listSignatures = ({ layout }: Machine, { runs, world }: State): string[] =>
@@ -90,7 +99,7 @@ export function createTrace(
 
   function takeAttempt(run: Run, phase: ScriptPhase): Attempt {
     const parent = parents.get(getSignature(run))?.shift();
-    if (parent && run.hasStarted) return parent;
+    if (parent && hasStarted(run)) return parent;
     const { flow } = getElementOrThrow(machine.program.flows, run.flow);
     const work = getWork(run);
     if (run.request && !requests.has(work)) requests.set(work, { flow, phase, client: findClient(run) });

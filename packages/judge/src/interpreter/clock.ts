@@ -6,16 +6,18 @@
  * It jumps in a *wait*, when nothing else can happen, and in a *delay*, which holds up the work in flight. A delay can go
  * on past further deadlines for as long as that work is all that is left, so a chain of sleeps is no safer than one.
  */
+
 import { getOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import { type Fields, START_TIME } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import { WorldAccess } from './access.ts';
+import type { StepContext } from './frame.ts';
 import { type Delay, type DelayCause, EXPIRES } from './layout.ts';
 import type { Move, State } from './move.ts';
 import { getInstruction } from './program.ts';
-import type { InternedRun } from './state.ts';
-import type { StepContext } from './step.ts';
+import type { InternedRun } from './run.ts';
+import { findLandingTime, hasStarted } from './run.ts';
 import { type Contents, type Entry, getContents, type Part, type World, type WorldStore } from './world.ts';
 
 /** A pause is at most half of the three days that a scenario follows, which leaves the other half for the recovery. */
@@ -36,9 +38,9 @@ const NO_DELAY: Delay = { seconds: 0, jumps: 0 };
 export const hasExpired = (row: Fields, now: number): boolean => Number(row[EXPIRES]) <= now;
 
 /** A client can send a request at any moment, so one that has not begun is not work in flight. */
-const isInFlight = ({ value }: InternedRun): boolean => value.hasStarted === true || !value.request;
+const isInFlight = ({ value }: InternedRun): boolean => hasStarted(value) || !value.request;
 
-const isLateCall = ({ value }: InternedRun): boolean => value.landsBy !== undefined;
+const isLateCall = ({ value }: InternedRun): boolean => findLandingTime(value) !== undefined;
 
 /** What the clock needs from the machine that it belongs to. */
 interface ClockContext extends StepContext {
@@ -100,7 +102,7 @@ export class Clock {
     const deadlines: number[] = [];
     const add = (time: number) => time > now && !deadlines.includes(time) && deadlines.push(time);
     for (const part of this.#timedParts) for (const time of this.#listStoredDeadlines(world, part)) add(time);
-    for (const { value } of runs) add(value.wakesAt ?? 0);
+    for (const { value } of runs) add(value.phase.wakesAt ?? 0);
     for (const time of this.#machine.program.bucketEnds) add(time);
     return deadlines.sort((a, b) => a - b);
   }
@@ -233,7 +235,7 @@ export class Clock {
   ): number {
     const { program } = this.#machine;
     const work = held.filter((run) => isInFlight(run) && !isLateCall(run));
-    const ends = runs.map(({ value }) => value.landsBy ?? Infinity);
+    const ends = runs.map(({ value }) => findLandingTime(value) ?? Infinity);
     if (!this.#hasDeadline) ends.push((startTime + limits.endTime) / 2);
     if (cause === 'pause')
       ends.push(

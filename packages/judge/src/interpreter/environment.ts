@@ -14,7 +14,7 @@ import {
   type Specification,
   type Value,
 } from '../problem/specification.ts';
-import type { Run } from './state.ts';
+import type { Run } from './run.ts';
 
 /** Counting further would let a loop of calls make new states forever, and no rule needs more. */
 const MAX_CALL_COUNT = 3;

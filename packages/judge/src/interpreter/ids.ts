@@ -11,7 +11,7 @@ import { countCodes } from '../notation/ids.ts';
 import { SEQUENCE_STEP, type Specification, START_TIME } from '../problem/specification.ts';
 import type { WorldAccess } from './access.ts';
 import type { WorldLayout } from './layout.ts';
-import type { Run } from './state.ts';
+import type { Run } from './run.ts';
 
 /** A collision is tried if the chance of having one in all of a problem's data is above this. */
 const NEGLIGIBLE_CHANCE = 1e-6;

@@ -15,7 +15,7 @@ import type { Flow, FlowDesign } from '../notation/syntax.ts';
 import type { WorldAccess } from './access.ts';
 import type { Host, Placement } from './instruction.ts';
 import { INSTANCE, type RowChanges, type WorldLayout } from './layout.ts';
-import type { Run } from './state.ts';
+import type { Run } from './run.ts';
 import type { View } from './storage.ts';
 import { toSingle } from './values.ts';
 

@@ -69,3 +69,8 @@ export interface CompiledFlow {
   readonly placement?: Placement;
   readonly instructions: readonly Instruction[];
 }
+
+export const findWait = (instruction: Instruction): StatementOf<'wait'> | undefined =>
+  instruction.kind === 'statement' && instruction.statement.verb === 'wait'
+    ? instruction.statement
+    : undefined;

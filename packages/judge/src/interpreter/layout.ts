@@ -4,7 +4,7 @@ import { sortBy } from 'es-toolkit';
 import { type Condition, type FlowDesign, LEASES_TABLE } from '../notation/syntax.ts';
 import type { Reply, ThirdPartyCall } from '../problem/history.ts';
 import type { Fields } from '../problem/specification.ts';
-import type { Run } from './state.ts';
+import type { Run } from './run.ts';
 import { getContents, type Part, toRecord, type World, type WorldStore } from './world.ts';
 
 /** The column that holds the time at which a row with a TTL disappears. */

@@ -9,16 +9,28 @@ import type { SearchBudget } from '../problem/budget.ts';
 import { type History, READER } from '../problem/history.ts';
 import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
+import { createRequestRun } from './clients.ts';
 import { Clock, hasExpired } from './clock.ts';
 import { Environment } from './environment.ts';
+import type { Event, RunFault } from './events.ts';
+import { createRun, Frame } from './frame.ts';
 import { getCodeLength, IdGenerator } from './ids.ts';
 import { copyToAllInstances, getOtherInstance, listPossibleInstances, placeOnInstance } from './instances.ts';
 import type { Host } from './instruction.ts';
 import { INSTANCE, WorldLayout } from './layout.ts';
 import type { Move, State } from './move.ts';
 import { getInstruction, type Program } from './program.ts';
-import { type InternedRun, isAsleep, type Run, RunStore } from './state.ts';
-import { createRequestRun, createRun, type Event, type RunFault, Step } from './step.ts';
+import { ruleOutFailovers } from './replication.ts';
+import {
+  findLandingTime,
+  hasStarted,
+  type InternedRun,
+  isAbandoned,
+  isAsleep,
+  type Run,
+  RunStore,
+} from './run.ts';
+import { advance, breakDeadlock, injectFault } from './step.ts';
 import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import { Execution } from './workflows.ts';
@@ -216,7 +228,7 @@ export class Machine {
   }
 
   #createRecord(run: Run): RunRecord {
-    const { request, hasStarted, flow } = run;
+    const { request, flow } = run;
     const instruction = getInstruction(this.program, run);
     const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
     return {
@@ -224,7 +236,7 @@ export class Machine {
       otherMemos: undefined,
       isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
       independentStatement: instruction.isIndependent ? statement : undefined,
-      awaitedCall: request && !hasStarted ? this.environment.findRequest(request)?.afterCall : undefined,
+      awaitedCall: request && !hasStarted(run) ? this.environment.findRequest(request)?.afterCall : undefined,
       woken: undefined,
       heldUp: undefined,
       canTimeOut:
@@ -257,7 +269,7 @@ export class Machine {
     for (const run of runs) {
       const isWaiting = run.value.execution
         ? !this.#isWorkflowReady(world, run.value)
-        : (run.value.wakesAt ?? 0) > now;
+        : (run.value.phase.wakesAt ?? 0) > now;
       if (isWaiting || ready.includes(run)) continue;
       const { awaitedCall } = this.#getRecord(run);
       if (!awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0) ready.push(run);
@@ -282,12 +294,12 @@ export class Machine {
     const reads: Location[] = [];
     const createAccess = () => new WorldAccess(this.worlds, world, reads);
     const placed = action === 'step' ? this.#place(run.value, createAccess) : [run.value];
-    const steps = placed.flatMap((value) => this.#act(action, () => new Step(this, createAccess(), value)));
+    const frames = placed.flatMap((value) => this.#act(value, action, createAccess));
     // A copy of a list has no spare capacity.
-    const effects = steps.map((step) => ({
-      changes: step.world.listChanges().slice(),
-      runs: step.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
-      events: step.events.slice(),
+    const effects = frames.map((frame) => ({
+      changes: frame.world.listChanges().slice(),
+      runs: frame.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
+      events: frame.events.slice(),
     }));
     return this.#getMemo(run, action).add(world, reads, effects);
   }
@@ -295,20 +307,21 @@ export class Machine {
   /** Lists a run on each instance on which it can take its next step. */
   #place(run: Run, createAccess: () => WorldAccess): Run[] {
     const { placement } = getElementOrThrow(this.program.flows, run.flow);
-    if (!placement || run.hasStarted) return [run];
+    if (!placement || hasStarted(run)) return [run];
     return listPossibleInstances(this.layout, createAccess(), placement, run).map((instance) => ({
       ...run,
       instance,
     }));
   }
 
-  #act(action: Action, createStep: () => Step): Step[] {
-    const step = createStep();
-    if (action === 'deadlock') step.breakDeadlock();
-    else if (action !== 'step') step.injectFault(action);
-    else if (!step.advance(false)) return [];
-    const stale = step.couldBeStale ? createStep() : undefined;
-    return stale?.advance(true) ? [step, stale] : [step];
+  /** Returns a frame for each way in which the action can turn out. */
+  #act(run: Run, action: Action, createAccess: () => WorldAccess): Frame[] {
+    const frame = new Frame(this, createAccess(), run);
+    if (action === 'deadlock') breakDeadlock(frame);
+    else if (action !== 'step') injectFault(frame, action);
+    else if (!advance(frame)) return [];
+    const stale = frame.couldBeStale && new Frame(this, createAccess(), run, true);
+    return stale && advance(stale) ? [frame, stale] : [frame];
   }
 
   #getEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
@@ -338,14 +351,14 @@ export class Machine {
   /** Lists what the next step of a run reads or writes in a world. */
   listReads(world: World, run: Run): Location[] {
     const reads: Location[] = [];
-    this.#act('step', () => new Step(this, new WorldAccess(this.worlds, world, reads), run));
+    this.#act(run, 'step', () => new WorldAccess(this.worlds, world, reads));
     return reads;
   }
 
   /** Lists the ways in which one of these runs can begin on a server whose clock is behind. */
   listSkews({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
     return ready
-      .filter(({ value }) => !value.hasStarted && this.program.flowsWithOwnClock.has(value.flow))
+      .filter(({ value }) => !hasStarted(value) && this.program.flowsWithOwnClock.has(value.flow))
       .map((run) => ({
         state: {
           world,
@@ -399,9 +412,9 @@ export class Machine {
   listDeadlockBreaks(state: State): Move[] {
     const moves: Move[] = [];
     // The others may only be waiting for a transaction that sleeps.
-    if (state.runs.some(({ value }) => value.locks && isAsleep(value))) return moves;
+    if (state.runs.some(({ value }) => value.transaction && isAsleep(value))) return moves;
     for (const run of this.listReadyRuns(state))
-      if (run.value.locks) this.#addMoves(moves, state, run, 'deadlock');
+      if (run.value.transaction) this.#addMoves(moves, state, run, 'deadlock');
     return moves;
   }
 
@@ -478,11 +491,15 @@ export class Machine {
 
   /** Returns the run as it is once the clock has moved to `now`. */
   wake(run: InternedRun, now: number): InternedRun {
-    const { wakesAt = Infinity, tick } = run.value;
+    const { phase, tick } = run.value;
     const record = this.#getRecord(run);
     const { isTimer } = record;
-    if (wakesAt > now && !isTimer) return run;
-    record.woken ??= this.runs.intern({ ...run.value, wakesAt: undefined, tick: isTimer ? undefined : tick });
+    if ((phase.wakesAt ?? Infinity) > now && !isTimer) return run;
+    record.woken ??= this.runs.intern({
+      ...run.value,
+      phase: { ...phase, wakesAt: undefined },
+      tick: isTimer ? undefined : tick,
+    });
     return record.woken;
   }
 
@@ -495,28 +512,30 @@ export class Machine {
 
   /** A step that is in flight can time out. Nothing retries one that a cancellation has abandoned, so it can be lost. */
   #findWorkflowFault(run: Run): RunFault | undefined {
-    if (run.isAbandoned) return 'crash';
+    if (isAbandoned(run)) return 'crash';
     const { isWorkflowStep, onCancel } = getInstruction(this.program, run);
-    return isWorkflowStep && (run.isScheduled || onCancel === undefined) ? 'time out and retry' : undefined;
+    const isInFlight =
+      run.phase.kind === 'scheduled' || run.phase.kind === 'backing off' || onCancel === undefined;
+    return isWorkflowStep && isInFlight ? 'time out and retry' : undefined;
   }
 
   listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
     const moves: Move[] = [];
     for (const run of runs) {
-      const { hasStarted, hasReplied, request, lease, instance } = run.value;
+      const { hasReplied, request, lease, instance } = run.value;
       // A fault could only make the added reader fill the cache at another moment, which the search tries anyway.
       if (request?.script.endsWith(READER)) continue;
-      if (run.value.execution || run.value.isAbandoned) {
+      if (run.value.execution || isAbandoned(run.value)) {
         const fault = this.#findWorkflowFault(run.value);
         if (fault) this.#addMoves(moves, state, run, fault);
         continue;
       }
       const { isTimer, canTimeOut } = this.#getRecord(run);
       const { placement } = getElementOrThrow(this.program.flows, run.value.flow);
-      if (!hasStarted && !placement?.isVolatile && !placement?.isOnEveryInstance)
+      if (!hasStarted(run.value) && !placement?.isVolatile && !placement?.isOnEveryInstance)
         this.#addMoves(moves, state, run, 'duplicate');
       // A run that is on an instance crashes together with it, which `listInstanceFaults` covers.
-      const canCrash = hasStarted && !instance;
+      const canCrash = hasStarted(run.value) && !instance;
       if (canCrash && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
       if (canCrash && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
       if (canTimeOut && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'time out and retry');
@@ -554,9 +573,9 @@ export class Machine {
         const isLost = request
           ? hasReplied || !isRetried
           : this.#getRecord(run).isTimer || getPlacement(run)?.isVolatile;
-        const step = new Step(this, access, run.value);
-        step.injectFault(isLost ? 'crash' : 'crash and retry');
-        return step.runs.map((one) => this.runs.intern(one));
+        const frame = new Frame(this, access, run.value);
+        injectFault(frame, isLost ? 'crash' : 'crash and retry');
+        return frame.runs.map((one) => this.runs.intern(one));
       });
       for (const table of host.tables) this.#resetRows(access, table, (row) => row[INSTANCE] === instance);
       this.#loadMemory(access, host, instance);
@@ -612,9 +631,7 @@ export class Machine {
         if (kind === 'lose last write') this.#loseLastWrite(access, store);
         else this.#loseAllWrites(access, store);
         if (this.environment.maxFaults > 1) access.set(this.layout.beforeLastWrite, store.name, {});
-        else
-          for (const failover of this.program.failovers)
-            access.set(this.layout.beforeLastWrite, failover.store.name, undefined);
+        else ruleOutFailovers(this, access);
         changes = memo.add(world, access.reads, access.listChanges());
       }
       return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind, store }] };
@@ -652,7 +669,7 @@ export class Machine {
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */
   isIndependent(state: State, run: InternedRun): boolean {
     // Once the third party has seen its idempotency key, a late call can do nothing, whenever it lands.
-    if (run.value.landsBy !== undefined) {
+    if (findLandingTime(run.value) !== undefined) {
       const event = this.#getEffects(state.world, run, 'step')[0]?.events[0];
       return event?.kind === 'statement' && event.note === 'repeated';
     }

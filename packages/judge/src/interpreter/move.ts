@@ -1,6 +1,7 @@
 /** The states of a search, and the moves between them. */
-import type { InternedRun } from './state.ts';
-import type { Event } from './step.ts';
+
+import type { Event } from './events.ts';
+import type { InternedRun } from './run.ts';
 import type { World } from './world.ts';
 
 /** A design in the middle of a scenario. */

@@ -63,12 +63,12 @@ import {
   usesFound,
 } from '../notation/syntax.ts';
 import { type Specification, START_TIME } from '../problem/specification.ts';
+import { linkWorkflow } from './compensations.ts';
 import { canCollide } from './ids.ts';
 import { findPlacement, listHosts } from './instances.ts';
 import { type CompiledFlow, END, type Host, type Instruction } from './instruction.ts';
 import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
 import { FOUND, OPERATIONS } from './values.ts';
-import { linkWorkflow } from './workflows.ts';
 
 interface Failover {
   readonly store: Component;

@@ -5,7 +5,7 @@ import { START_TIME } from '../problem/specification.ts';
 import { DEFAULT_HORIZON_SECONDS } from '../problem/timing.ts';
 import type { Machine } from './machine.ts';
 import type { Move, State } from './move.ts';
-import { isAsleep } from './state.ts';
+import { isAsleep, isRetrying } from './run.ts';
 
 /** A right design needs a few dozen moves. This is reached only by work that feeds itself. */
 const MAX_MOVES = 1000;
@@ -126,7 +126,7 @@ function finishScript(machine: Machine, start: State, endTime: number, retryEndT
   function wait(state: State): Move | undefined {
     const sleeper = state.runs.find(({ value }) => value.request && !value.hasReplied && isAsleep(value));
     if (sleeper) return machine.clock.waitForDeadline(state, Math.max(endTime, retryEndTime));
-    const wakesAt = state.runs.find(({ value }) => value.request && value.isRetry)?.value.wakesAt;
+    const wakesAt = state.runs.find(({ value }) => value.request && isRetrying(value))?.value.phase.wakesAt;
     const isPrompt = wakesAt !== undefined && wakesAt <= retryEndTime && retryCount++ < PROMPT_RETRIES;
     return machine.clock.waitForDeadline(state, isPrompt ? wakesAt : endTime);
   }
@@ -142,7 +142,7 @@ export function runScripts(
 ): Move[] {
   const moves: Move[] = [];
   // An unlucky order can keep a retry losing for days. It gets a fair chance before a text problem's rules see the outcome.
-  if (machine.environment.situation.observer && start.runs.some(({ value }) => value.isRetry)) {
+  if (machine.environment.situation.observer && start.runs.some(({ value }) => isRetrying(value))) {
     const now = machine.layout.getTime(start.world);
     moves.push(
       ...runUntilQuiet(machine, start, getEndTime(machine, now, reserveTime(machine, promiseEnd, 1))),

@@ -3,19 +3,16 @@
  * committed, others wait for the lock and then evaluate their condition on the committed row. See also `isolation.ts`.
  */
 
-import { groupBy, isEqual, omit, pick, range, sumBy } from 'es-toolkit';
+import { groupBy, isEqual, omit, pick, range } from 'es-toolkit';
 import type { Contract } from '../catalog/contracts.ts';
-import { findStatementPath } from '../notation/access.ts';
-import { findCache, getTable } from '../notation/names.ts';
+import { findContract } from '../catalog/contracts.ts';
+import { getTable } from '../notation/names.ts';
 import {
-  type Cache,
   type Condition,
   type FlowDesign,
   type ForeignKey,
   findConflictKey,
   getPartitionKey,
-  listOperands,
-  listReferences,
   listSortKeys,
   type Output,
   raisesErrors,
@@ -27,7 +24,8 @@ import {
 import { SearchLimitError } from '../problem/budget.ts';
 import type { Fields, Value } from '../problem/specification.ts';
 import { findViolatedConstraint } from './constraints.ts';
-import { type CacheEntry, EXPIRES, GENERATION, type RowChanges } from './layout.ts';
+import type { Outcome } from './events.ts';
+import { EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import {
   compareForSorting,
   evaluate,
@@ -378,57 +376,33 @@ export function readOutputs(
   return Object.fromEntries(outputs.map((output) => [output.name, read(output) ?? output.ifNull ?? null]));
 }
 
-/** Lists a cache and the caches behind it, nearest first. A table has none. */
-export function listCacheChain(design: FlowDesign, name: string): Cache[] {
-  const cache = findCache(design, name);
-  return cache ? [cache, ...listCacheChain(design, cache.source)] : [];
-}
-
-/** Identifies a query's entry in a cache by the statement and the values that it was given. */
-export const getEntryId = (cache: Cache, statement: StatementOf<'select'>, scope: Scope): string =>
-  [
-    cache.name,
-    statement.text.toLowerCase().replace(/^.*? from \S+/, ''),
-    ...listReferences('name', listOperands(statement.where)).map((name) => scope.names[name]),
-  ].join('|');
-
-export function createCacheEntry(
+/** Returns the outcome of a statement that has read or written these rows. */
+export function describeRows(
   design: FlowDesign,
-  cache: Cache,
-  statement: StatementOf<'select'>,
+  statement: TableStatement,
   rows: readonly Fields[],
-  scope: Scope,
-): CacheEntry {
-  const { equalities } = findStatementPath(getTable(design, statement.table), statement);
-  const key = Object.fromEntries(
-    equalities.map(({ column, values }) => [column, values.flatMap((value) => evaluate(value, scope))]),
+): Outcome {
+  const outputs = readOutputs(
+    statement.outputs,
+    rows,
+    findContract(design, getTable(design, statement.table).name),
   );
-  return { cache: cache.name, key, rows, expires: scope.now + cache.ttlSeconds };
-}
-
-/** Whether a `delete` from a cache removes an entry, which it does if the entry's key or rows match the condition. */
-export const isInvalidated = (
-  { cache, key, rows }: CacheEntry,
-  statement: StatementOf<'delete'>,
-  scope: Scope,
-): boolean => cache === statement.table && [key, ...rows].some((row) => isTrue(statement.where, scope, row));
-
-/**
- * Other readers can refill a cache at the worst moment, just before its source changes. This gives an entry above
- * `source` the expiry that it would then have, so that staleness adds up along a chain.
- *
- * @param source A table that was written, or a cache that was invalidated.
- * @param changedAt The latest time at which that could have happened, in seconds.
- */
-export function assumeLatestFill(
-  design: FlowDesign,
-  entry: CacheEntry,
-  source: string,
-  changedAt: number,
-): CacheEntry {
-  const chain = listCacheChain(design, entry.cache);
-  const above = chain.slice(0, chain.findIndex((cache) => cache.source === source) + 1);
-  // A second write doesn't make an entry older, but an invalidation can end its wait for the cache below.
-  if (above.length === 0 || (entry.isOutdated && !findCache(design, source))) return entry;
-  return { ...entry, expires: changedAt + sumBy(above, ({ ttlSeconds }) => ttlSeconds), isOutdated: true };
+  // As in SQL, a count or a sum has a result even if no row matches.
+  const isFound = rows.length > 0 || statement.outputs.some(({ aggregate }) => aggregate !== undefined);
+  const written =
+    statement.verb === 'select' || statement.verb === 'delete'
+      ? undefined
+      : pick(
+          rows[0] ?? {},
+          statement.values.map(({ column }) => column),
+        );
+  const emptyLists = statement.outputs.flatMap(({ name, aggregate }) =>
+    rows.length === 0 && !aggregate ? [[name, []]] : [],
+  );
+  return {
+    isFound,
+    rows,
+    outputs: { ...outputs, ...Object.fromEntries(emptyLists) },
+    values: written ?? outputs,
+  };
 }

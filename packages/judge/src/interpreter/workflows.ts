@@ -1,69 +1,20 @@
-import { endsFlow, listBranches } from '../notation/branches.ts';
+/** The engine of durable workflows. Owns the record of each execution, and a run's `execution`. */
+import { requireDefined } from '@quorum/util';
 import {
-  FAILED_STATUS,
   type Flow,
+  findWorkflow,
   flattenStatements,
-  type Statement,
   type StatementOf,
   type Workflow,
 } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
 import type { WorldAccess } from './access.ts';
-import { END, type Instruction } from './instruction.ts';
+import { createRun, type Frame, RETRY_DELAY_SECONDS } from './frame.ts';
+import { findWait, type Instruction } from './instruction.ts';
 import { EXPIRES, getExecutionTable, type WorldLayout } from './layout.ts';
-import type { Run } from './state.ts';
+import { abandonAttempt, RUNNING, type Run } from './run.ts';
 import { getAddress, getTableName } from './storage.ts';
 import { toSingle } from './values.ts';
-
-/** A workflow that has taken an early return finishes its steps, and so does one that is compensating. */
-const listCancelable = (block: readonly Statement[]): Statement[] =>
-  block.flatMap((one) => [
-    one,
-    ...(one.verb === 'transaction'
-      ? [one.statements]
-      : listBranches(one).filter((branch) => branch === one.otherwise || !endsFlow(branch))
-    ).flatMap(listCancelable),
-  ]);
-
-/** Marks the steps of a workflow, and leads each failure and cancellation through the compensations so far, latest first. */
-export function linkWorkflow({ statements, workflow }: Flow, instructions: readonly Instruction[]): void {
-  const cancelable = workflow?.cancellation ? listCancelable(statements) : [];
-  let compensations = END;
-  /** The `compensate` whose steps these are. They come right after it. */
-  let registration: Instruction | undefined;
-  for (const [index, instruction] of instructions.entries()) {
-    if (index === registration?.next) {
-      compensations = registration.exit ?? END;
-      registration = undefined;
-    }
-    if (instruction.kind !== 'statement' || instruction.transaction !== undefined) continue;
-    const { statement } = instruction;
-    if (statement.verb === 'return')
-      instruction.next = registration || statement.status === FAILED_STATUS ? compensations : END;
-    else if (statement.verb === 'compensate') registration = instruction;
-    else if (statement.verb !== 'if') {
-      instruction.isWorkflowStep = statement.verb !== 'wait';
-      // A statement that uses a sequence has been put in a transaction of its own.
-      const parts = statement.verb === 'transaction' ? [statement, ...statement.statements] : [statement];
-      if (parts.some((part) => cancelable.includes(part))) instruction.onCancel = compensations;
-    }
-  }
-}
-
-export const findWait = (instruction: Instruction): StatementOf<'wait'> | undefined =>
-  instruction.kind === 'statement' && instruction.statement.verb === 'wait'
-    ? instruction.statement
-    : undefined;
-
-/** Returns the attempt at a run's next step as a run of its own, which ends with that step. */
-export const abandonAttempt = ({ flow, next, names, start }: Run): Run => ({
-  flow,
-  next,
-  names,
-  start,
-  hasStarted: true,
-  isAbandoned: true,
-});
 
 /** The record of an execution counts each signal that no `wait` has taken yet in a column of its own. */
 const getSignalColumn = (signal: string) => `signal ${signal}`;
@@ -143,14 +94,69 @@ export class Execution {
       : undefined;
   }
 
-  /** Whether the execution's run can go on, as opposed to being in a `wait` or a backoff. The clock clears a `wakesAt` that has come. */
-  isReady(run: Run, instruction: Instruction): boolean {
+  /** Whether the execution's run can go on, as opposed to being in a `wait` or a backoff. */
+  isReady({ phase }: Run, instruction: Instruction): boolean {
     const wait = findWait(instruction);
-    if (!wait || !run.isScheduled) return run.wakesAt === undefined;
+    if (!wait || phase.kind !== 'waiting') return phase.wakesAt === undefined;
     return (
-      (wait.delay !== undefined && run.wakesAt === undefined) ||
+      (wait.delay !== undefined && phase.wakesAt === undefined) ||
       (wait.signal !== undefined && this.#countSignals(wait.signal) > 0) ||
       (instruction.onCancel !== undefined && this.isCanceled)
     );
   }
+}
+
+export const getExecution = ({ layout, world, run }: Frame): Execution =>
+  new Execution(layout, world, requireDefined(run.execution, 'the execution of a workflow'));
+
+/** Returns whether the engine accepts a `start`, a `signal` or a `cancel`. */
+export function sendCommand(frame: Frame, { queue, command, signal = '' }: StatementOf<'send'>): boolean {
+  const { program, layout, world, names } = frame;
+  const flow = requireDefined(findWorkflow(program.design, queue), `the workflow ${queue}`);
+  const workflow = requireDefined(flow.workflow, `the workflow ${queue}`);
+  const execution = new Execution(layout, world, Execution.getAddress(workflow, names));
+  if (command === 'signal') return execution.addSignal(flow, signal);
+  if (command === 'cancel') return execution.cancel();
+  if (!execution.start(workflow, names)) return false;
+  frame.runs.push({
+    ...createRun(program, program.design.flows.indexOf(flow), names),
+    execution: execution.address,
+  });
+  return true;
+}
+
+/**
+ * Lets the engine act before the next instruction, and returns whether it did. Scheduling a step is separate from its
+ * effect, because a cancellation can arrive in between.
+ */
+export function runEngine(frame: Frame): boolean {
+  const { flow, run, before } = frame;
+  const instruction = frame.getInstruction();
+  const { onCancel } = instruction;
+  const wait = findWait(instruction);
+  const isInFlight = run.phase.kind === 'scheduled' || run.phase.kind === 'backing off';
+  const isCanceledAtOnce = flow.workflow?.cancellation === 'at once';
+  const canStop = onCancel !== undefined && (!isInFlight || isCanceledAtOnce);
+  if (canStop && getExecution(frame).isCanceled) {
+    if (isInFlight) frame.runs.push(abandonAttempt(run));
+    frame.events.push({ kind: isInFlight ? 'cancel in flight' : 'cancel', run: before });
+    run.next = onCancel;
+  } else if (run.phase.kind === 'running' && wait) {
+    const seconds = frame.evaluateDelay(wait);
+    run.phase = { kind: 'waiting', wakesAt: seconds > 0 ? frame.trueTime + seconds : undefined };
+    return true;
+  } else if (run.phase.kind === 'running' && onCancel !== undefined) {
+    run.phase = { kind: 'scheduled' };
+    // Only here does a trace need to show that a step began earlier than it took effect.
+    if (isCanceledAtOnce) frame.events.push({ kind: 'schedule', run: before });
+    return true;
+  }
+  run.phase = RUNNING;
+  return run.next === onCancel;
+}
+
+/** A workflow tries only the step that failed again, after a while. */
+export function backOff(frame: Frame): void {
+  frame.run.phase = { kind: 'backing off', wakesAt: frame.trueTime + RETRY_DELAY_SECONDS };
+  frame.events.push({ kind: 'retry', run: frame.before });
 }

@@ -7,7 +7,7 @@
  */
 
 import type { SearchBudget } from '../problem/budget.ts';
-import { mixBits, swapClients } from './state.ts';
+import { mixBits, swapClients } from './run.ts';
 
 /** One of the maps that make up a world. */
 export interface Part<Value = unknown> {

@@ -1,11 +1,13 @@
 /** Names the moves of an attack in a few words, which fit on a phone's button. */
+
 import { difference, without } from 'es-toolkit';
 import { formatValue } from '../explain/stored-values.ts';
 import { createTrace, type TraceEvent } from '../explain/trace.ts';
+import type { Event } from '../interpreter/events.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move } from '../interpreter/move.ts';
 import { getInstruction } from '../interpreter/program.ts';
-import { type Event, findClient } from '../interpreter/step.ts';
+import { findClient, isAbandoned } from '../interpreter/run.ts';
 import { isTableStatement, type Statement } from '../notation/syntax.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type { AttackChoice } from './play.ts';
@@ -72,7 +74,7 @@ function nameActor(trace: readonly TraceEvent[], { attempt, event }: TraceEvent)
   if (!attempt || !('run' in event)) return '';
   const { client, flow, work } = attempt;
   const name = event.run.request ? `${client}` : client ? `${flow.service} for ${client}` : flow.service;
-  if (event.run.isAbandoned) return `${name} (late)`;
+  if (isAbandoned(event.run)) return `${name} (late)`;
   const attempts = trace.filter((one) => one.event.kind === 'start' && one.attempt?.work === work);
   const number = attempts.findIndex((one) => one.attempt === attempt) + 1 || attempts.length + 1;
   return number > 1 ? `${name} #${number}` : name;

@@ -3,8 +3,8 @@
 import type { DelayLimits } from '../interpreter/clock.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
+import { type InternedRun, isAsleep } from '../interpreter/run.ts';
 import { findUsefulTick, getEndTime, getLastState, runScripts } from '../interpreter/sequential.ts';
-import { type InternedRun, isAsleep } from '../interpreter/state.ts';
 import type { Rule, Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 

@@ -1,8 +1,10 @@
 /** Says whether a run has broken a rule: after each move, and once all its work has finished. */
+
 import { takeWhile } from 'es-toolkit';
 import { listRechecks } from '../interpreter/long-deadlines.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
+import { isRetrying } from '../interpreter/run.ts';
 import { getLastState, runScripts } from '../interpreter/sequential.ts';
 import type { History } from '../problem/history.ts';
 import type { Finding, Rule } from '../problem/specification.ts';
@@ -99,7 +101,7 @@ export class Referee {
     if (broken) return fail(this.#trim(quiet, later, broken), broken);
     const isStillRetrying =
       this.#machine.environment.situation.withinSeconds === undefined &&
-      last.runs.some(({ value }) => value.isRetry);
+      last.runs.some(({ value }) => isRetrying(value));
     return isStillRetrying ? fail(later) : this.#recheck(quiet, disturbances);
   }
 

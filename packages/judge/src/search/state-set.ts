@@ -3,7 +3,7 @@
 /** The states that a search has reached, packed into integer arrays. A state takes about 50 bytes. */
 import type { Machine } from '../interpreter/machine.ts';
 import type { State } from '../interpreter/move.ts';
-import { type InternedRun, mixBits } from '../interpreter/state.ts';
+import { type InternedRun, mixBits } from '../interpreter/run.ts';
 import type { World } from '../interpreter/world.ts';
 
 /** A list of 32-bit integers that grows as needed. */

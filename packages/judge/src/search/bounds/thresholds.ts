@@ -7,7 +7,7 @@
  */
 
 import { cloneDeepWith, sumBy, uniq } from 'es-toolkit';
-import { RETRY_DELAY_SECONDS } from '../../interpreter/step.ts';
+import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
 import {

@@ -1,0 +1,161 @@
+/** Cache-aside caches: hits, fills, their leases and invalidation. Owns `cached` and `fillLeases`, and a run's `loaded`. */
+import { isEqual, omit, sumBy } from 'es-toolkit';
+import { findContract } from '../catalog/contracts.ts';
+import { findStatementPath } from '../notation/access.ts';
+import { findCache, findStore, getTable } from '../notation/names.ts';
+import {
+  type Cache,
+  type FlowDesign,
+  listOperands,
+  listReferences,
+  type StatementOf,
+} from '../notation/syntax.ts';
+import type { Fields } from '../problem/specification.ts';
+import type { Outcome } from './events.ts';
+import type { Frame } from './frame.ts';
+import type { CacheEntry } from './layout.ts';
+import { rememberLastWrite } from './replication.ts';
+import { describeRows } from './storage.ts';
+import { CLOCK_TICK_SECONDS, evaluate, isTrue, type Scope } from './values.ts';
+import type { Part } from './world.ts';
+
+/** Lists a cache and the caches behind it, nearest first. A table has none. */
+export function listCacheChain(design: FlowDesign, name: string): Cache[] {
+  const cache = findCache(design, name);
+  return cache ? [cache, ...listCacheChain(design, cache.source)] : [];
+}
+
+/** Identifies a query's entry in a cache by the statement and the values that it was given. */
+const getEntryId = (cache: Cache, statement: StatementOf<'select'>, scope: Scope): string =>
+  [
+    cache.name,
+    statement.text.toLowerCase().replace(/^.*? from \S+/, ''),
+    ...listReferences('name', listOperands(statement.where)).map((name) => scope.names[name]),
+  ].join('|');
+
+function createCacheEntry(
+  design: FlowDesign,
+  cache: Cache,
+  statement: StatementOf<'select'>,
+  rows: readonly Fields[],
+  scope: Scope,
+): CacheEntry {
+  const { equalities } = findStatementPath(getTable(design, statement.table), statement);
+  const key = Object.fromEntries(
+    equalities.map(({ column, values }) => [column, values.flatMap((value) => evaluate(value, scope))]),
+  );
+  return { cache: cache.name, key, rows, expires: scope.now + cache.ttlSeconds };
+}
+
+/** Whether a `delete` from a cache removes an entry, which it does if the entry's key or rows match the condition. */
+export const isInvalidated = (
+  { cache, key, rows }: CacheEntry,
+  statement: StatementOf<'delete'>,
+  scope: Scope,
+): boolean => cache === statement.table && [key, ...rows].some((row) => isTrue(statement.where, scope, row));
+
+/**
+ * Other readers can refill a cache at the worst moment, just before its source changes. This gives an entry above
+ * `source` the expiry that it would then have, so that staleness adds up along a chain.
+ *
+ * @param source A table that was written, or a cache that was invalidated.
+ * @param changedAt The latest time at which that could have happened, in seconds.
+ */
+function assumeLatestFill(
+  design: FlowDesign,
+  entry: CacheEntry,
+  source: string,
+  changedAt: number,
+): CacheEntry {
+  const chain = listCacheChain(design, entry.cache);
+  const above = chain.slice(0, chain.findIndex((cache) => cache.source === source) + 1);
+  // A second write doesn't make an entry older, but an invalidation can end its wait for the cache below.
+  if (above.length === 0 || (entry.isOutdated && !findCache(design, source))) return entry;
+  return { ...entry, expires: changedAt + sumBy(above, ({ ttlSeconds }) => ttlSeconds), isOutdated: true };
+}
+
+function storeEntry(
+  frame: Frame,
+  part: Part<CacheEntry>,
+  cache: Cache,
+  statement: StatementOf<'select'>,
+  rows: readonly Fields[],
+): void {
+  const entry = createCacheEntry(frame.program.design, cache, statement, rows, frame);
+  frame.world.set(part, getEntryId(cache, statement, frame), entry);
+}
+
+/** Returns undefined after a miss in every cache of the chain. */
+export function readCache(frame: Frame, statement: StatementOf<'select'>): Outcome | undefined {
+  const { program, world, layout } = frame;
+  const chain = statement.missesCache ? [] : listCacheChain(program.design, statement.table);
+  for (const [level, cache] of chain.entries()) {
+    const entry = world.get(layout.cached, getEntryId(cache, statement, frame));
+    if (!entry) continue;
+    for (const nearer of chain.slice(0, level))
+      storeEntry(frame, layout.cached, nearer, statement, entry.rows);
+    return {
+      ...describeRows(program.design, statement, entry.rows),
+      note: entry.isOutdated ? 'outdated cache hit' : 'cache hit',
+    };
+  }
+  return undefined;
+}
+
+/** Keeps the rows that a miss has loaded until the step that stores them, under a lease wherever the cache gives one. */
+export function prepareFill(frame: Frame, statement: StatementOf<'select'>, rows: readonly Fields[]): void {
+  frame.run.loaded = rows;
+  for (const cache of listCacheChain(frame.program.design, statement.table))
+    if (cache.hasLeases) storeEntry(frame, frame.layout.fillLeases, cache, statement, rows);
+}
+
+/** A cache refuses the rows if an invalidation or a later miss has canceled their lease. */
+export function fillCache(frame: Frame, statement: StatementOf<'select'>): void {
+  const { program, world, layout, run } = frame;
+  const rows = run.loaded ?? [];
+  let isRefused = false;
+  for (const cache of listCacheChain(program.design, statement.table)) {
+    const id = getEntryId(cache, statement, frame);
+    if (cache.hasLeases && !isEqual(world.get(layout.fillLeases, id)?.rows, rows)) isRefused = true;
+    else {
+      if (cache.hasLeases) world.set(layout.fillLeases, id, undefined);
+      storeEntry(frame, layout.cached, cache, statement, rows);
+    }
+  }
+  run.loaded = undefined;
+  frame.events.push({ kind: 'fill cache', run: frame.before, statement, isRefused });
+}
+
+export function invalidateCache(frame: Frame, statement: StatementOf<'delete'>): Outcome {
+  const { program, world, layout } = frame;
+  function removeFrom(part: Part<CacheEntry>) {
+    const removed = [...world.list(part)].filter(([, entry]) => isInvalidated(entry, statement, frame));
+    for (const [id] of removed) world.set(part, id, undefined);
+    return Object.fromEntries(removed);
+  }
+  const cached = removeFrom(layout.cached);
+  const fillLeases = removeFrom(layout.fillLeases);
+  const store = findStore(program.design, statement.table);
+  // Without a replica, a failover leaves an empty cache, which has nothing to invalidate.
+  if (store?.size.replicas && !isEqual([cached, fillLeases], [{}, {}]))
+    rememberLastWrite(frame, store.name, { cached, fillLeases });
+  ageCaches(frame, statement.table);
+  return { isFound: Object.keys(cached).length > 0 };
+}
+
+/** This matters only to a scenario with a deadline. A batch or a timer could have made the change a whole period later. */
+export function ageCaches(frame: Frame, source: string, old?: Fields | null, row?: Fields | null): void {
+  const { program, environment, world, layout, flow } = frame;
+  const { design, uncachedColumns } = program;
+  if (environment.situation.withinSeconds === undefined || design.caches.length === 0) return;
+  const uncached = uncachedColumns.get(source) ?? [];
+  if (old && row && isEqual(omit(old, uncached), omit(row, uncached))) return;
+  const { trigger, batchSeconds = 0 } = flow;
+  // A cache can also be filled with the old rows until its source has finished a refresh. That begins a whole interval
+  // later at worst, and all that we assume about its duration is that it isn't zero.
+  const refreshSeconds = findContract(design, source)?.lag?.seconds;
+  const lagSeconds = refreshSeconds === undefined ? 0 : refreshSeconds + CLOCK_TICK_SECONDS;
+  const delaySeconds = batchSeconds + (trigger.kind === 'timer' ? trigger.periodSeconds : 0) + lagSeconds;
+  for (const [id, entry] of world.list(layout.cached))
+    world.set(layout.cached, id, assumeLatestFill(design, entry, source, frame.now + delaySeconds));
+}

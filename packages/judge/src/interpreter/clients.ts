@@ -1,0 +1,138 @@
+/** What a run does with the world outside the design: it answers clients, and calls third parties. Owns `replies`, `calls` and `notes`. */
+import { requireDefined } from '@quorum/util';
+import { pick } from 'es-toolkit';
+import type { StatementOf } from '../notation/syntax.ts';
+import { getReplyKey, type History, type Reply, type ThirdPartyCall } from '../problem/history.ts';
+import type { Fields, Value } from '../problem/specification.ts';
+import type { CallLog, Environment } from './environment.ts';
+import type { Outcome } from './events.ts';
+import { createRun, type Frame } from './frame.ts';
+import type { Program } from './program.ts';
+import type { Run } from './run.ts';
+import { evaluate, toSingle } from './values.ts';
+
+/** Returns the run that answers a request, or undefined if the script has ended or the design has no flow for it. */
+export function createRequestRun(
+  program: Program,
+  environment: Environment,
+  position: NonNullable<Run['request']>,
+  findReply?: (key: string) => Reply | undefined,
+  previousReply: readonly Value[] = [],
+): Run | undefined {
+  const request = environment.findRequest(position);
+  const flow = program.flows.findIndex(
+    ({ flow: { trigger } }) => trigger.kind === 'operation' && trigger.operation === request?.operation,
+  );
+  if (!request || flow === -1) return undefined;
+  const getReply = (name: string) => findReply?.(getReplyKey(request.client, name))?.values ?? [];
+  const fields = {
+    ...environment.getFields(request.client),
+    ...(typeof request.fields === 'function' ? request.fields(previousReply, getReply) : request.fields),
+  };
+  const { fields: given } = requireDefined(
+    program.specification.operations[request.operation],
+    `the operation ${request.operation}`,
+  );
+  return { ...createRun(program, flow, pick(fields, given)), request: position };
+}
+
+/** What third parties and the problem's observer see of a step. Its getters read the world only when they are asked. */
+class OutsideView implements CallLog {
+  readonly #frame: Frame;
+
+  constructor(frame: Frame) {
+    this.#frame = frame;
+  }
+
+  get trueTime(): number {
+    return this.#frame.trueTime;
+  }
+
+  /** A call that was slow began on time. */
+  get callStartTime(): number {
+    const { before, world, layout, trueTime } = this.#frame;
+    return trueTime - ((before.isHeldUp && world.get(layout.delays, 'slow work')?.seconds) ?? 0);
+  }
+
+  get history(): History {
+    const { world, layout, environment } = this.#frame;
+    return environment.createHistory({
+      replies: Object.fromEntries(world.list(layout.replies)),
+      calls: Object.fromEntries(this.calls),
+      notes: Object.fromEntries(world.list(layout.notes)),
+    });
+  }
+
+  get calls(): ReadonlyMap<string, ThirdPartyCall> {
+    return this.#frame.world.list(this.#frame.layout.calls);
+  }
+
+  addNote(key: string, note: Fields): void {
+    const { world, layout } = this.#frame;
+    if (!world.get(layout.notes, key)) world.set(layout.notes, key, note);
+  }
+
+  findCall(id: string): ThirdPartyCall | undefined {
+    return this.#frame.world.get(this.#frame.layout.calls, id);
+  }
+
+  recordCall(id: string, call: ThirdPartyCall): void {
+    const { world, layout, environment } = this.#frame;
+    world.set(layout.calls, id, call);
+    environment.situation.observer?.observeCall(id, call, this);
+  }
+}
+
+export function observeRequest(frame: Frame, event: 'sent' | 'answered'): void {
+  const { environment, run } = frame;
+  const { observer } = environment.situation;
+  const request = observer && run.request && environment.findRequest(run.request);
+  if (request)
+    observer.observeRequest(event, getReplyKey(request.client, request.as), new OutsideView(frame));
+}
+
+/** A client acts on the first reply that it gets. Returns whether this is that reply. */
+export function sendReply(frame: Frame, reply: Reply): boolean {
+  const { program, environment, world, layout, run } = frame;
+  const position = run.request;
+  const request = position && environment.findRequest(position);
+  if (!request) return false;
+  run.hasReplied = true;
+  const key = getReplyKey(request.client, request.as);
+  if (world.get(layout.replies, key)) return false;
+  world.set(layout.replies, key, reply);
+  observeRequest(frame, 'answered');
+  const next =
+    reply.status === 'ok' &&
+    createRequestRun(
+      program,
+      environment,
+      { ...position, index: position.index + 1 },
+      (other) => world.get(layout.replies, other),
+      reply.values,
+    );
+  if (next) frame.runs.push(next);
+  return true;
+}
+
+export function callThirdParty(frame: Frame, statement: StatementOf<'call'>): Outcome {
+  const { program, environment, names } = frame;
+  const { name, idempotencyKey } = statement;
+  const { fields, returns = [] } = requireDefined(program.specification.calls?.[name], `the call ${name}`);
+  const known = Object.fromEntries(fields.map((field) => [field, toSingle(names[field])]));
+  // The Paths test knows only that some message has each field, and a call without one must not count as made.
+  if (program.uncertainFields.get(statement)?.some((field) => !Object.hasOwn(names, field)))
+    return { isFound: false, values: known, note: 'incomplete' };
+  const parts = idempotencyKey?.map((part) => evaluate(part, frame));
+  const key = !parts || parts.includes(null) ? null : parts.join(', ');
+  const { outcome, isAccepted } = environment.call(new OutsideView(frame), name, known, key);
+  const outputs = Object.fromEntries(
+    returns.map((output) => [output, isAccepted ? `${output} of ${Object.values(known)[0]}` : null]),
+  );
+  return {
+    isFound: isAccepted,
+    outputs,
+    values: { ...known, ...(key !== null && { key }) },
+    note: outcome === 'repeated' || outcome === 'ignored' ? outcome : undefined,
+  };
+}

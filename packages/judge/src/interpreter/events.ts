@@ -1,0 +1,105 @@
+/** What a step reports, from which a counterexample is told. */
+import type { WriteLoss } from '../catalog/contracts.ts';
+import type { Component, Statement, StatementOf, TableStatement } from '../notation/syntax.ts';
+import type { Reply } from '../problem/history.ts';
+import type { Fields } from '../problem/specification.ts';
+import type { DelayCause } from './layout.ts';
+import type { Run } from './run.ts';
+
+export type RunFault =
+  | 'duplicate'
+  | 'crash and retry'
+  | 'crash'
+  | 'time out and retry'
+  | 'time out'
+  | 'lose lease';
+
+/** Something that happened. `run` is the run as it was before the step. */
+export type Event =
+  | {
+      readonly kind: 'time';
+      readonly seconds: number;
+      /** Why work was held up meanwhile, and whether that work was a flow's, replication or both. */
+      readonly delay?: {
+        readonly cause: DelayCause;
+        readonly holdsWork: boolean;
+        readonly holdsReplication: boolean;
+      };
+    }
+  | { readonly kind: WriteLoss; readonly store: Component }
+  | {
+      readonly kind: 'instance crash';
+      readonly service: Component;
+      readonly instance: number;
+      /** The runs that it had, including the messages that waited in its memory. */
+      readonly runs: readonly Run[];
+      /** Whether the clients that were waiting for it send their requests again. */
+      readonly isRetried: boolean;
+    }
+  /** `instance` is the new owner of `value`. */
+  | {
+      readonly kind: 'rebalance';
+      readonly service: Component;
+      readonly instance: number;
+      readonly value: string;
+    }
+  | ({ readonly run: Run } & (
+      | {
+          readonly kind:
+            | RunFault
+            | 'tick'
+            | 'start'
+            | 'slow clock'
+            | 'commit'
+            | 'deadlock'
+            | 'acquire lease'
+            | 'retry'
+            | 'schedule'
+            | 'cancel'
+            | 'cancel in flight';
+        }
+      /** After a serialization failure, the transaction starts again. `at` is where that happened, unless it was the commit. */
+      | { readonly kind: 'rollback'; readonly isAborted?: true; readonly at?: Statement }
+      | { readonly kind: 'for each row'; readonly rows: readonly Fields[] }
+      /** The run's next code will be this one, which exists already. */
+      | { readonly kind: 'collision'; readonly code: string }
+      /** The values are keyed by the text of their functions. */
+      | { readonly kind: 'generate ids'; readonly statement: Statement; readonly values: Fields }
+      | { readonly kind: 'wait'; readonly statement: TableStatement }
+      | {
+          readonly kind: 'fill cache';
+          readonly statement: StatementOf<'select'>;
+          readonly isRefused: boolean;
+        }
+      | { readonly kind: 'reply'; readonly statement: Statement; readonly reply: Reply }
+      | {
+          readonly kind: 'statement';
+          readonly statement: Statement;
+          /** A row matched, the call was accepted or the `if` was true. */
+          readonly isFound: boolean;
+          /** The values that were read or written. */
+          readonly values?: Fields;
+          /** The constraint that refused the write with an error. */
+          readonly violation?: string;
+          /** The columns of the key on which a write collided with another row. */
+          readonly refusedBy?: readonly string[];
+          readonly note?:
+            | 'cache hit'
+            | 'outdated cache hit'
+            | 'stale'
+            | 'snapshot'
+            | 'repeated'
+            | 'ignored'
+            | 'incomplete'
+            | 'older timestamp';
+        }
+    ));
+
+/** What a statement did, with the names that it gives and the rows that it read or wrote. */
+export type Outcome = Pick<
+  Extract<Event, { kind: 'statement' }>,
+  'isFound' | 'values' | 'note' | 'violation' | 'refusedBy'
+> & {
+  readonly outputs?: Fields;
+  readonly rows?: readonly Fields[];
+};

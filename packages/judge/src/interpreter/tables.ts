@@ -1,0 +1,102 @@
+/**
+ * Takes a statement to its table: through any caches, to the rows that the run can see, and on to a commit or a lock.
+ * `storage.ts` says what the statement does with those rows. Owns a run's `awaitedRows`.
+ */
+import { requireDefined } from '@quorum/util';
+import { findCache, getTable } from '../notation/names.ts';
+import type { Table, TableStatement } from '../notation/syntax.ts';
+import type { Fields } from '../problem/specification.ts';
+import { invalidateCache, prepareFill, readCache } from './caches.ts';
+import type { Outcome } from './events.ts';
+import type { Frame } from './frame.ts';
+import { placeOnInstance, restrictToInstance } from './instances.ts';
+import { hasLaterTimestamp, readLagging } from './replication.ts';
+import {
+  describeRows,
+  executeStatement,
+  type Interruption,
+  listAwaitedRows,
+  listRows,
+  type StatementResult,
+  toStoreScope,
+  type View,
+} from './storage.ts';
+import {
+  applyChanges,
+  createSnapshotView,
+  createView,
+  isCollisionAnAbort,
+  recordRead,
+} from './transactions.ts';
+
+/** Returns the run's instance if the table is in its memory. */
+const findInstance = ({ placement, run }: Frame, { name }: Table): number | undefined =>
+  placement?.host.tables.includes(name) ? run.instance : undefined;
+
+function restrictView(frame: Frame, table: Table, view: View): View {
+  const instance = findInstance(frame, table);
+  return instance ? restrictToInstance(view, instance) : view;
+}
+
+function executeInView(
+  frame: Frame,
+  view: View,
+  table: Table,
+  statement: TableStatement,
+): StatementResult | Interruption {
+  const result = executeStatement(restrictView(frame, table, view), table, statement, frame);
+  const instance = findInstance(frame, table);
+  return instance && typeof result !== 'string'
+    ? { ...result, changes: placeOnInstance(result.changes, instance) }
+    : result;
+}
+
+/** Lists the rows of the flow's `for each row`. */
+export function listFanOutRows(frame: Frame): Fields[] {
+  const { program, flow } = frame;
+  const { table: name, where } = requireDefined(flow.forEachRow, 'the rows of the flow');
+  const table = getTable(program.design, name);
+  const lagging = program.laggingFanOuts.has(flow) ? readLagging(frame, table) : undefined;
+  const view = restrictView(frame, table, createView(frame, table, lagging));
+  return listRows(view.listRows(), table, where, toStoreScope(view.contract, frame));
+}
+
+export function accessTable(frame: Frame, statement: TableStatement): Outcome | Interruption {
+  const { program, world, run } = frame;
+  const isCached = findCache(program.design, statement.table) !== undefined;
+  if (isCached && statement.verb === 'delete') return invalidateCache(frame, statement);
+  const hit = isCached && statement.verb === 'select' && readCache(frame, statement);
+  if (hit) return hit;
+
+  const table = getTable(program.design, statement.table);
+  const lagging = program.laggingReads.has(statement) ? readLagging(frame, table) : undefined;
+  const view = createSnapshotView(frame, table) ?? createView(frame, table, lagging);
+  const rollBackToSavepoint = world.createSavepoint();
+  const result = executeInView(frame, view, table, statement);
+  if (result === 'blocked') {
+    const awaitedRows =
+      view.candidates || view.snapshot ? undefined : listAwaitedRows(view, table, statement, frame);
+    run.awaitedRows ??= awaitedRows;
+    if (awaitedRows || view.snapshot) frame.events.push({ kind: 'wait', run: frame.before, statement });
+    return result;
+  }
+  stopWaiting(frame);
+  if (result === 'aborted' || isCollisionAnAbort(frame, table, result)) return 'aborted';
+
+  // An id that was never stored must not make this state differ from the one before.
+  if (result.rows.length === 0 && !frame.ids.mustRemember) rollBackToSavepoint();
+  recordRead(frame, statement);
+  const outcome = { ...describeRows(program.design, statement, result.rows), refusedBy: result.refusedBy };
+  if (result.violation) return { ...outcome, violation: result.violation };
+  // A count of 0 is a result like any other, so a cache stores it.
+  if (outcome.isFound && isCached && statement.verb === 'select') prepareFill(frame, statement, result.rows);
+  if (hasLaterTimestamp(frame, table, result.changes)) return { ...outcome, note: 'older timestamp' };
+  applyChanges(frame, view, table, result);
+  if (view.snapshot && statement.verb === 'select') return { ...outcome, note: 'snapshot' };
+  return lagging ? { ...outcome, note: 'stale' } : outcome;
+}
+
+/** The statement that waited for a lock has run, or has been given up. */
+export function stopWaiting({ run }: Frame): void {
+  run.awaitedRows = undefined;
+}
