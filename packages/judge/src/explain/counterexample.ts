@@ -11,6 +11,7 @@ import { getInstruction } from '../interpreter/program.ts';
 import type { Run } from '../interpreter/run.ts';
 import { findClient, findLandingTime, isAbandoned } from '../interpreter/run.ts';
 import { getLastState } from '../interpreter/sequential.ts';
+import { SEVERAL_ROWS } from '../interpreter/storage.ts';
 import { findCache, findStore, getTable } from '../notation/names.ts';
 import {
   type Cache,
@@ -460,7 +461,7 @@ class Narrator {
     };
     if (violation)
       results[verb] =
-        `but it violates \`${violation}\`${statement.exit ? '' : ', and nothing handles the error'}`;
+        `but it ${describeError(violation)}${statement.exit ? '' : ', and nothing handles the error'}`;
     return {
       text: `${name} runs \`${statement.text}\` ${note === 'older timestamp' ? 'but the row has a higher timestamp, so the write is silently dropped' : results[verb]}.`,
       event: {
@@ -675,6 +676,11 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
   }));
 }
 
+const describeError = (violation: string): string =>
+  violation === SEVERAL_ROWS
+    ? 'returns several rows, and `INTO` takes only one'
+    : `violates \`${violation}\``;
+
 function describeEndlessWork(
   { scenario, machine, moves, later }: Violation,
   narrator: Narrator,
@@ -693,8 +699,13 @@ function describeEndlessWork(
   const marked = steps.map((step, index) =>
     cause && told[index]?.events.includes(cause.at) ? { ...step, cause: cause.explain() } : step,
   );
+  const error = cause?.at.event;
+  const reason =
+    error?.kind === 'statement' && error.violation
+      ? `: line ${error.statement.line} ${describeError(error.violation)} on every retry`
+      : triggers.size > 0 && `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running`;
   return {
-    headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${triggers.size > 0 ? `: ${joinWithAnd(triggers)} ${triggers.size > 1 ? 'keep' : 'keeps'} running` : ''}.`,
+    headline: `${[scenario.title, ...summaries].join(' ')} The work never finishes${reason || ''}.`,
     scenario: scenario.title,
     requirement: 'Background work finishes once the requests stop.',
     ...describeKind(cause?.kind),

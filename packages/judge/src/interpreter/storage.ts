@@ -29,13 +29,13 @@ import { EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import {
   compareForSorting,
   compareValues,
-  findExtreme,
-  sumNumbers,
   evaluate,
   evaluateAssignments,
+  findExtreme,
   isList,
   isTrue,
   type Scope,
+  sumNumbers,
   toSingle,
 } from './values.ts';
 
@@ -218,6 +218,9 @@ const doCollide = ({ columns, where }: UniqueKey, row: Fields, other: Fields, sc
 const getExpiry = ({ ttlSeconds }: StatementOf<'insert' | 'update'>, scope: Scope): Fields =>
   ttlSeconds ? { [EXPIRES]: scope.now + ttlSeconds } : {};
 
+/** This is not a constraint, but PL/pgSQL raises an error for it in the same way. */
+export const SEVERAL_ROWS = 'several rows for INTO';
+
 const NO_ROWS: StatementResult = { rows: [], changes: {} };
 
 /** A list in the key makes this a batch, with a row for each value. It is one step, as a multi-row `INSERT` is. */
@@ -347,7 +350,7 @@ export function executeStatement(
     }
   }
   if (statement.verb !== 'select' && rows.length > 1 && statement.outputs[0]?.isVariable)
-    return { ...NO_ROWS, violation: 'INTO one row' };
+    return { ...NO_ROWS, violation: SEVERAL_ROWS };
   return { rows, changes, isLockOnly: statement.verb === 'select' };
 }
 
@@ -401,8 +404,8 @@ export function describeRows(
           rows[0] ?? {},
           statement.values.map(({ column }) => column),
         );
-  const emptyLists = statement.outputs.flatMap(({ name, aggregate }) =>
-    rows.length === 0 && !aggregate ? [[name, []]] : [],
+  const emptyLists = statement.outputs.flatMap(({ name, aggregate, isVariable }) =>
+    rows.length === 0 && !aggregate ? [[name, isVariable ? null : []]] : [],
   );
   return {
     isFound,

@@ -134,7 +134,8 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
       const values = [expression.left, expression.right].map((one) => {
         const value = toSingle(evaluate(one, scope, row, elapsedSeconds));
         // A counter that doesn't exist yet counts as 0 in DynamoDB and Redis.
-        const isCounter = one.kind === 'column' && !scope.doNullsPropagate && kind !== 'min' && kind !== 'max';
+        const isCounter =
+          one.kind === 'column' && !scope.doNullsPropagate && kind !== 'min' && kind !== 'max';
         return value ?? (isCounter ? 0 : null);
       });
       if (kind === 'min' || kind === 'max') return findExtreme(kind, values);

@@ -315,7 +315,18 @@ export const ISOLATION_LEVELS = ['repeatable read', 'serializable'] as const;
 export const AGGREGATES = ['count', 'sum', 'max', 'min'] as const;
 
 /** `floor` divides and rounds down, so `floor(x)` has 1 on the right. `round` has the decimal places there, and `abs` has 0. */
-export type ArithmeticOperator = '+' | '-' | '*' | '/' | '%' | 'min' | 'max' | 'floor' | 'round' | 'abs' | 'coalesce';
+export type ArithmeticOperator =
+  | '+'
+  | '-'
+  | '*'
+  | '/'
+  | '%'
+  | 'min'
+  | 'max'
+  | 'floor'
+  | 'round'
+  | 'abs'
+  | 'coalesce';
 
 export type Expression = ExpressionBody & {
   /** The types that it is cast to, innermost first. `sql/meaning.ts` replaces them with what they do. */

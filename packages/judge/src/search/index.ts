@@ -14,16 +14,15 @@
  */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { isEqual, partition, takeWhile } from 'es-toolkit';
+import { partition, takeWhile } from 'es-toolkit';
 import { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import type { Program } from '../interpreter/program.ts';
 import type { InternedRun } from '../interpreter/run.ts';
 import { EndlessWorkError, getEndTime, runUntilQuiet } from '../interpreter/sequential.ts';
-import { listStatements } from '../notation/names.ts';
+import { DivisionByZeroError } from '../interpreter/values.ts';
 import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
-import { CLIENT_SUFFIX } from '../problem/history.ts';
-import { type Scenario, type Script, START_TIME } from '../problem/specification.ts';
+import { type Scenario, START_TIME } from '../problem/specification.ts';
 import type { SearchBounds } from '../verdict/index.ts';
 import {
   BOTH_FAULTS,
@@ -40,6 +39,7 @@ import {
 import { type BrokenRule, Referee } from './referee.ts';
 import { describeBusiestFlows } from './state-explosion.ts';
 import { IntList, StateSet } from './state-set.ts';
+import { isSymmetric } from './symmetry.ts';
 
 /**
  * The order in which the sets of disturbances are searched. Each comes after its subsets. All the scenarios have the
@@ -77,31 +77,6 @@ type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
 interface Layer {
   readonly start: number;
   readonly end: number;
-}
-
-/** Whether exchanging A and B maps the scenario onto itself, and the design cannot tell them apart. */
-function isSymmetric(
-  { design }: Program,
-  { clients, later = [], clientFields, refusedCalls, isSymmetric }: Scenario,
-): boolean {
-  const swap = ([client, ...requests]: Script): Script => [
-    ({ A: 'B', B: 'A', C: 'C', R: 'R' } as const)[client],
-    ...requests,
-  ];
-  const scripts = [clients, later];
-  return (
-    (isSymmetric ??
-      (!clientFields &&
-        !refusedCalls &&
-        !JSON.stringify(scripts).match(CLIENT_SUFFIX) &&
-        scripts.every((phase) =>
-          phase.every((script) => phase.some((other) => isEqual(other, swap(script)))),
-        ))) &&
-    // Taking the first or the last rows favors a client, because A's keys sort first.
-    !listStatements(design).some(
-      (statement) => 'newest' in statement || ('limit' in statement && statement.limit !== undefined),
-    )
-  );
 }
 
 class ScenarioSearch {
@@ -195,7 +170,7 @@ class ScenarioSearch {
       this.#edges = new IntList();
       return trapped === undefined ? undefined : this.#report(trapped);
     } catch (error) {
-      if (error instanceof SearchLimitError)
+      if (error instanceof SearchLimitError && !(error instanceof DivisionByZeroError))
         error.causes = describeBusiestFlows(this.#machine.program, this.#states);
       if (!(error instanceof EndlessWorkError)) throw error;
       const violation = this.#report(current);
@@ -209,8 +184,7 @@ class ScenarioSearch {
     this.#before = before;
     // Work that feeds itself can make new states forever, so one run in a fixed order looks for it first.
     runUntilQuiet(machine, state, getEndTime(machine));
-    this.#states.isSymmetric =
-      this.#isReduced && isSymmetric(machine.program, this.#scenario) && isOwnMirror(machine, state);
+    this.#states.isSymmetric = this.#isReduced && isSymmetric(machine, this.#scenario, state);
     this.#add(state, NO_NODE);
   }
 
@@ -300,11 +274,6 @@ class ScenarioSearch {
       'the move to a state that was reached',
     );
   }
-}
-
-function isOwnMirror(machine: Machine, state: State): boolean {
-  const listIds = ({ world, runs }: State) => [world.id, runs.map(({ id }) => id).sort()];
-  return isEqual(listIds(state), listIds(machine.getMirror(state)));
 }
 
 /** Finds a node from which no sequence of moves reaches the end. The nodes of earlier layers all do. */

@@ -92,7 +92,9 @@ class ValueResolver {
     if (value.kind !== 'literal' || typeof value.value !== 'string' || !sort || sort === 'text') return value;
     const text = value.value;
     if (sort === 'time')
-      this.fail(`The judge doesn't read \`'${text}'\` as a time. Use \`now()\`, an \`INTERVAL\` or \`NULL\`.`);
+      this.fail(
+        `The judge doesn't read \`'${text}'\` as a time. Use \`now()\`, an \`INTERVAL\` or \`NULL\`.`,
+      );
     if (sort === 'boolean') {
       const [truth] = Object.entries(BOOLEAN_SPELLINGS).find(([, pattern]) => pattern.test(text)) ?? [];
       return { kind: 'literal', value: truth ?? this.fail(`\`'${text}'\` is neither true nor false.`) };
@@ -106,7 +108,8 @@ class ValueResolver {
     const sort = findSort(type);
     const value = this.#convertConstant(operand, sort);
     const isConstant = value.kind === 'literal' && (value.value === null || value !== operand);
-    const changesSort = from && sort && from !== sort && [from, sort].some((one) => one === 'text' || one === 'boolean');
+    const changesSort =
+      from && sort && from !== sort && [from, sort].some((one) => one === 'text' || one === 'boolean');
     const changesColumn = sort === 'text' && value.kind === 'column' && this.findType(value.name) === 'uuid';
     const cutsText = sort === 'text' && type.includes('(');
     if (!isConstant && (changesSort || changesColumn || cutsText))
@@ -119,7 +122,9 @@ class ValueResolver {
     const mayHaveFraction = from ? from !== 'integer' : value.kind === 'column' || 'left' in value;
     return {
       value:
-        scale !== undefined && mayHaveFraction ? { kind: 'round', left: value, right: toNumber(scale) } : value,
+        scale !== undefined && mayHaveFraction
+          ? { kind: 'round', left: value, right: toNumber(scale) }
+          : value,
       sort: sort ?? from,
     };
   }
@@ -139,7 +144,8 @@ class ValueResolver {
     if (value.kind === 'name') return { value, sort: this.#names.get(value.name) };
     if (value.kind === 'column')
       return { value: omit(value, ['isQualified']), sort: findSort(this.findType(value.name)) };
-    if (value.kind === 'now' || (value.kind === 'literal' && value.isDuration)) return { value, sort: 'time' };
+    if (value.kind === 'now' || (value.kind === 'literal' && value.isDuration))
+      return { value, sort: 'time' };
     if (value.kind === 'literal' && typeof value.value === 'number')
       return { value, sort: Number.isInteger(value.value) && !value.isDecimal ? 'integer' : 'fraction' };
     if (value.kind === 'hash')
@@ -185,7 +191,8 @@ class ValueResolver {
         return { column, value: truncateTime(value, SECONDS_PER_DAY) };
       const scale = findScale(type);
       // The judge's time-ordered IDs have fractions, and any parameter or column may hold one.
-      const isRounded = scale !== undefined && (resolved.sort ? resolved.sort !== 'integer' : !this.#hasTimeOrderedIds());
+      const isRounded =
+        scale !== undefined && (resolved.sort ? resolved.sort !== 'integer' : !this.#hasTimeOrderedIds());
       return { column, value, ...(isRounded && { scale }) };
     });
   }
@@ -197,7 +204,12 @@ class ValueResolver {
   findOutputSort({ aggregate, column, ifNull }: Output): Sort | undefined {
     const type = this.findType(column) ?? '';
     // The sum of a `BIGINT` column is a `NUMERIC`.
-    const sort = aggregate === 'count' ? 'integer' : aggregate === 'sum' && /^big|8/.test(type) ? 'fraction' : findSort(type);
+    const sort =
+      aggregate === 'count'
+        ? 'integer'
+        : aggregate === 'sum' && /^big|8/.test(type)
+          ? 'fraction'
+          : findSort(type);
     return typeof ifNull === 'number' && !Number.isInteger(ifNull) ? 'fraction' : sort;
   }
 }
@@ -224,7 +236,11 @@ function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
   return !(findStatementPath(table, query).isUnique && isLookup(query.where));
 }
 
-function resolveTableStatement(design: FlowDesign, resolver: ValueResolver, original: TableStatement): Statement {
+function resolveTableStatement(
+  design: FlowDesign,
+  resolver: ValueResolver,
+  original: TableStatement,
+): Statement {
   const table = findTable(design, original.table);
   const statement = resolver.resolveWhere(original);
   if (statement.verb === 'select')
@@ -240,13 +256,23 @@ function resolveTableStatement(design: FlowDesign, resolver: ValueResolver, orig
     ...statement,
     values,
     ...(set && { onConflict: { set: resolver.resolveAssignments(set) } }),
-    ...(typeof conflictTarget === 'object' && 'columns' in conflictTarget && { conflictTarget: resolver.resolveWhere(conflictTarget) }),
+    ...(typeof conflictTarget === 'object' &&
+      'columns' in conflictTarget && { conflictTarget: resolver.resolveWhere(conflictTarget) }),
   };
 }
 
 /** @param names The sorts of the names that the flow knows, to which this adds the statement's results. */
-function resolveStatement(design: FlowDesign, statement: Statement, names: Map<string, Sort | undefined>): Statement {
-  const resolver = new ValueResolver(design, statement.line, 'table' in statement ? statement.table : '', names);
+function resolveStatement(
+  design: FlowDesign,
+  statement: Statement,
+  names: Map<string, Sort | undefined>,
+): Statement {
+  const resolver = new ValueResolver(
+    design,
+    statement.line,
+    'table' in statement ? statement.table : '',
+    names,
+  );
   const resolve = (value: Expression) => resolver.resolve(value).value;
   // A variable has one type, so it has fractions if any of its values does.
   const addName = (name: string, sort: Sort | undefined) =>
@@ -267,7 +293,9 @@ function resolveStatement(design: FlowDesign, statement: Statement, names: Map<s
     case 'return':
       return { ...statement, values: statement.values.map(resolve) };
     case 'call':
-      return statement.idempotencyKey ? { ...statement, idempotencyKey: statement.idempotencyKey.map(resolve) } : statement;
+      return statement.idempotencyKey
+        ? { ...statement, idempotencyKey: statement.idempotencyKey.map(resolve) }
+        : statement;
     case 'send':
     case 'wait':
       return statement.delay ? { ...statement, delay: resolve(statement.delay) } : statement;
@@ -284,7 +312,9 @@ function resolveTable(design: FlowDesign, table: Table): Table {
     uniqueKeys: table.uniqueKeys.map((key) => resolver.resolveWhere(key)),
     indexes: table.indexes.map((index) => resolver.resolveWhere(index)),
     ...(checks && { checks: checks.map((check) => resolver.resolveCondition(check)) }),
-    ...(initialRows && { initialRows: { ...initialRows, values: resolver.resolveAssignments(initialRows.values) } }),
+    ...(initialRows && {
+      initialRows: { ...initialRows, values: resolver.resolveAssignments(initialRows.values) },
+    }),
   };
 }
 
@@ -298,11 +328,20 @@ export function applySqlMeaning(design: FlowDesign, errors: NotationSyntaxError[
   function resolveFlow(flow: Flow): Flow {
     const names = new Map(flow.trigger.kind === 'message' ? sent : []);
     const resolveRows = <Rows extends { table: string; where?: Condition }>(rows: Rows): Rows => {
-      for (const { name, type } of findTable(design, rows.table)?.columns ?? []) names.set(name, findSort(type));
-      return collectError(errors, () => new ValueResolver(design, flow.line, rows.table, names).resolveWhere(rows)) ?? rows;
+      for (const { name, type } of findTable(design, rows.table)?.columns ?? [])
+        names.set(name, findSort(type));
+      return (
+        collectError(errors, () =>
+          new ValueResolver(design, flow.line, rows.table, names).resolveWhere(rows),
+        ) ?? rows
+      );
     };
     const trigger = flow.trigger.kind === 'change' ? resolveRows(flow.trigger) : flow.trigger;
-    const heading = { ...flow, trigger, ...(flow.forEachRow && { forEachRow: resolveRows(flow.forEachRow) }) };
+    const heading = {
+      ...flow,
+      trigger,
+      ...(flow.forEachRow && { forEachRow: resolveRows(flow.forEachRow) }),
+    };
     const [resolved = flow] = mapStatements({ ...design, flows: [heading] }, (statement) => {
       if (statement.verb === 'send') for (const [name, sort] of names) sent.set(name, sort);
       return collectError(errors, () => resolveStatement(design, statement, names)) ?? statement;

@@ -98,7 +98,9 @@ export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression):
     return addCast(seconds, 'numeric');
   }
   if (reader.acceptSql('extract ('))
-    reader.fail("`EXTRACT` takes only `EPOCH`. For the hour or the day of a time, use `date_trunc('hour', …)`.");
+    reader.fail(
+      "`EXTRACT` takes only `EPOCH`. For the hour or the day of a time, use `date_trunc('hour', …)`.",
+    );
   if (reader.acceptSql('cast (')) {
     const value = readValue();
     reader.expect('as');
@@ -151,7 +153,9 @@ export function negate(condition: Condition): Condition {
 /** Returns `IS NOT DISTINCT FROM`. It is never unknown, so its negation holds if only one side is null. */
 function testSameness(left: Expression, right: Expression): Condition {
   if (right.kind === 'literal')
-    return right.value === null ? testNull(left) : join('and', compare(left, '=', right), testNull(left, true));
+    return right.value === null
+      ? testNull(left)
+      : join('and', compare(left, '=', right), testNull(left, true));
   const isEqual = join('and', compare(left, '=', right), testNull(left, true), testNull(right, true));
   return join('or', isEqual, join('and', testNull(left), testNull(right)));
 }
@@ -180,7 +184,11 @@ export function compareRows(
 function readArray(reader: TokenReader, readValue: () => Expression): Expression[] {
   const isNested = reader.acceptSql('(');
   const isListed = !isNested && reader.acceptSql('array [');
-  const values = isNested ? readArray(reader, readValue) : isListed ? reader.readList(readValue) : [readValue()];
+  const values = isNested
+    ? readArray(reader, readValue)
+    : isListed
+      ? reader.readList(readValue)
+      : [readValue()];
   if (isNested || isListed) reader.expect(isNested ? ')' : ']');
   if (!isNested && !isListed && values[0]?.kind === 'literal')
     reader.fail('Write the values as `IN (a, b)`, or as `ARRAY[a, b]`.');
@@ -217,7 +225,13 @@ export function acceptSqlPredicate(
   }
   const quantifier = reader.acceptSql('= any', '!= all');
   if (quantifier) {
-    const test: Condition = { kind: 'comparison', left, operator: '=', right: readArray(reader, readValue), isIn: true };
+    const test: Condition = {
+      kind: 'comparison',
+      left,
+      operator: '=',
+      right: readArray(reader, readValue),
+      isIn: true,
+    };
     return quantifier === '= any' ? test : negate(test);
   }
   const distinct = reader.acceptSql('is distinct from', 'is not distinct from');
