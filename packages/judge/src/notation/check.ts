@@ -38,6 +38,7 @@ import {
   findWorkflow,
   flattenStatements,
   getKeyId,
+  hasSqlMeaning,
   isTableStatement,
   LEASES_TABLE,
   listAssignments,
@@ -205,10 +206,11 @@ class ReferenceChecker {
   }
 
   *#checkTableExists(name: string): Messages {
-    const names = [...this.#design.tables, ...this.#design.caches].map((one) => one.name);
+    const { tables, caches, unusedTables = [] } = this.#design;
+    const names = [...tables, ...caches].map((one) => one.name);
     if (name === LEASES_TABLE || names.includes(name)) return;
-    const closest = findClosestMatch(name, names);
-    const declaration = this.#design.tables.some(({ columns }) => columns)
+    const closest = findClosestMatch(name, [...names, ...unusedTables]);
+    const declaration = hasSqlMeaning(this.#design)
       ? `CREATE TABLE ${name} (…)`
       : `table ${name} in STORE, key (column)`;
     yield `There is no table \`${name}\`. ${closest ? `Did you mean \`${closest}\`?` : `Declare it with \`${declaration}\`.`}`;

@@ -1,6 +1,6 @@
 /** Finds where on its line each mistake in a design is, for tools that want `file:line:column`. */
 import { parseFlowDesign } from './parse.ts';
-import { MAX_DESIGN_LENGTH } from './read.ts';
+import { splitIfShort } from './read.ts';
 import type { NotationError } from './syntax.ts';
 import { type NotationSyntaxError, type Token, tokenizeLines } from './tokens.ts';
 
@@ -35,7 +35,7 @@ export function addErrorColumns(
   errors: readonly NotationError[],
 ): (NotationError & { readonly column: number })[] {
   // A text that is too long is refused without being parsed.
-  const source = errors.length > 0 && text.length <= MAX_DESIGN_LENGTH ? text : '';
+  const source = errors.length > 0 && splitIfShort(text) ? text : '';
   const lines = tokenizeLines(source.split(/\r\n?|\n/));
   const syntaxErrors = parseFlowDesign(source).errors;
   return errors.map(({ line, message }) => {

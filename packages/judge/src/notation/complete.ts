@@ -102,7 +102,7 @@ export function listCandidates(
     flow?.trigger.kind === 'operation' ? brief.operations[flow.trigger.operation]?.refusals : [];
 
   return {
-    'a table': ['table', tables],
+    'a table': ['table', [...tables, ...(design.unusedTables ?? [])]],
     'a column': ['column', lineText.startsWith('table') ? allFields : columns],
     'a :name': ['name', names.map((name) => `:${name}`)],
     'a component': ['component', [...listComponents(false), ...TABLE_TYPES]],

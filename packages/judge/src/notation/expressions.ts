@@ -11,6 +11,7 @@ import {
   negate,
   readColumn,
   toNumber,
+  toSchemaString,
 } from './sql/values.ts';
 import {
   type ArithmeticOperator,
@@ -119,7 +120,12 @@ function acceptIdFunction(reader: TokenReader, kind: string): Expression | undef
   }
   if (kind === 'nextval') {
     reader.expect('(');
-    const sequence = reader.acceptToken('string', "a 'string'")?.toLowerCase();
+    // A dump writes `'public."Order_id_seq"'::regclass`.
+    const sequence = reader
+      .acceptToken('string', "a 'string'")
+      ?.toLowerCase()
+      .replace(/^.*\.|"/g, '');
+    reader.acceptSql(':: regclass');
     if (sequence !== undefined && !/^[\w-]{1,100}$/.test(sequence))
       reader.fail('The name of a sequence can have up to 100 letters, digits and underscores.');
     reader.expect(')');
@@ -249,6 +255,7 @@ function readPlainTerm(reader: TokenReader): Expression {
   if (name !== undefined) return { kind: 'name', name };
   const text = reader.acceptToken('string', "a 'string'");
   if (text !== undefined) {
+    if (reader.isInSchema && /^[^'"‘’“”\n]{0,200}$/.test(text)) return toSchemaString(text);
     // The problem's own values contain a hyphen, so a design can't name one and treat it specially.
     if (!/^([\w ]{0,40}|-?\d{1,9}(\.\d{1,9})?)$/.test(text))
       reader.fail('A string can have up to 40 letters, digits, spaces and underscores.');

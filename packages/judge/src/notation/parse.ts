@@ -1,6 +1,6 @@
 /** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
 import { formatThousands, joinWithOr } from '@quorum/util';
-import { omit } from 'es-toolkit';
+import { omit, partition, sortBy } from 'es-toolkit';
 import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog/index.ts';
 import {
   readAssignment,
@@ -11,17 +11,12 @@ import {
   readKey,
   readWhere,
 } from './expressions.ts';
+import { findKey } from './sql/ddl/relation.ts';
+import { isSchemaLine, Schema } from './sql/ddl/schema.ts';
+import { type Script, splitScript } from './sql/ddl/script.ts';
+import { joinQualifiedNames, selectTables } from './sql/ddl/usage.ts';
 import { splitStatements } from './sql/lines.ts';
 import { applyLoop, splitAtLoops } from './sql/loops.ts';
-import {
-  acceptTableChange,
-  applyTableChanges,
-  joinQualifiedNames,
-  readCreateTable,
-  readEnumType,
-  skipSequence,
-  type TableChange,
-} from './sql/schema.ts';
 import { readStatements, VERBS } from './statements.ts';
 import {
   type Cache,
@@ -30,18 +25,22 @@ import {
   type ComponentSize,
   type ComponentType,
   type Draft,
-  type Expression,
   type Flow,
   type FlowDesign,
   type NamedSteps,
   type Table,
   type Trigger,
 } from './syntax.ts';
-import { collectError, type Line, NotationSyntaxError, splitIntoLines, TokenReader } from './tokens.ts';
+import {
+  collectError,
+  isWord,
+  type Line,
+  MAX_TOKENS_PER_LINE,
+  NotationSyntaxError,
+  splitIntoLines,
+  TokenReader,
+} from './tokens.ts';
 import { readWorkflow } from './workflows.ts';
-
-/** This also bounds how deeply the parser recurses. */
-const MAX_TOKENS_PER_LINE = 250;
 
 /** Reads a size such as `8 vCPUs` or `standby`. */
 function readSize(reader: TokenReader, type: ComponentType): ComponentSize {
@@ -205,13 +204,13 @@ function readRate(reader: TokenReader): number {
 }
 
 /**
- * @param tables The tables that are declared above it.
+ * @param tables The design's tables.
  * @returns One flow, or several if it is a timer that has a loop and something else.
  */
 function readFlow(
   reader: TokenReader,
   trigger: Trigger,
-  tables: readonly Table[],
+  tables: readonly Pick<Table, 'name' | 'key'>[],
   errors: NotationSyntaxError[],
 ): Flow[] {
   const flow: Draft<Flow> = {
@@ -263,12 +262,14 @@ function readNamedSteps(reader: TokenReader, errors: NotationSyntaxError[]): Nam
 const hasSqlToken = ({ tokens, block }: Line): boolean =>
   tokens[0]?.source.trim() === 'SELECT' || tokens.some(({ isSql }) => isSql) || block.some(hasSqlToken);
 
+const isDeclaration = ({ tokens }: Line) => isWord(tokens[1], ':') || isWord(tokens[0], 'table');
+
 /**
- * Parses the text without checking its names.
+ * Parses a text that `splitScript` has split, without checking its names.
  *
  * @returns The design, which leaves out the lines that have errors, and whether the text uses spellings that only SQL has.
  */
-export function parseFlowDesign(text: string): {
+export function parseScript({ statements, rest }: Script): {
   design: FlowDesign;
   errors: NotationSyntaxError[];
   usesSql: boolean;
@@ -281,48 +282,56 @@ export function parseFlowDesign(text: string): {
     namedSteps: [] as NamedSteps[],
   };
   const errors: NotationSyntaxError[] = [];
-  const changes: TableChange[] = [];
-  const enums = new Map<string, readonly Expression[]>();
-  const lines = splitIntoLines(text);
-  joinQualifiedNames(lines);
-  for (const line of lines.flatMap(splitStatements)) {
-    const reader = new TokenReader(line);
-    collectError(errors, () => {
-      assertShortLines(line);
-      const change = acceptTableChange(reader);
-      if (change) return changes.push(change);
-      if (VERBS.some((verb) => reader.isAt(verb)) && !(reader.isAt(':', 1) && reader.peek(2)))
-        reader.fail('A statement belongs to a flow. Indent it below a line such as `on OPERATION:`.');
-      if (reader.isAt(':', 1)) design.components.push(readComponent(reader));
-      else if (reader.accept('table')) design.tables.push(readTable(reader));
-      else if (reader.acceptSql('create table'))
-        design.tables.push(readCreateTable(reader, enums, (table) => acceptTableOption(reader, table)));
-      else if (reader.acceptSql('create type')) enums.set(...readEnumType(reader));
-      else if (reader.acceptSql('create sequence')) skipSequence(reader);
-      else if (reader.accept('cache')) design.caches.push(readCache(reader));
-      else if (reader.accept('on'))
-        design.flows.push(...readFlow(reader, readTrigger(reader), design.tables, errors));
-      else if (reader.accept('every'))
-        design.flows.push(
-          ...readFlow(reader, { kind: 'timer', periodSeconds: readDuration(reader) }, design.tables, errors),
-        );
-      else if (reader.accept('workflow'))
-        design.flows.push({ ...readWorkflow(reader), statements: readStatements(line.block, errors) });
-      else if (reader.accept('steps')) design.namedSteps.push(readNamedSteps(reader, errors));
-      else if (reader.isAt('create'))
-        reader.fail(
-          'Only a table, an index or an enum type can be created. Write a procedure or a trigger as a flow, and a view as a table that a flow keeps up to date.',
-        );
-      else reader.failUnexpected(['a component such as `db: postgres`']);
-      return reader.expectEnd();
-    });
+  const hasSchema = statements.some(
+    ({ tokens }) => isWord(tokens[0], 'create') && tokens.slice(1, 3).some((one) => isWord(one, 'table')),
+  );
+  const lines = splitIntoLines(rest, hasSchema);
+  const [schemaLines, ownLines] = partition(lines.flatMap(splitStatements), isSchemaLine);
+  function readLines(some: readonly Line[], tables: readonly Pick<Table, 'name' | 'key'>[]): void {
+    for (const line of some) {
+      const reader = new TokenReader(line);
+      collectError(errors, () => {
+        assertShortLines(line);
+        if (VERBS.some((verb) => reader.isAt(verb)) && !(reader.isAt(':', 1) && reader.peek(2)))
+          reader.fail('A statement belongs to a flow. Indent it below a line such as `on OPERATION:`.');
+        if (reader.isAt(':', 1)) design.components.push(readComponent(reader));
+        else if (reader.accept('table')) design.tables.push(readTable(reader));
+        else if (reader.accept('cache')) design.caches.push(readCache(reader));
+        else if (reader.accept('on'))
+          design.flows.push(...readFlow(reader, readTrigger(reader), tables, errors));
+        else if (reader.accept('every'))
+          design.flows.push(
+            ...readFlow(reader, { kind: 'timer', periodSeconds: readDuration(reader) }, tables, errors),
+          );
+        else if (reader.accept('workflow'))
+          design.flows.push({ ...readWorkflow(reader), statements: readStatements(line.block, errors) });
+        else if (reader.accept('steps')) design.namedSteps.push(readNamedSteps(reader, errors));
+        else reader.failUnexpected(['a component such as `db: postgres`']);
+        reader.expectEnd();
+      });
+    }
   }
+  // The schema needs the stores and can add to any table, and the flows need the schema.
+  const [declarations, others] = partition(ownLines, isDeclaration);
+  readLines(declarations, []);
+  const stores = [...COMPONENT_TYPES, ...design.components.map(({ name }) => name)];
+  const schema = new Schema(design.tables, stores, acceptTableOption);
+  schema.run(sortBy([...statements, ...schemaLines], ['number']), errors);
+  joinQualifiedNames(others, schema);
+  readLines(
+    others,
+    schema.relations.map((relation) => ({ name: schema.getName(relation), key: findKey(relation) })),
+  );
   return {
-    design: { ...design, tables: applyTableChanges(design.tables, changes, errors) },
-    errors,
-    usesSql: lines.some(hasSqlToken),
+    design: { ...design, ...selectTables(schema, design, errors) },
+    errors: sortBy(errors, ['line']),
+    usesSql: statements.length > 0 || lines.some(hasSqlToken),
   };
 }
+
+/** Like `parseScript`, for a whole text. */
+export const parseFlowDesign = (text: string): ReturnType<typeof parseScript> =>
+  parseScript(splitScript(text));
 
 function assertShortLines({ tokens, block, number }: Line): void {
   if (tokens.length > MAX_TOKENS_PER_LINE)

@@ -8,7 +8,8 @@ import { checkReferences } from './check.ts';
 import { correctFailureTests, explainSyntaxErrors, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
-import { parseFlowDesign } from './parse.ts';
+import { parseScript } from './parse.ts';
+import { type Script, splitScript } from './sql/ddl/script.ts';
 import { resolveSql } from './sql/resolve.ts';
 import {
   COMPONENT_TYPES,
@@ -19,7 +20,11 @@ import {
 } from './syntax.ts';
 import { splitIntoLines } from './tokens.ts';
 
+/** It doesn't count the statements of a schema, or their comments. */
 export const MAX_DESIGN_LENGTH = 20_000;
+/** The most characters of a design together with its schema. */
+export const MAX_SCRIPT_LENGTH = 500_000;
+const MAX_SCHEMA_PARTS = 1000;
 const MAX_STATEMENTS = 100;
 const MAX_DECLARATIONS = 40;
 
@@ -63,7 +68,17 @@ function addImpliedComponents(design: FlowDesign): FlowDesign {
 
 function findSizeError(design: FlowDesign): NotationError | undefined {
   const statements = listStatements(design);
-  const declarations = sortBy(Object.values(design).flat(), ['line']) as { line: number }[];
+  const { components, tables, caches, flows, namedSteps } = design;
+  const declarations = sortBy([components, tables, caches, flows, namedSteps].flat(), ['line']);
+  const parts = tables.flatMap(({ columns = [], checks = [], uniqueKeys, indexes, line }) =>
+    [...columns, ...checks, ...uniqueKeys, ...indexes].map(() => line),
+  );
+  const partLine = parts[MAX_SCHEMA_PARTS];
+  if (partLine)
+    return {
+      line: partLine,
+      message: `The tables that the flows use can have at most ${formatThousands(MAX_SCHEMA_PARTS)} columns, constraints and indexes in all.`,
+    };
   const [statement, declaration] = [statements[MAX_STATEMENTS], declarations[MAX_DECLARATIONS]];
   if (statement)
     return {
@@ -78,6 +93,12 @@ function findSizeError(design: FlowDesign): NotationError | undefined {
   );
 }
 
+/** Returns undefined for a text that is too long to be parsed. */
+export function splitIfShort(text: string): Script | undefined {
+  const script = text.length <= MAX_SCRIPT_LENGTH ? splitScript(text) : undefined;
+  return script && script.restLength <= MAX_DESIGN_LENGTH ? script : undefined;
+}
+
 /**
  * Reads a design for a problem. Its cost is small and bounded, so an editor can call it on every change.
  *
@@ -89,13 +110,15 @@ export function readFlowDesign(
   text: string,
 ): { design: FlowDesign; errors: NotationError[]; usesSql?: boolean } {
   const refuse = (error: NotationError) => ({ design: EMPTY_DESIGN, errors: [error] });
-  if (text.length > MAX_DESIGN_LENGTH)
+  const script = splitIfShort(text);
+  if (!script)
     return refuse({
       line: 1,
-      message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`,
+      message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters, or ${formatThousands(MAX_SCRIPT_LENGTH)} with the SQL of its schema.`,
     });
-  const parsed = parseFlowDesign(text);
-  const fatalError = findLostLineBreaks(brief, text) ?? findArrow(text) ?? findSizeError(parsed.design);
+  const parsed = parseScript(script);
+  const { rest } = script;
+  const fatalError = findLostLineBreaks(brief, text) ?? findArrow(rest) ?? findSizeError(parsed.design);
   if (fatalError) return refuse(fatalError);
   const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
   const resolved = resolveSql(brief, expanded.design, parsed.usesSql);
@@ -103,7 +126,7 @@ export function readFlowDesign(
   // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
   const errors =
     [
-      explainHiddenCharacters(text, explainSyntaxErrors(brief, text, parsed.errors)),
+      explainHiddenCharacters(text, explainSyntaxErrors(brief, rest, parsed.errors)),
       expanded.errors,
       resolved.errors,
     ]
@@ -114,7 +137,7 @@ export function readFlowDesign(
     usesSql: parsed.usesSql,
     errors: mergeSymptoms(
       sortBy(
-        uniqBy(correctFailureTests(text, errors), ({ line, message }) => `${line} ${message}`),
+        uniqBy(correctFailureTests(rest, errors), ({ line, message }) => `${line} ${message}`),
         ['line'],
       ),
     ),

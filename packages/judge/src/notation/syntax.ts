@@ -15,6 +15,8 @@ export interface FlowDesign {
   /** The components, including those that are used without being declared. */
   readonly components: readonly Component[];
   readonly tables: readonly Table[];
+  /** The names of the tables from `CREATE TABLE` that are left out, because no flow uses them. */
+  readonly unusedTables?: readonly string[];
   readonly caches: readonly Cache[];
   readonly flows: readonly Flow[];
   /** Once a design has been read, its flows have copies of these statements in place of each `run`. */
@@ -599,5 +601,8 @@ export function mapStatements(design: FlowDesign, replace: (statement: Statement
 }
 
 /** Where the two spellings must differ, a design that has a `CREATE TABLE` has SQL's meaning. Letter case never decides. */
-export const hasSqlMeaning = ({ tables }: Pick<FlowDesign, 'tables'>): boolean =>
-  tables.some(({ columns }) => columns !== undefined);
+export const hasSqlMeaning = ({
+  tables,
+  unusedTables,
+}: Pick<FlowDesign, 'tables' | 'unusedTables'>): boolean =>
+  unusedTables !== undefined || tables.some(({ columns }) => columns !== undefined);

@@ -29,8 +29,11 @@ export interface Line {
 export const COMMENT = /(?:#|--|\/\/).*/;
 
 // Phones and chat apps replace straight quotes with curly ones, so both are accepted.
-const TOKEN =
+export const TOKEN =
   /(?<comment>#|--|\/\/).*|\/\*(?<unclosed>(?!.*\*\/).*)|\/\*(?<aside>.*?)\*\/|(?<![\w)'’:])[:@](?<name>[a-z_]\w*)|`(?<identifier>\w+)`|(?<word>[a-z_]\w*(?:-[a-z]\w*)*)|(?<number>\d{1,3}(?:,\d{3})+|\d+(?:\.\d+)?)|['"‘“](?<string>[^'"’”]*)['"’”]|(?<symbol>[<>!=]=|<>|->|::|\|\||\S)/giu;
+
+/** This also bounds how deeply the parser recurses. */
+export const MAX_TOKENS_PER_LINE = 250;
 
 const TOKEN_GROUPS = [
   'word',
@@ -101,8 +104,12 @@ function tokenize(
   return { tokens, endsInComment: false, hasAside };
 }
 
-/** In a design that has `CREATE TABLE`, double quotes enclose an identifier, as in SQL. In any other, they enclose a string. */
-export function tokenizeLines(sources: readonly string[]): Token[][] {
+/**
+ * In a design that has `CREATE TABLE`, double quotes enclose an identifier, as in SQL. In any other, they enclose a string.
+ *
+ * @param hasSchema A `CREATE TABLE` has been taken out of the text.
+ */
+export function tokenizeLines(sources: readonly string[], hasSchema = false): Token[][] {
   let isInComment = false;
   let hasBlockComment = false;
   const lines = sources.map((source, index) => {
@@ -113,7 +120,8 @@ export function tokenizeLines(sources: readonly string[]): Token[][] {
     return tokens;
   });
   if (hasBlockComment) markAsSql(lines.flat()[0]);
-  if (!lines.some(([first, second]) => isWord(first, 'create') && isWord(second, 'table'))) return lines;
+  if (!hasSchema && !lines.some(([first, second]) => isWord(first, 'create') && isWord(second, 'table')))
+    return lines;
   const toIdentifier = (token: Token): Token => ({
     ...token,
     kind: 'word',
@@ -203,12 +211,12 @@ function continuesLine(enclosing: readonly Line[], { indent, tokens }: Line, has
  * Nests the lines by their indentation. A line continues the one before if it is indented more, or if it starts with
  * `else` or with a clause such as `where`.
  */
-export function splitIntoLines(text: string): Line[] {
+export function splitIntoLines(text: string, hasSchema = false): Line[] {
   const topLevel: Line[] = [];
   const enclosing: Line[] = [];
   const sources = text.split(/\r\n?|\n/);
   let hasEnded = false;
-  for (const [index, tokens] of tokenizeLines(sources).entries()) {
+  for (const [index, tokens] of tokenizeLines(sources, hasSchema).entries()) {
     const hasSemicolon = isWord(tokens.at(-1), ';');
     if (hasSemicolon) tokens.pop();
     if (tokens.length === 0) continue;
@@ -286,6 +294,8 @@ export const formatKeyword = (phrase: string): string => phrase.replace(' ( )', 
 export class TokenReader {
   readonly line: Line;
   position = 0;
+  /** The line is a statement of a schema, whose strings were not written for the judge. */
+  isInSchema = false;
   /** The other names that the statement in progress has given its table. */
   readonly aliases: string[] = [];
   #expectation: Expectation = { keywords: [], slots: [], rareKeywords: [] };
@@ -364,7 +374,7 @@ export class TokenReader {
 
   acceptToken(kind: Token['kind'], slot: Slot): string | undefined {
     const token = this.peek();
-    if (token?.kind !== kind || (kind === 'word' && RESERVED_WORDS.has(token.value))) {
+    if (token?.kind !== kind || (kind === 'word' && RESERVED_WORDS.has(token.value) && !isQuoted(token))) {
       this.#expectation.slots.push(slot);
       return undefined;
     }

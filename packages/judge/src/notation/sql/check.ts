@@ -74,7 +74,7 @@ function* checkForeignKey(
           .some(({ column }) => target.includes(column))),
   );
   if (removal)
-    yield `Line ${removal.line} can remove a row that \`${table.name}\` refers to, and the judge doesn't model what a foreign key does then. Leave out \`REFERENCES ${name}\`.`;
+    yield `Line ${removal.line} can remove a row that \`${table.name}\` refers to, and the judge doesn't model what a foreign key does then, such as \`ON DELETE CASCADE\`. Leave out \`REFERENCES ${name}\`.`;
 }
 
 export function* checkSchema(design: FlowDesign, table: Table): Messages {
@@ -91,14 +91,6 @@ export function* checkSchema(design: FlowDesign, table: Table): Messages {
     yield `\`${table.name}\` has no column \`${name}\`.`;
   for (const name of table.key.filter((one) => columns?.every((column) => column.name !== one)))
     yield `The key has \`${name}\`, but \`${table.name}\` declares no such column.`;
-  if (checked.some(({ kind }) => kind !== 'column' && kind !== 'literal'))
-    yield "A `CHECK` can use only the row's columns and constants.";
-  if (
-    listTerms((columns ?? []).flatMap(({ defaultValue }) => defaultValue ?? [])).some(
-      ({ kind }) => kind === 'column' || kind === 'name',
-    )
-  )
-    yield "A `DEFAULT` cannot use a column or a name. A string is written in single quotes, as in `'new'`.";
   for (const key of foreignKeys) yield* checkForeignKey(design, table, key);
   if (!initialRows) return;
   yield* checkRequiredColumns(

@@ -147,9 +147,14 @@ const matchColumn = (name: string): Condition => ({
  * The rows are handled in any order, and a lock of the query ends with it, as it does outside a transaction. If the query
  * is a write, each row's run begins by making that write to its own row.
  *
- * @param tables The tables that are declared above the flow.
+ * @param tables The design's tables.
  */
-export function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Table[]): Flow {
+export function applyLoop(
+  flow: Flow,
+  loop: Loop,
+  query: Statement,
+  tables: readonly Pick<Table, 'name' | 'key'>[],
+): Flow {
   if (
     !isTableStatement(query) ||
     query.verb === 'insert' ||

@@ -46,6 +46,8 @@ const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'fra
 
 export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 
+export const isTimeType = (type: string): boolean => findSort(type) === 'time';
+
 /** Returns the decimal places that a type keeps, if it rounds. */
 function findScale(type = ''): number | undefined {
   const sizes = /^(?:numeric|decimal) ?\( ?\d+ ?(?:, ?(\d+))?/.exec(type);

@@ -46,6 +46,12 @@ export function readColumn(reader: TokenReader): string {
 
 export const toNumber = (value: number): Expression => ({ kind: 'literal', value, isDuration: false });
 
+/** A schema can have any string. Its hyphens become non-breaking ones, so that it cannot equal one of the problem's values. */
+export const toSchemaString = (text: string): Expression => ({
+  kind: 'literal',
+  value: text.replace(/(?<=.)-/g, '\u2011'),
+});
+
 /** Rounds a time down to a multiple of some seconds. */
 export function truncateTime(time: Expression, seconds: number): Expression {
   const right: Expression = { kind: 'literal', value: seconds, isDuration: true };
