@@ -329,9 +329,9 @@ it.each([
   ],
   [inFlow('DELETE FROM t WHERE note'), "doesn't hold `true` or `false`"],
   [`${inFlow('DELETE FROM t')}\nCREATE TABLE u (seat INT REFERENCES t);`, 'Leave out `REFERENCES t`'],
-  [`a: dynamodb\nb: redis\n${TABLE}`, 'Say which store holds `t`'],
+  [`a: dynamodb\nb: redis\n${inFlow('DELETE FROM t')}`, 'Say which store holds `t`'],
   [`db: cassandra\n${inFlow('INSERT INTO t (seat) VALUES (:seat)')}`, 'Say what happens if the key is taken'],
-  ['db: redis\nCREATE TABLE t (n INT PRIMARY KEY CHECK (n > 0));', 'Only PostgreSQL enforces'],
+  ['db: redis\nCREATE TABLE t (n INT PRIMARY KEY CHECK (n > 0)) IN db;', 'Only PostgreSQL enforces'],
 ])('%j is refused', (text, message) => {
   expect(readFlowDesign(brief, text).errors.map((error) => error.message)).toEqual([
     expect.stringContaining(message),

@@ -30,11 +30,20 @@ const NAME_SUFFIXES = {
   index: 'idx',
   check: 'check',
   foreign: 'fkey',
-  other: '',
+  other: 'excl',
 };
 
+const isIndex = ({ kind }: Constraint) => kind === 'index' || kind === 'unique' || kind === 'primary';
+
+const hasName = (constraint: Constraint, name: string) =>
+  constraint.name?.slice(0, MAX_NAME_LENGTH) === name.slice(0, MAX_NAME_LENGTH);
+
+export const findIndex = ({ constraints }: Relation, name: string): Constraint | undefined =>
+  constraints.find((one) => isIndex(one) && hasName(one, name));
+
+/** A check and an index can have the same name. */
 export const findConstraint = ({ constraints }: Relation, name: string): Constraint | undefined =>
-  constraints.find((one) => one.name?.slice(0, MAX_NAME_LENGTH) === name.slice(0, MAX_NAME_LENGTH));
+  constraints.find((one) => one.kind !== 'index' && hasName(one, name));
 
 /** Returns the name that PostgreSQL chooses, by which a later migration can drop the constraint. */
 function chooseName(relation: Relation, { kind, columns }: Constraint, suffix: string): string {
@@ -56,7 +65,7 @@ export function addConstraint(
     reader.fail(
       `\`${table.name}\` already has a primary key. For several columns, write \`PRIMARY KEY (a, b)\`.`,
     );
-  if (constraint.name && findConstraint(relation, constraint.name))
+  if (constraint.name && (isIndex(constraint) ? findIndex : findConstraint)(relation, constraint.name))
     reader.fail(`\`${constraint.name}\` is already declared.`);
   constraint.name ??= chooseName(relation, constraint, suffix);
   constraints.push(constraint);
@@ -248,7 +257,7 @@ function readKeyConstraint(reader: TokenReader, relation: Relation, key: Constra
   const areNullsEqual = acceptNullRule(reader);
   if (column) key.columns = [column];
   else if (reader.acceptSql('using index')) {
-    const index = findConstraint(relation, readIdentifier(reader)) ?? reader.fail('There is no such index.');
+    const index = findIndex(relation, readIdentifier(reader)) ?? reader.fail('There is no such index.');
     relation.constraints = relation.constraints.filter((one) => one !== index);
     Object.assign(key, { ...index, kind: key.kind, name: key.name ?? index.name });
   } else if (key.kind === 'primary' && reader.isAt('(', 1)) {
@@ -322,6 +331,7 @@ export function acceptConstraint(
     reader.skipSql(1);
     readKeyConstraint(reader, relation, constraint);
   } else if (reader.isAt('exclude') && (reader.isAt('using', 1) || reader.isAt('(', 1))) {
+    constraint.kind = 'other';
     constraint.limitation = createLimitation(reader, describeExclusion('`EXCLUDE`'), isWritten);
     skipItem(reader);
   } else return false;

@@ -5,7 +5,8 @@
  * Reading order: `script.ts` finds the statements, this file and `tables.ts`, `columns.ts` and `constraints.ts` build
  * the relations (`relation.ts`), and `usage.ts` turns those that the flows use into the design's tables.
  */
-import { remove } from 'es-toolkit';
+import { findClosestMatch } from '@quorum/util';
+import { pull, remove } from 'es-toolkit';
 import type { Table } from '../../syntax.ts';
 import {
   collectError,
@@ -19,7 +20,7 @@ import {
 } from '../../tokens.ts';
 import { acceptValues, UNNAMED_COLUMN } from '../clauses.ts';
 import { readEnum, readLabel, readSequenceOptions } from './columns.ts';
-import { findConstraint, readIndex } from './constraints.ts';
+import { findIndex, readIndex } from './constraints.ts';
 import {
   always,
   createLimitation,
@@ -45,6 +46,7 @@ import {
 
 /** This bounds the work, since a statement such as `DROP INDEX` searches all the tables. */
 const MAX_RELATIONS = 1000;
+const MAX_MISSING_TABLES = 20;
 
 /** These have an effect only through a table, a trigger or a flow that names them, and it is refused there. */
 const INERT_OBJECTS = [
@@ -97,6 +99,7 @@ export class Schema implements Context {
   /** The error for each sequence that the judge doesn't model. */
   readonly sequenceErrors = new Map<string, NotationSyntaxError>();
   isIdempotent = false;
+  #missingCount = 0;
   readonly #byName = new Map<string, Relation[]>();
   readonly #stores: readonly string[];
   readonly #acceptOption: OptionReader;
@@ -210,21 +213,20 @@ export class Schema implements Context {
       readLeniently(reader, relation, reader.line.tokens.length, () => read(relation));
       return;
     }
-    // `pg_dump --clean` starts by dropping things, and hosts such as Supabase have tables of their own in other schemas.
-    if (
-      isOptional ||
-      reader.isAt('drop') ||
-      has(reader, 'owner') ||
-      (name.qualifier ?? 'public') !== 'public'
-    )
-      return;
+    // `pg_dump --clean` starts by dropping things, and `ALTER TABLE … OWNER TO` also works on a sequence.
+    if (isOptional || reader.isAt('drop') || reader.isAt('owner')) return;
     if (this.#postponed) this.#postponed.push(reader.line);
-    else if (!this.#isSequenceOrIndex(name)) reader.fail(`There is no table \`${name.name}\`.`);
+    else this.#limitMisspelled(reader, name.name);
   }
 
-  /** `ALTER TABLE` also works on these. */
-  #isSequenceOrIndex({ name }: QualifiedName): boolean {
-    return name.endsWith('_seq') || this.relations.some((relation) => findConstraint(relation, name));
+  /** A migration can change a table that an earlier one created. That is a mistake if another table was likely meant. */
+  #limitMisspelled(reader: TokenReader, name: string): void {
+    const message = `There is no table \`${name}\`.`;
+    if (reader.line.tokens.some(({ kind }) => kind === 'name')) reader.fail(message);
+    if (++this.#missingCount > MAX_MISSING_TABLES || this.find({ name })) return;
+    const meant = this.find({ name: findClosestMatch(name, [...this.#byName.keys()]) ?? '' });
+    if (meant)
+      limitTable(meant, createLimitation(reader, `${message} Did you mean \`${meant.table.name}\`?`, always));
   }
 
   #create(reader: TokenReader): void {
@@ -317,7 +319,7 @@ export class Schema implements Context {
     const name = reader.isAt('on') ? undefined : readIdentifier(reader);
     reader.expect('on');
     this.#change(reader, (relation) => {
-      if (name && isOptional && findConstraint(relation, name)) reader.position = reader.line.tokens.length;
+      if (name && isOptional && findIndex(relation, name)) reader.position = reader.line.tokens.length;
       else readIndex(reader, relation, { kind, name, columns: [] });
     });
   }
@@ -354,8 +356,8 @@ export class Schema implements Context {
     else if (reader.acceptSql('index if exists', 'index')) {
       const { name } = readQualifiedName(reader);
       if (!reader.acceptSql('rename to')) return;
-      const relation = this.relations.find((one) => findConstraint(one, name));
-      const index = relation && findConstraint(relation, name);
+      const relation = this.relations.find((one) => findIndex(one, name));
+      const index = relation && findIndex(relation, name);
       if (index) index.name = readIdentifier(reader);
     } else if (reader.acceptSql('sequence if exists', 'sequence')) this.#readSequence(reader);
     else if (reader.acceptSql('type')) this.#alterType(reader);
@@ -420,8 +422,8 @@ export class Schema implements Context {
         const relation = reader.acceptSql('on') && this.find(readQualifiedName(reader));
         if (relation) dropConstraint(relation, `${kind} ${name}`);
       } else if (kind.startsWith('index')) {
-        const relation = this.relations.find((one) => findConstraint(one, name));
-        if (relation) dropConstraint(relation, name);
+        const relation = this.relations.find((one) => findIndex(one, name));
+        if (relation) pull(relation.constraints, [findIndex(relation, name)]);
       } else if (kind === 'sequence') this.sequenceErrors.delete(name);
       else if (kind === 'type' || kind === 'domain') this.#dropType(name);
       else if (kind === 'schema') this.#dropRelations(this.relations.filter((one) => one.qualifier === name));
