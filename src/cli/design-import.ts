@@ -1,18 +1,19 @@
 import { createBrief, createStarter } from '@quorum/judge/notation';
 import { addComponents, formatImportedBox } from '../drawings/components.ts';
 import { importDrawing } from '../drawings/drawing.ts';
-import { requireTarget } from './design-input.ts';
+import { type OutputOptions, requireTarget } from './design-input.ts';
 
 /** Returns a drawing's components as a design. What became of each box goes to stderr, so that stdout is only the design. */
 export async function convertDrawing(
   drawing: string,
   pageIndex: number,
   problem: string | undefined,
+  options: OutputOptions,
 ): Promise<string> {
   const starter =
     problem === undefined
       ? "# Add tables and flows here. Import with --problem to start from a problem's operations."
-      : createStarter(createBrief((await requireTarget(problem)).specification));
+      : createStarter(createBrief((await requireTarget(problem, options)).specification));
   const { boxes: proposed, pageNotice } = importDrawing(drawing, pageIndex);
   const { text, boxes } = addComponents(starter, proposed);
   if (pageNotice) process.stderr.write(`${pageNotice} Choose another with --page.\n`);

@@ -57,6 +57,16 @@ function assertNoErrors(diagnostics: readonly Diagnostic[], advice = ''): void {
   throw new UsageError(formatDiagnostic(first) + rest);
 }
 
+/** The options of a command that stops at a mistake, with the fields that its JSON then has besides `diagnostics`. */
+type MistakeOptions = OutputOptions & { readonly jsonFields?: object };
+
+/** @throws UsageError for the first error, after printing them all if JSON was asked for. */
+function stopAtErrors(diagnostics: readonly Diagnostic[], advice: string, options: MistakeOptions): void {
+  if (options.format === 'json' && diagnostics.some(({ severity }) => severity === 'error'))
+    writeOutput(JSON.stringify({ ...options.jsonFields, diagnostics }, null, 1), options.out);
+  assertNoErrors(diagnostics, advice);
+}
+
 /** Sets the exit status once a report has been written. A terminal that shows both streams doesn't get an error twice. */
 export function finishReport(
   isSuccess: boolean,
@@ -96,13 +106,14 @@ export function readDesignFile(file: string): string {
 }
 
 /** @throws UsageError for the first mistake in the design's text. */
-export function requireDesign(specification: Specification, file: string) {
+export function requireDesign(specification: Specification, file: string, options: MistakeOptions) {
   const text = readDesignFile(file);
   const brief = createBrief(specification);
   const { design, errors } = readFlowDesign(brief, text);
-  assertNoErrors(
+  stopAtErrors(
     toDiagnostics(file, 'error', addErrorColumns(text, errors)),
     ' `quorum design judge` lists them all.',
+    options,
   );
   return { text, brief, design };
 }
@@ -161,9 +172,9 @@ export async function loadProblem(name: string, isFollowUp = false): Promise<Loa
 /** Like `loadProblem`, but it also throws UsageError for the first mistake in the problem's text. */
 export async function requireTarget(
   name: string,
-  isFollowUp = false,
+  options: MistakeOptions & { readonly followUp?: true },
 ): Promise<Target & { readonly warnings: readonly Diagnostic[] }> {
-  const { target, diagnostics } = await loadProblem(name, isFollowUp);
-  assertNoErrors(diagnostics, ' `quorum design check-problem` lists them all.');
+  const { target, diagnostics } = await loadProblem(name, options.followUp);
+  stopAtErrors(diagnostics, ' `quorum design check-problem` lists them all.', options);
   return { ...requireDefined(target, 'a problem without errors'), warnings: diagnostics };
 }

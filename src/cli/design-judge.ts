@@ -7,7 +7,7 @@ import type { Specification } from '@quorum/judge/problem';
 import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { formatProblemAudit, formatVerdict, formatVerdictTitle } from '@quorum/judge/report';
 import { listStressParagraphs, parseTraffic } from '@quorum/judge/stress-report';
-import type { Verdict } from '@quorum/judge/verdict';
+import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
 import { parseInteger, showProgressLine, UsageError, writeOutput } from './command-line.ts';
 import { describeSizingOnly, formatBrief } from './design-brief.ts';
 import { isFolder, type ResultCache, reportFolder, watchOperands } from './design-folder.ts';
@@ -57,7 +57,8 @@ export async function runJudgeCommand(
 /** @throws UsageError for a mistake in the design's text, after printing the verdict that lists them all. */
 async function reportVerdict(name: string, file: string, options: JudgeFlags & OutputOptions): Promise<void> {
   const { format, out } = options;
-  const { specification, warnings } = await requireTarget(name, options.followUp);
+  const jsonFields = createUnjudgedVerdict('The problem has a mistake, so no test has run.', []);
+  const { specification, warnings } = await requireTarget(name, { ...options, jsonFields });
   const judgment = runJudge(specification, readDesignFile(file), options);
   const { verdict, deepCheck } = judgment;
   const errors = toDiagnostics(file, 'error', verdict.errors);
@@ -89,12 +90,13 @@ function describeProof(name: string, isBuiltIn: boolean | undefined, verdict: Ve
     : `Unproven: only an accepted design shows that the requirements can be met. Start one with \`quorum design starter ${name}\`, and add its file to this command.`;
 }
 
-function judgeAndAudit(specification: Specification, file: string, timeLimitSeconds: number) {
-  const { text } = requireDesign(specification, file);
+function judgeAndAudit(specification: Specification, file: string, options: JudgeFlags & OutputOptions) {
+  const jsonFields = { status: 'unproven', brief: createBrief(specification), verdict: null, audit: null };
+  const { text } = requireDesign(specification, file, { ...options, jsonFields });
   const verdict = judgeDesign(specification, text);
   if (verdict.verdict !== 'accepted') return { verdict };
   showProgressLine('Judging weakened versions of the design…');
-  const audit = auditProblem(specification, text, startTimeLimit(timeLimitSeconds));
+  const audit = auditProblem(specification, text, startTimeLimit(options.timeLimit));
   showProgressLine('');
   return { verdict, audit };
 }
@@ -108,7 +110,7 @@ export async function reportProblem(
   assertNoImage('design check-problem', options);
   const { target, diagnostics } = await loadProblem(name, options.followUp);
   const { verdict = null, audit = null } =
-    target && file !== undefined ? judgeAndAudit(target.specification, file, options.timeLimit) : {};
+    target && file !== undefined ? judgeAndAudit(target.specification, file, options) : {};
   if (options.format === 'json') {
     const status = target ? (audit || target.isProven ? 'proven' : 'unproven') : 'invalid';
     const brief = target ? createBrief(target.specification) : null;
@@ -128,7 +130,7 @@ export async function reportProblem(
 export function reportReadback(specification: Specification, file: string, options: OutputOptions): void {
   assertNoImage('design explain', options);
   const { format, out } = options;
-  const { brief, design } = requireDesign(specification, file);
+  const { brief, design } = requireDesign(specification, file, options);
   const sections = createReadback(brief, design);
   writeOutput(format === 'json' ? JSON.stringify(sections, null, 1) : formatReadback(sections), out);
 }
@@ -141,7 +143,7 @@ export async function reportStress(
 ): Promise<void> {
   const { format, out } = options;
   const settings = { traffic: parseTraffic(traffic), killed };
-  const { text, brief, design } = requireDesign(specification, file);
+  const { text, brief, design } = requireDesign(specification, file, options);
   const result = stressDesign(specification, text, settings);
   if (format === 'json') return writeOutput(JSON.stringify(result, null, 1), out);
   if (format === 'text') {
@@ -157,9 +159,9 @@ export function reportHint(
   specification: Specification,
   numberText: string,
   file: string | undefined,
-  { out }: OutputOptions,
+  options: OutputOptions,
 ): void {
-  const verdict = file && judgeDesign(specification, requireDesign(specification, file).text);
+  const verdict = file && judgeDesign(specification, requireDesign(specification, file, options).text);
   const hints = verdict
     ? [
         ...listRejectionHints(findHintTopic(verdict)),
@@ -168,5 +170,5 @@ export function reportHint(
     : listProblemHints(specification.hints);
   if (hints.length === 0) throw new UsageError(`This ${verdict ? 'verdict' : 'problem'} has no hints.`);
   const number = parseInteger(numberText, 'The hint', 1, hints.length);
-  writeOutput(`Hint ${number} of ${hints.length}: ${hints[number - 1]}`, out);
+  writeOutput(`Hint ${number} of ${hints.length}: ${hints[number - 1]}`, options.out);
 }

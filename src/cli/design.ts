@@ -96,7 +96,10 @@ export function configureCliCommand(command: Command): void {
     .addOption(createIntegerOption('--page <n>', 'the page of a draw.io file', 1, 1000).default(1))
     .action(async (file, { page, problem }) => {
       const { convertDrawing } = await import('./design-import.ts');
-      writeOutput(await convertDrawing(readSource(file), page - 1, problem), design.opts().out);
+      writeOutput(
+        await convertDrawing(readSource(file), page - 1, problem, design.opts()),
+        design.opts().out,
+      );
     });
   design
     .command('help')
@@ -172,7 +175,7 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     )
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .action(async (name, file, { traffic, kill = [], followUp }) => {
-      const { specification } = await requireTarget(name, followUp);
+      const { specification } = await requireTarget(name, { ...getOptions(), followUp });
       await (await loadJudgeCommands()).reportStress(
         specification,
         file,
@@ -187,7 +190,7 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('<file>', 'the design, or - for standard input')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .action(async (name, file, { followUp }) => {
-      const { specification } = await requireTarget(name, followUp);
+      const { specification } = await requireTarget(name, { ...getOptions(), followUp });
       (await loadJudgeCommands()).reportReadback(specification, file, getOptions());
     });
   design
@@ -196,7 +199,7 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .action(async (name, { followUp }) => {
-      const { specification } = await requireTarget(name, followUp);
+      const { specification } = await requireTarget(name, { ...getOptions(), followUp });
       writeOutput(createStarter(createBrief(specification)), getOptions().out);
     });
   design
@@ -206,7 +209,11 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .action(async (name, { followUp }) =>
       writeParagraphs(
-        [name === undefined ? await formatProblemList() : formatBrief(await requireTarget(name, followUp))],
+        [
+          name === undefined
+            ? await formatProblemList()
+            : formatBrief(await requireTarget(name, { ...getOptions(), followUp })),
+        ],
         getOptions().out,
       ),
     );
@@ -218,7 +225,7 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .option('--design <file>', 'judge this design, and give only the hints for its rejection')
     .action(async (name, numberText, { followUp, design: file }) => {
-      const { specification } = await requireTarget(name, followUp);
+      const { specification } = await requireTarget(name, { ...getOptions(), followUp });
       (await loadJudgeCommands()).reportHint(specification, numberText, file, getOptions());
     });
 }

@@ -41,6 +41,7 @@ export interface CanvasShape {
 export interface CanvasConnector {
   readonly start: ConnectorEnd;
   readonly end: ConnectorEnd;
+  readonly label: string;
 }
 
 export interface ConnectorEnd {
@@ -124,9 +125,9 @@ export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sk
   const candidates = connectors.filter(({ start, end }) =>
     [start, end].some((one) => one.hasHead || findBound(one)),
   );
-  const arrows = candidates.flatMap(({ start, end }): SketchArrow[] => {
+  const arrows = candidates.flatMap(({ start, end, label }): SketchArrow[] => {
     const [from, to] = (start.hasHead && !end.hasHead ? [end, start] : [start, end]).map(attach);
-    return from && to && from !== to ? [{ from: from.id, to: to.id }] : [];
+    return from && to && from !== to ? [{ from: from.id, to: to.id, label }] : [];
   });
 
   const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : ['Unlabeled']);

@@ -1,4 +1,7 @@
 /** Adds a drawing's boxes to the design for a problem. Arrows are not imported, because the flows imply them. */
+import { COMPONENT_SIZES } from '@quorum/judge/catalog';
+import { formatCountWithNoun } from '@quorum/util';
+import { sumBy } from 'es-toolkit';
 import type { ProposedBox } from './proposal.ts';
 
 export interface ImportedBox extends ProposedBox {
@@ -6,6 +9,8 @@ export interface ImportedBox extends ProposedBox {
   readonly name: string;
   /** It is false if the box is left out, or if the design already has a component with its name. */
   readonly isAdded: boolean;
+  /** The name of the component of which it is a standby or a replica. */
+  readonly storeName?: string;
 }
 
 /** Returns the design with a line for each new component in front of it, and what became of each box. */
@@ -17,20 +22,35 @@ export function addComponents(
   const declared = new Set([...designText.toLowerCase().matchAll(/^(\w+) *:/gm)].map(([, name]) => name));
   const boxes = proposed.map((box, i) => {
     const name = names[i] ?? '';
-    return { ...box, name, isAdded: box.type !== undefined && !declared.has(name) };
+    const storeName = box.type ? undefined : names[proposed.findIndex(({ label }) => label === box.copyOf)];
+    return { ...box, name, storeName, isAdded: box.type !== undefined && !declared.has(name) };
   });
   const lines = boxes
     .filter(({ isAdded }) => isAdded)
-    .map(({ label, type, name }) => `${name}: ${type} # ${label}`);
+    .map((box) => `${box.name}: ${[box.type, ...listSettings(box, boxes)].join(', ')} # ${box.label}`);
   return { text: [...lines, designText].join('\n'), boxes };
+}
+
+/** PostgreSQL has one standby, so any other counts as a replica, as all do in Redis. The other stores manage their own copies. */
+function listSettings(store: ImportedBox, boxes: readonly ImportedBox[]): string[] {
+  const sizes = store.type ? COMPONENT_SIZES[store.type] : {};
+  const copies = boxes.flatMap(
+    (box) => ((box === store ? !box.copyOf : box.storeName === store.name) && box.copies) || [],
+  );
+  const hasStandby = sizes.standby !== undefined && copies.some(({ standbys }) => standbys > 0);
+  const others = sumBy(copies, ({ standbys, replicas }) => standbys + replicas) - Number(hasStandby);
+  const count = Math.min(others, sizes.replicas?.max ?? 0);
+  return [...(hasStandby ? ['standby'] : []), ...(count > 0 ? [formatCountWithNoun(count, 'replica')] : [])];
 }
 
 /** Returns a line such as `Orders DB: postgres (as orders_db)`, for a list that has no menus. */
 export const formatImportedBox = (box: ImportedBox): string =>
-  `${box.label}: ${box.type ? `${box.type} (${describeImportedBox(box)})` : 'left out'}`;
+  `${box.label}: ${box.type ? `${box.type} (${describeImportedBox(box)})` : describeImportedBox(box) || 'left out'}`;
 
-/** Returns text such as `as orders` for a box that has a type, and an empty string for one that is left out. */
-export function describeImportedBox({ type, name, isAdded }: ImportedBox): string {
+/** Returns text such as `as orders` for a box that has a type or is a copy, and an empty string for one that is left out. */
+export function describeImportedBox({ type, name, isAdded, storeName, copies }: ImportedBox): string {
+  if (storeName)
+    return `${copies?.standbys ? 'a standby' : copies?.replicas === 1 ? 'a replica' : 'replicas'} of ${storeName}`;
   if (!type) return '';
   if (!isAdded) return `${name} is already in your design`;
   const needsFlow = type === 'service' && name !== 'api' && name !== 'worker';

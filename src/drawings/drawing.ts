@@ -5,7 +5,7 @@
  * Reading order:
  * 1. A reader (`excalidraw.ts` or `drawio.ts` with `canvas.ts`, or `mermaid/`) produces a sketch (`sketch.ts`).
  *    `obsidian.ts` first takes an Excalidraw scene out of a note.
- * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`.
+ * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`. `replicas.ts` finds the copies of a store.
  * 3. `components.ts` writes the confirmed boxes into the design.
  *
  * `formats.ts` recognizes a drawing without loading any of these.

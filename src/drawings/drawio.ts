@@ -230,6 +230,8 @@ function convertCells(cells: readonly Cell[]): Canvas {
       partIds: parts.get(cell)?.map(({ id }) => id),
     }),
   );
+  // A label that was dragged along its edge is a cell of its own.
+  const cellsByParent = Map.groupBy(cells, ({ attributes }) => attributes.parent);
   const connectors = cells
     .filter(({ attributes }) => attributes.edge === '1')
     .map((cell): CanvasConnector => {
@@ -242,6 +244,7 @@ function convertCells(cells: readonly Cell[]): Canvas {
         };
       };
       return {
+        label: [cell, ...(cellsByParent.get(cell.id) ?? [])].map(getLabel).join(' '),
         start: readEnd('source', cell.style.get('startArrow') || 'none'),
         end: readEnd('target', cell.style.get('endArrow') ?? 'classic'),
       };

@@ -82,6 +82,7 @@ export function readExcalidraw(text: string): Canvas {
     .map((arrow): CanvasConnector => {
       const points = listPoints(arrow);
       return {
+        label: getLabel(arrow),
         start: { boundId: arrow.startBinding?.elementId, point: points[0], hasHead: !!arrow.startArrowhead },
         // Without the field, an arrow has a head at its end.
         end: {

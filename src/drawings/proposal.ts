@@ -1,6 +1,8 @@
 /** Proposes a component for each box of a sketch, for its author to confirm. Only the types are guessed. */
 import { COMPONENT_TYPES, type ComponentType } from '@quorum/judge/notation';
+import { pick } from 'es-toolkit';
 import { classifyBox, splitBoxText } from './boxes.ts';
+import { type Copies, findCopies, findListedCopies } from './replicas.ts';
 import {
   checkDiagramSize,
   type Sketch,
@@ -15,6 +17,10 @@ export interface ProposedBox {
   readonly label: string;
   /** It is absent if the box is left out, because a design doesn't declare such things or nothing says what it is. */
   readonly type?: ComponentType;
+  /** The label of the store whose standby or replica it is. This counts only while it has no type of its own. */
+  readonly copyOf?: string;
+  /** What it adds to that store, or else what its own label lists. */
+  readonly copies?: Copies;
   /** A Mermaid diagram has no positions. */
   readonly center?: SketchPoint;
 }
@@ -24,13 +30,21 @@ export function proposeBoxes(sketch: Sketch): ProposedBox[] {
   for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, sketch[what].length);
   const { boxes, arrows } = attachArrowsToBoxes(sketch);
   const takenLabels = new Set<string>();
-  return boxes.map((box) => {
+  const typed = boxes.map((box) => {
     const isEntrance = arrows.some(({ from }) => from === box.id) && !arrows.some(({ to }) => to === box.id);
     const kind = classifyBox(box, isEntrance)?.kind;
+    const type = COMPONENT_TYPES.find((one) => one === kind) ?? (kind && ('other' as const));
+    return { ...box, type, label: claimLabel(splitBoxText(box).name, takenLabels) };
+  });
+  const copies = findCopies(typed, arrows);
+  return typed.map(({ label, type, ...box }) => {
+    const copy = copies.get(box.id);
     return {
-      label: claimLabel(splitBoxText(box).name, takenLabels),
-      type: COMPONENT_TYPES.find((type) => type === kind),
+      label,
+      type: copy || type === 'other' ? undefined : type,
       center: box.center,
+      copyOf: typed.find(({ id }) => id === copy?.storeId)?.label,
+      copies: copy ? pick(copy, ['standbys', 'replicas']) : findListedCopies(box),
     };
   });
 }
@@ -46,7 +60,11 @@ function attachArrowsToBoxes(sketch: Sketch) {
     boxes.set(id, { id, text: splitLabelIntoLines(group.title), center: group.center });
     return id;
   };
-  const arrows = sketch.arrows.map(({ from, to }) => ({ from: resolveEnd(from), to: resolveEnd(to) }));
+  const arrows = sketch.arrows.map(({ from, to, label = '' }) => ({
+    from: resolveEnd(from),
+    to: resolveEnd(to),
+    label: splitLabelIntoLines(label).join(' '),
+  }));
   return { boxes: [...boxes.values()], arrows };
 }
 

@@ -8,7 +8,7 @@ import type { BoxKind } from './vocabulary.ts';
 export interface Sketch {
   readonly boxes: readonly SketchBox[];
   readonly groups: readonly SketchGroup[];
-  /** They are not imported, but they tell which boxes are clients and which groups are components. */
+  /** They are not imported, but they tell which boxes are clients or replicas, and which groups are components. */
   readonly arrows: readonly SketchArrow[];
 }
 
@@ -41,6 +41,7 @@ export interface SketchGroup {
 export interface SketchArrow {
   readonly from: string;
   readonly to: string;
+  readonly label?: string;
 }
 
 /** Boxes can still be left out, so a diagram may have more boxes than a design may have components. */

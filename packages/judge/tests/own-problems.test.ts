@@ -214,3 +214,22 @@ on total:
   });
   expect(deepCheckDesign(specification, design).result).toBe('holds');
 });
+
+it('takes the values that requests are tested with from the rows of its data', () => {
+  const problem = readProblem(`problem "Doctors on call"
+data doctors (ward, doctor): identified by ward and doctor, tested with ('east', 'ann'), ('east', 'bob')
+operation leave (ward, doctor): identified by ward and doctor, can refuse with needed
+always "A ward keeps a doctor."
+  for each leave: (select count(*) from leave with the same ward) <= 1`);
+  const judge = (level: string) =>
+    judgeDesign(
+      problem,
+      `db: postgres, standby
+table shifts in db, key (ward, doctor), starts with (:ward, :doctor, state = 'on')
+on leave:
+  transaction ${level}:
+    select 1 from shifts where ward = :ward and state = 'on' and doctor != :doctor else return needed
+    update shifts set state = 'off' where ward = :ward and doctor = :doctor`,
+    ).verdict;
+  expect([judge('serializable'), judge('repeatable read')]).toEqual(['accepted', 'rejected']);
+});

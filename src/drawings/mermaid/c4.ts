@@ -43,7 +43,7 @@ export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
       openGroups.push(id);
     } else if (RELATIONSHIP.test(keyword)) {
       const [from, to] = keyword.startsWith('Rel_Back') ? [label, id] : [id, label];
-      arrows.push({ from, to });
+      arrows.push({ from, to, label: detail });
     } else if (text === '}') openGroups.pop();
     else if (!STYLING.test(text))
       throw createSyntaxError(

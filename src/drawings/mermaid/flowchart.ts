@@ -58,7 +58,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
         group: known?.group ?? openGroups.at(-1),
       });
     }
-    for (const [index, { id, isInvisible, isReversed }] of chain.links.entries()) {
+    for (const [index, { id, isInvisible, isReversed, label }] of chain.links.entries()) {
       if (id !== undefined) linkIds.add(id);
       if (isInvisible) continue;
       checkDiagramSize(
@@ -70,6 +70,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
           arrows.push({
             from: (isReversed ? right : left).id,
             to: (isReversed ? left : right).id,
+            label,
           });
     }
   }
@@ -124,6 +125,7 @@ interface FlowchartLink {
   /** The link is `~~~`, which only affects the layout. */
   readonly isInvisible: boolean;
   readonly isReversed: boolean;
+  readonly label?: string;
 }
 
 const NODE_ID = /\s*([\p{L}\p{N}_]+(?:[-./][\p{L}\p{N}_]+)*)/uy;
@@ -224,13 +226,14 @@ class ChainScanner {
   #scanLink(): FlowchartLink | undefined {
     const id = this.#take(LINK_ID)?.[1];
     const plain = this.#take(PLAIN_LINK)?.[1];
-    const [, start = '', , end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
+    const [, start = '', inner, end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
     const stroke = plain ?? start + end;
     if (stroke === '') return undefined;
-    this.#take(LINK_LABEL);
+    const label = this.#take(LINK_LABEL)?.[1] ?? inner;
     const [pointsLeft, pointsRight] = [/^[<xo]/.test(stroke), /[>xo]$/.test(stroke)];
     return {
       id,
+      label,
       isInvisible: stroke.startsWith('~'),
       isReversed: pointsLeft && !pointsRight,
     };

@@ -76,6 +76,21 @@ describe('a problem file', () => {
     const { status, err } = await run(line);
     expect([status, ...err.trim().split('\n')]).toEqual([2, expect.stringMatching(message)]);
   });
+
+  it.each([
+    ['judge ./typo.problem ./right.design', { verdict: 'not-judged' }],
+    ['check-problem ./names.problem ./typo.design', { status: 'unproven' }],
+    ['explain ./names.problem ./typo.design', {}],
+    ['stress ./typo.problem ./right.design', {}],
+    ['brief ./typo.problem', {}],
+  ])('reports the mistake of `%s` as JSON', async (line, fields) => {
+    const { status, text } = await run(`${line} --format json`);
+    expect(status).toBe(2);
+    expect(JSON.parse(text)).toMatchObject({
+      ...fields,
+      diagnostics: [{ file: expect.stringContaining('typo'), severity: 'error' }],
+    });
+  });
 });
 
 describe('a folder', () => {

@@ -27,6 +27,67 @@ function importLines(source: string, pageIndex?: number): string[] {
   return boxes.map(formatImportedBox);
 }
 
+describe('a standby or a replica', () => {
+  const importSettings = (source: string) =>
+    addComponents('', importDrawing(source).boxes).text.replace(/ #.*/g, '').trim().split('\n');
+
+  it.each([
+    [
+      'db[(Orders)] --> a[(Standby)] & b[(Replica)] & c[(Replica)]',
+      ['orders: postgres, standby, 2 replicas'],
+    ],
+    ['a[(Read Replicas x3)]; db[(Main DB)]; c[Redis]', ['main_db: postgres, 3 replicas', 'redis: redis']],
+    [
+      'a[(East)] -->|sync replication| b[(West)]; a -. WAL .-> c[(Reports)]',
+      ['east: postgres, standby, 1 replica'],
+    ],
+    ['a[(Leader)] --> b[Follower 1] --> c[Replica 2]; a --> d[Follower 3]', ['leader: postgres, 3 replicas']],
+    [
+      'a[(User DB)]; b[(Order DB)]; c[(Order DB Replica)]',
+      ['user_db: postgres', 'order_db: postgres, 1 replica'],
+    ],
+    ['a[(DB)]; b[Redis] --> c[Replica] & d[Redis Standby]', ['db: postgres', 'redis: redis, 2 replicas']],
+    ['a[("Postgres (primary + standby + 2 replicas)")]', ['postgres: postgres, standby, 2 replicas']],
+    ['a[Cassandra] --> b[Replica]', ['cassandra: cassandra']],
+    [
+      'a[(Users DB)]; b[(Followers DB)]; c[API Replicas]',
+      ['users_db: postgres', 'followers_db: postgres', 'api: service'],
+    ],
+    ['a[(Orders)] -->|replication| b[Elasticsearch]', ['orders: postgres', 'elasticsearch: opensearch']],
+  ])('in %s', (body, lines) => {
+    expect(importSettings(createFlowchart(body))).toEqual(lines);
+  });
+
+  it('is recognized by the label of its arrow in the other formats', () => {
+    const c4 = 'C4Container\nContainerDb(a, "East")\nContainerDb(b, "West")\nRel(a, b, "replicates to")';
+    const cells = ['East', 'West'].map(
+      (name, i) =>
+        `<mxCell id="${name}" value="${name}" style="shape=cylinder3" vertex="1" parent="1"><mxGeometry x="${300 * i}" width="80" height="80" as="geometry"/></mxCell>`,
+    );
+    const drawio = `<mxGraphModel><root><mxCell id="0"/><mxCell id="1" parent="0"/>${cells.join('')}<mxCell id="e" value="replication" edge="1" source="East" target="West" parent="1"/></root></mxGraphModel>`;
+    const excalidraw = JSON.stringify({
+      type: 'excalidraw',
+      elements: [
+        ...['East', 'West'].flatMap((id, i) => [
+          { id, type: 'rectangle', x: 300 * i, y: 0, width: 80, height: 80 },
+          { id: `${id} text`, type: 'text', x: 300 * i, y: 0, text: `${id} DB`, containerId: id },
+        ]),
+        {
+          id: 'e',
+          type: 'arrow',
+          x: 80,
+          y: 40,
+          startBinding: { elementId: 'East' },
+          endBinding: { elementId: 'West' },
+        },
+        { id: 'label', type: 'text', x: 150, y: 40, text: 'replication', containerId: 'e' },
+      ],
+    });
+    for (const source of [c4, drawio, excalidraw])
+      expect(importSettings(source)).toEqual([expect.stringMatching(/^east\w*: postgres, 1 replica$/)]);
+  });
+});
+
 describe('importing an Excalidraw drawing', () => {
   const createText = (text: string, x: number, y: number, fields: object = {}) => ({
     id: text,

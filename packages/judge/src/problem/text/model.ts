@@ -1,5 +1,17 @@
 /** A problem's declarations by kind, and what follows from them. A follow-up has a model of its own. */
-import { difference, groupBy, intersection, isNil, memoize, once, pick, uniq, uniqBy } from 'es-toolkit';
+import {
+  difference,
+  groupBy,
+  intersection,
+  isEqual,
+  isNil,
+  memoize,
+  once,
+  pick,
+  uniq,
+  uniqBy,
+  uniqWith,
+} from 'es-toolkit';
 import type { Fields, Value } from '../specification.ts';
 import {
   type Bodies,
@@ -28,6 +40,8 @@ const PAIR_PATTERNS = [
   [3, 2],
   [2, 3],
 ];
+
+export const MAX_EXAMPLES = 8;
 
 export const nameValue = (field: string, tag: string | number): string =>
   `${field.replace(/_id$/, '')}-${tag}`;
@@ -68,7 +82,23 @@ export class ProblemModel {
       ...this.list('call').flatMap(({ fields, returns = [] }) => [...fields, ...returns]),
       ...this.list('field').flatMap(({ list }) => list?.of ?? []),
     ]);
-    this.exampleSets = [...this.list('examples'), ...this.list('field').flatMap(listOwnExamples)];
+    const sets: ExampleSet[] = [...this.list('examples'), ...this.list('field').flatMap(listOwnExamples)];
+    // Requests must find the rows that data is tested with, so the fields that identify those take their values from them.
+    for (const { identifier, rows } of this.list('data')) {
+      const fields = difference(
+        intersection(identifier, listFields(this.list('operation'))),
+        listFields(sets),
+      );
+      if (rows && fields.length > 0)
+        sets.push({
+          fields,
+          rows: uniqWith(
+            rows.map((row) => pick(row, fields)),
+            isEqual,
+          ).slice(0, MAX_EXAMPLES),
+        });
+    }
+    this.exampleSets = sets;
   }
 
   list<Kind extends keyof Bodies>(kind: Kind): readonly Declaration<Kind>[] {

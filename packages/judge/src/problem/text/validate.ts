@@ -1,8 +1,8 @@
 /** Finds the mistakes that the grammar can't, and what an author has probably forgotten. */
 import { findClosestMatch, joinWithOr } from '@quorum/util';
-import { difference, intersection, round, sum, uniq } from 'es-toolkit';
+import { difference, round, sum, uniq } from 'es-toolkit';
 import { FAILED_STATUS, RETRY_STATUS } from '../../notation/syntax.ts';
-import { listFields, type ProblemModel } from './model.ts';
+import { MAX_EXAMPLES, type ProblemModel } from './model.ts';
 import { SUCCEEDS } from './scenarios.ts';
 import {
   type Bodies,
@@ -27,7 +27,6 @@ const MAX_COUNTS: Partial<Record<keyof Bodies, number>> = {
   scenario: 24,
 };
 const MAX_FIELDS = 30;
-const MAX_EXAMPLES = 8;
 const MAX_DATA_ROWS = 100;
 const MAX_WRITTEN_REQUESTS = 100;
 
@@ -281,9 +280,6 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
       if (declaration.kind === 'data') {
         if ((declaration.rows?.length ?? 0) > MAX_DATA_ROWS)
           fail(at, `Data can be tested with at most ${MAX_DATA_ROWS} rows.`);
-        const used = intersection(declaration.identifier, listFields(model.list('operation')));
-        const [field] = declaration.rows ? difference(used, listFields(model.exampleSets)) : [];
-        if (field) fail(at, `No request would find these rows. Add \`field ${field}: tested with …\`.`);
         break;
       }
       assertNotReserved('operation', [name], at);
