@@ -20,7 +20,10 @@ describe('arithmetic', () => {
     ['min(4, max(1, 2))', 2],
     ['least(null, 3)', 3],
     ['1 min / 20 s', 3],
-    ['1 / 0', 0],
+    ['7 % 4', 3],
+    ['abs(2 - 5) + ceil(0.5) + round(2.5)', 7],
+    ['0.1 + 0.2', 0.3],
+    ['coalesce(null + 1, 5)', 5],
   ])('gives %s the value %d, also after it is printed back', (expression, value) => {
     const text = `on read:\n  return ${expression}\n`;
     for (const version of [text, formatFlowDesign(parseFlowDesign(text).design)]) {

@@ -85,7 +85,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     if (expression.kind === 'name') return [getNode(expression.name)];
     if (expression.kind === 'column') return [getColumnNode(table, expression.name)];
     if (expression.kind === 'literal') return [`'${expression.value}'`];
-    if (expression.kind === 'coalesce' || expression.kind === 'case')
+    if ('left' in expression && ['coalesce', 'case', 'min', 'max'].includes(expression.kind))
       return [expression.left, expression.right].flatMap((term) => listNodes(term, getNode, table));
     const listInputs = (inputs: readonly Expression[]) =>
       inputs.flatMap((term) => (term.kind === 'literal' ? [] : listNodes(term, getNode, table)));

@@ -54,9 +54,11 @@ function findScale(type = ''): number | undefined {
 
 /** Returns the sort in which SQL combines or compares values. */
 const mergeSorts = (sorts: readonly (Sort | undefined)[]): Sort | undefined =>
-  (['time', 'fraction', 'integer', 'boolean', 'text'] as const).find((sort) => sorts.includes(sort));
+  (['time', 'fraction', 'integer', 'text', 'boolean'] as const).find((sort) => sorts.includes(sort));
 
 const BOOLEAN_SPELLINGS = { true: /^(t|true|y|yes|on|1)$/i, false: /^(f|false|n|no|off|0)$/i };
+
+const NUMBER = /^-?\d+(\.\d+)?$/;
 
 const SECONDS_PER_DAY = 86_400;
 
@@ -64,6 +66,8 @@ interface SortedValue {
   readonly value: Expression;
   readonly sort?: Sort;
 }
+
+const isOfUnknownSort = ({ value, sort }: SortedValue) => !sort && value.kind !== 'literal';
 
 /** Resolves the values of one line. Its methods throw a `NotationSyntaxError` for what the judge can't model. */
 class ValueResolver {
@@ -99,7 +103,7 @@ class ValueResolver {
       const [truth] = Object.entries(BOOLEAN_SPELLINGS).find(([, pattern]) => pattern.test(text)) ?? [];
       return { kind: 'literal', value: truth ?? this.fail(`\`'${text}'\` is neither true nor false.`) };
     }
-    return (sort === 'integer' ? /^-?\d+$/ : /^-?\d+(\.\d+)?$/).test(text)
+    return (sort === 'integer' ? /^-?\d+$/ : NUMBER).test(text)
       ? toNumber(Number(text))
       : this.fail(`\`'${text}'\` is not ${sort === 'integer' ? 'an integer' : 'a number'}.`);
   }
@@ -130,10 +134,19 @@ class ValueResolver {
   }
 
   /** Resolves values that SQL brings to one sort. */
-  #resolveTogether(expressions: readonly Expression[]): { values: Expression[]; sort?: Sort } {
+  #resolveTogether(expressions: readonly Expression[]) {
     const parts = expressions.map((one) => this.resolve(one));
     const sort = mergeSorts(parts.map((part) => part.sort));
-    return { values: parts.map(({ value }) => this.#convertConstant(value, sort)), sort };
+    const quoted = parts.find(({ value }) => value.kind === 'literal' && NUMBER.test(`${value.value}`));
+    if (!sort && quoted && hasSqlMeaning(this.#design) && parts.some(isOfUnknownSort))
+      this.fail(
+        `The judge can't tell whether \`${formatExpression(quoted.value)}\` is a number here. Leave out its quotes, or add \`::text\`.`,
+      );
+    return {
+      values: parts.map(({ value }) => this.#convertConstant(value, sort)),
+      // A parameter may bring a fraction into a formula of integers.
+      sort: sort === 'integer' && parts.some(isOfUnknownSort) ? undefined : sort,
+    };
   }
 
   resolve({ casts = [], ...expression }: Expression): SortedValue {
@@ -148,6 +161,8 @@ class ValueResolver {
       return { value, sort: 'time' };
     if (value.kind === 'literal' && typeof value.value === 'number')
       return { value, sort: Number.isInteger(value.value) && !value.isDecimal ? 'integer' : 'fraction' };
+    if (value.kind === 'literal' && (value.value === 'true' || value.value === 'false'))
+      return { value, sort: 'boolean' };
     if (value.kind === 'hash')
       return { value: { ...value, inputs: value.inputs.map((input) => this.resolve(input).value) } };
     if (!('left' in value)) return { value };
@@ -226,6 +241,15 @@ function assertIsUnambiguous(resolver: ValueResolver, insert: StatementOf<'inser
       );
 }
 
+/** Without `GROUP BY`, an aggregate makes one row, which has no columns. */
+function assertIsOneRow(resolver: ValueResolver, { outputs, orderBy }: StatementOf<'select'>): void {
+  const column = outputs.find(({ aggregate }) => !aggregate)?.column ?? orderBy?.column;
+  if (column && outputs.some(({ aggregate }) => aggregate))
+    resolver.fail(
+      `A query that has an aggregate cannot also use \`${column}\`. For the row with the highest value, write \`ORDER BY … DESC LIMIT 1\`.`,
+    );
+}
+
 /** Whether `INTO` keeps only the first of several rows that a query can find. */
 function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
   if (!query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate)) return false;
@@ -243,6 +267,7 @@ function resolveTableStatement(
 ): Statement {
   const table = findTable(design, original.table);
   const statement = resolver.resolveWhere(original);
+  if (statement.verb === 'select' && hasSqlMeaning(design)) assertIsOneRow(resolver, statement);
   if (statement.verb === 'select')
     return table && keepsFirstRow(table, statement) ? { ...statement, limit: 1 } : statement;
   if (statement.verb === 'delete') return statement;
