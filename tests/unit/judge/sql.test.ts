@@ -44,7 +44,7 @@ on message in orders:
   call issue
 
 on browse:
-  SELECT seat INTO taken_seats FROM seats WHERE section = :section AND (status = 'SOLD' OR expires > NOW());
+  SELECT seat AS taken_seats FROM seats WHERE section = :section AND (status = 'SOLD' OR expires > NOW());
   RETURN taken_seats;
 `;
 
