@@ -102,8 +102,8 @@ export interface Contract {
   /** Data that is held in memory satisfies no retention requirement, and reading it is not a database read. */
   readonly memory?: Clause;
   readonly expiry?: Rule<{ isClearedByOverwrite: boolean }>;
-  /** Whether `now` is the store's own clock. Otherwise, it is that of the server that sends the statement. */
-  readonly clock?: Rule<{ isShared: boolean }>;
+  /** Whether `now` is the store's own clock. Otherwise, it is that of the server that sends the statement. A fixed one stays at the time at which its transaction began. */
+  readonly clock?: Rule<{ isShared: boolean; isFixedInTransaction?: boolean }>;
   /** Whether arithmetic on a null column gives null, and whether a sum of no values does. Otherwise, null counts as 0. */
   readonly nulls?: Rule<{ doPropagate: boolean; isEmptySumNull: boolean }>;
   readonly sequences?: Clause;
@@ -184,7 +184,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     transactions: {
       isInteractive: true,
       canRollBack: true,
-      text: 'By default, a transaction runs at read committed. Writes, `for update` and an upsert whose condition fails lock their rows until it ends. A statement that waited for a lock checks its condition again, but keeps the order in which it first found the rows, and misses a row that was deleted and inserted again. An insert or a unique value waits for an uncommitted write that it could collide with, but not for a mere lock.',
+      text: 'By default, a transaction runs at read committed. Writes, `for update` and an upsert whose condition fails lock their rows until it ends. A statement that waited for a lock checks its condition again, but keeps the order in which it first found the rows, and misses a row that was deleted and inserted again. An insert or a unique value waits for an uncommitted write that it could collide with, but not for a mere lock. A row that refers to another locks that one’s key, which conflicts with `for update`, but not with an update or `for no key update`.',
       url: `${POSTGRES}/transaction-iso.html`,
     },
     repeatableRead: {
@@ -203,7 +203,8 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     clock: {
       isShared: true,
-      text: '`now` is the database server’s clock, so the skew between the services’ clocks doesn’t affect it.',
+      isFixedInTransaction: true,
+      text: '`now` is the database server’s clock, so the skew between the services’ clocks doesn’t affect it. It is the time at which the transaction began, and `clock_timestamp()` is the current time. Rows can commit in another order than their times, and two times can be equal.',
       url: `${POSTGRES}/functions-datetime.html#FUNCTIONS-DATETIME-CURRENT`,
     },
     nulls: {
@@ -371,7 +372,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
     },
     clock: {
       isShared: true,
-      text: '`now` is the Redis server’s clock, which a script reads with `TIME`.',
+      text: '`now` is the Redis server’s clock, which a script reads with `TIME`, in all the statements of a transaction.',
       url: `${REDIS}/commands/time/`,
     },
     cache: { place: 'server', text: 'All instances share one cache, which a service fills after a miss.' },

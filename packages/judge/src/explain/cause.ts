@@ -181,6 +181,7 @@ class CauseFinder {
       this.#findOvertakenMessage() ??
       this.#findSharedKey() ??
       this.#findPartialRefusal() ??
+      this.#findLateTimestamp() ??
       this.#findMissingRow() ??
       this.#findIgnoredResult() ??
       this.#findIgnoredRefusal() ??
@@ -435,7 +436,7 @@ class CauseFinder {
       findRow: (address) => committed[address],
       listRows: () => Object.values(committed),
       listColumns: () => listColumns(program.design, table.name),
-      hasParent: () => true,
+      findParent: () => undefined,
       isLocked: () => false,
       isWritten: () => false,
       isDeleted: () => false,
@@ -803,6 +804,38 @@ class CauseFinder {
           cited: [read],
           explain: (step) =>
             `This row becomes visible only after step ${step} has read one with a higher \`${column}\`.`,
+        };
+    }
+    return undefined;
+  }
+
+  /** Two rows commit in one order, and have their timestamps in the other. */
+  #findLateTimestamp(): Cause | undefined {
+    const writes = this.#events.filter(isTableWrite);
+    const stamped = this.#events.flatMap((taken) => {
+      const time = taken.event.kind === 'timestamp' ? taken.event.time : undefined;
+      const write =
+        time &&
+        writes.find(
+          (one) => one.attempt === taken.attempt && Object.values(one.event.values ?? {}).includes(time),
+        );
+      const commit = write && this.#findCommit(write);
+      return write && commit ? { taken, write, commit } : [];
+    });
+    for (const { taken, write, commit } of stamped) {
+      const other = stamped.find(
+        (one) =>
+          one.taken.index > taken.index &&
+          one.commit.index < commit.index &&
+          findTableName(one.write) === findTableName(write),
+      );
+      if (other)
+        return {
+          at: write,
+          kind: 'timestamp-order',
+          cited: [taken, other.write],
+          explain: (read, written) =>
+            `Its time comes from step ${read}, so it doesn’t sort after the row of step ${written}.`,
         };
     }
     return undefined;

@@ -258,6 +258,12 @@ class Narrator {
         return {
           text: `For its next \`${event.statement.verb === 'compute' ? 'select' : event.statement.verb}\`, ${name} gets ${formatFields(event.values)}.`,
         };
+      case 'timestamp':
+        return {
+          text: `${name} ${event.statement.verb === 'transaction' ? 'begins a transaction, in which `now` is' : 'reads the clock for its next statement, and gets'} ${formatValue(event.time)}.`,
+        };
+      case 'equal timestamp':
+        return fault('By chance, both have read the clock in the same microsecond.', 'same timestamp');
       case 'collision':
         return fault(
           `By chance, the next code that ${name} makes will also be \`${event.code}\`.`,
@@ -493,6 +499,8 @@ class Narrator {
           : `A call to \`${this.#getCallName(event.run)}\` times out.`;
       case 'slow clock':
         return `One server’s clock is ${SKEW} behind.`;
+      case 'equal timestamp':
+        return 'Two timestamps are equal.';
       case 'collision':
         return 'Two codes collide.';
       case 'lose lease':

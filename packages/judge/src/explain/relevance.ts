@@ -170,7 +170,10 @@ export function findRelevantEvents(
     ({ event, attempt }) =>
       !attempt ||
       (flows.has(attempt.flow) &&
-        (!('statement' in event) || event.kind === 'reply' || statements.has(event.statement))),
+        (!('statement' in event) ||
+          event.kind === 'reply' ||
+          event.kind === 'timestamp' ||
+          statements.has(event.statement))),
   );
 
   // A timer stays, and so does a later request, if it could have done what is missing.

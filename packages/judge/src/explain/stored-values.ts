@@ -3,6 +3,7 @@
 import { isEqual, omit } from 'es-toolkit';
 import { EXPIRES, GENERATION, INSTANCE, type StoredData } from '../interpreter/layout.ts';
 import { getTableName } from '../interpreter/storage.ts';
+import { toClockTime } from '../interpreter/timestamps.ts';
 import { isList } from '../interpreter/values.ts';
 import { type Fields, START_TIME, type Value } from '../problem/specification.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
@@ -12,7 +13,13 @@ import type { CounterexampleStep, RowChange } from '../verdict/index.ts';
 export function formatValue(value: Value): string {
   if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (typeof value !== 'number' || value <= START_TIME / 2) return String(value);
-  if (value === START_TIME) return 'the start';
+  const clockTime = toClockTime(value);
+  const microseconds = Math.round((value - clockTime) * 1e6);
+  if (microseconds > 1)
+    return clockTime === START_TIME
+      ? `${microseconds} µs after the start`
+      : `${formatValue(clockTime)} (+${microseconds} µs)`;
+  if (clockTime === START_TIME) return 'the start';
   return `${formatSpokenDuration(Math.abs(value - START_TIME))} ${value < START_TIME ? 'before' : 'after'} the start`;
 }
 

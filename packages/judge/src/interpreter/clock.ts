@@ -18,6 +18,7 @@ import type { Move, State } from './move.ts';
 import { getInstruction } from './program.ts';
 import type { InternedRun } from './run.ts';
 import { findLandingTime, hasStarted } from './run.ts';
+import { toClockTime } from './timestamps.ts';
 import { type Contents, type Entry, getContents, type Part, type World, type WorldStore } from './world.ts';
 
 /** A pause is at most half of the three days that a scenario follows, which leaves the other half for the recovery. */
@@ -88,7 +89,12 @@ export class Clock {
         part === layout.cached
           ? getContents(world, layout.cached).entries.map(({ value }) => value?.expires ?? 0)
           : contents.entries
-              .flatMap(({ value }) => Object.values(value as Fields))
+              .flatMap(({ value }) => Object.entries(value as Fields))
+              .map(([column, value]) =>
+                program.timestamps.size > 0 && column !== EXPIRES && typeof value === 'number'
+                  ? toClockTime(value)
+                  : value,
+              )
               .filter((value): value is number => typeof value === 'number' && value > START_TIME / 2)
               .flatMap((time) => program.timeOffsets.map((offset) => time + offset));
       this.#deadlines.set(contents, deadlines);

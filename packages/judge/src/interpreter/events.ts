@@ -50,6 +50,7 @@ export type Event =
             | 'tick'
             | 'start'
             | 'slow clock'
+            | 'equal timestamp'
             | 'commit'
             | 'deadlock'
             | 'acquire lease'
@@ -65,6 +66,8 @@ export type Event =
       | { readonly kind: 'collision'; readonly code: string }
       /** The values are keyed by the text of their functions. */
       | { readonly kind: 'generate ids'; readonly statement: Statement; readonly values: Fields }
+      /** `statement` is the transaction or the statement that will use the time. */
+      | { readonly kind: 'timestamp'; readonly statement: Statement; readonly time: number }
       | { readonly kind: 'wait'; readonly statement: TableStatement }
       | {
           readonly kind: 'fill cache';

@@ -1,4 +1,5 @@
 /** A step in progress: the run that takes it, the world as that run sees it, and what has come of it so far. */
+
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { getSize } from '../catalog/index.ts';
 import { findStatementPath } from '../notation/access.ts';
@@ -22,6 +23,7 @@ import type { Instruction, Placement } from './instruction.ts';
 import type { WorldLayout } from './layout.ts';
 import { getInstruction, type Program } from './program.ts';
 import { findClient, normalizeRun, QUEUED, type Run } from './run.ts';
+import { MAX_TIMESTAMPS, TIMESTAMP_COUNT, TIMESTAMP_STEP_SECONDS } from './timestamps.ts';
 import { evaluate, nameHash, type Scope, toSingle } from './values.ts';
 
 export const RETRY_DELAY_SECONDS = 1;
@@ -105,6 +107,20 @@ export class Frame implements Scope, StepContext {
   /** Makes `now` the time on the clock that a statement reads. */
   selectClock(statement: Statement): void {
     this.isClockSlow = this.run.hasSlowClock === true && this.program.ownClockReads.has(statement);
+  }
+
+  /** Returns the time in seconds, which is later than every timestamp so far. */
+  takeTime(isTimestamp: boolean): number {
+    if (this.program.timestamps.size === 0) return this.now;
+    const count = this.world.get(this.layout.counters, TIMESTAMP_COUNT) ?? 0;
+    if (!isTimestamp || count === MAX_TIMESTAMPS) return this.now + (count + 0.5) * TIMESTAMP_STEP_SECONDS;
+    this.world.set(this.layout.counters, TIMESTAMP_COUNT, count + 1);
+    return this.now + (count + 1) * TIMESTAMP_STEP_SECONDS;
+  }
+
+  readClock(read: Expression): number {
+    const name = this.getInstruction().earlyTimes?.get(read);
+    return name ? Number(this.names[name]) : this.takeTime(this.program.timestamps.has(read));
   }
 
   /** Returns the delay of a `send` or a `wait`, in seconds. */

@@ -1,5 +1,12 @@
 /** What a flow is compiled to. */
-import type { Component, Flow, IdExpression, Statement, StatementOf } from '../notation/syntax.ts';
+import type {
+  Component,
+  Expression,
+  Flow,
+  IdExpression,
+  Statement,
+  StatementOf,
+} from '../notation/syntax.ts';
 
 export type Instruction = (
   | { readonly kind: 'for each row' | 'acquire lease' | 'commit' }
@@ -9,6 +16,13 @@ export type Instruction = (
   | { readonly kind: 'fill cache'; readonly statement: StatementOf<'select'> }
   /** Makes a statement's ordered IDs. Another run can make later ones and store them first. */
   | { readonly kind: 'generate ids'; readonly statement: Statement }
+  /** Reads the clock for the transaction or the statement that is about to begin, and keeps the time under `name`. */
+  | {
+      readonly kind: 'read clock';
+      readonly statement: Statement;
+      readonly name: string;
+      readonly isTimestamp: boolean;
+    }
   | { readonly kind: 'statement'; readonly statement: Statement }
 ) & {
   /** The index of the instruction that follows, or `END`. */
@@ -27,6 +41,8 @@ export type Instruction = (
   readonly canCancel?: boolean;
   /** The IDs that are made before their statement runs, with the names under which the run keeps them. */
   readonly earlyIds?: ReadonlyMap<IdExpression, string>;
+  /** Each `now` that was read before its statement runs, with the name under which the run keeps it. */
+  readonly earlyTimes?: ReadonlyMap<Expression, string>;
   /** It touches nothing that another run can change, including the clock. */
   isIndependent?: boolean;
   /** It begins a step of a workflow, which the engine tries until it has recorded a result. */

@@ -23,7 +23,7 @@ import type { Fields } from '../problem/specification.ts';
 import type { WorldAccess } from './access.ts';
 import type { CommittedTransaction, PredicateRead, RowWrite, Snapshot, WorldLayout } from './layout.ts';
 import { getTableName } from './storage.ts';
-import { isTrue, type Scope } from './values.ts';
+import { evaluate, isTrue, type Scope } from './values.ts';
 
 /** Whether some write adds a row to the result of some read, changes one in it or removes one from it. */
 const affects = (writes: readonly RowWrite[], reads: readonly PredicateRead[]): boolean =>
@@ -94,7 +94,8 @@ export class Snapshots {
     if (!snapshot.reads || verb === 'insert') return;
     const operands = listOperands(where);
     const names = pick(scope.names, listReferences('name', operands));
-    const now = listTerms(operands).some(({ kind }) => kind === 'now') ? scope.now : 0;
+    const read = listTerms(operands).find(({ kind }) => kind === 'now');
+    const now = read ? Number(evaluate(read, scope)) : 0;
     const reads = [...snapshot.reads, { table, where, names, now }];
     this.#world.set(this.#layout.snapshots, id, { ...snapshot, reads });
   }

@@ -108,6 +108,8 @@ export class WorldLayout {
   readonly locked: Part<Fields | null>;
   /** The locked rows that have also been written, each with its earlier versions if a unique constraint or a snapshot needs them. */
   readonly written: Part<readonly Fields[]>;
+  /** How many transactions hold each `KeyLock`. */
+  readonly keyLocks: Part<number>;
   /** The snapshots of open transactions, by the ids that their runs hold. */
   readonly snapshots: Part<Snapshot>;
   /** The older versions that a replica or an index may still return. */
@@ -145,6 +147,7 @@ export class WorldLayout {
     );
     this.locked = store.addPart();
     this.written = store.addPart();
+    this.keyLocks = store.addPart();
     this.snapshots = store.addPart();
     this.lagging = store.addPart();
     this.writeTimes = store.addPart();

@@ -32,6 +32,7 @@ import {
 } from './run.ts';
 import { advance, breakDeadlock, injectFault } from './step.ts';
 import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
+import { TIMESTAMP_COUNT, TIMESTAMP_STEP_SECONDS } from './timestamps.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import { Execution } from './workflows.ts';
 import {
@@ -390,6 +391,26 @@ export class Machine {
         );
       }),
     );
+  }
+
+  /** Lists the ways in which one of these runs can get the same timestamp as another that has yet to use it. */
+  listEqualTimestamps({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
+    if (this.program.timestamps.size === 0) return [];
+    const { counters } = this.layout;
+    const count = new WorldAccess(this.worlds, world).get(counters, TIMESTAMP_COUNT) ?? 0;
+    const latest = this.layout.getTime(world) + count * TIMESTAMP_STEP_SECONDS;
+    const holders = count > 0 ? runs.filter(({ value }) => Object.values(value.names).includes(latest)) : [];
+    if (holders.length === 0) return [];
+    const rewound = this.#changeWorld(world, (access) =>
+      access.set(counters, TIMESTAMP_COUNT, count - 1 || undefined),
+    );
+    return ready
+      .filter((run) => holders.some((holder) => holder !== run))
+      .flatMap((run) => this.listSteps({ world: rewound, runs }, [run]))
+      .flatMap(({ state, events }) => {
+        const taken = events.find((event) => event.kind === 'timestamp');
+        return taken ? { state, events: [...events, { kind: 'equal timestamp', run: taken.run }] } : [];
+      });
   }
 
   /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */

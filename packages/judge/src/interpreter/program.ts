@@ -1,7 +1,7 @@
 /** Compiles flows to flat instructions, each of which is one atomic step for the search. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { range, uniq } from 'es-toolkit';
+import { intersection, range, uniq } from 'es-toolkit';
 import {
   canLag,
   findContract,
@@ -54,6 +54,7 @@ import {
   listReferences,
   listStatementConditions,
   listTerms,
+  locksKeys,
   RETRY_STATUS,
   receivesFrom,
   type Statement,
@@ -68,6 +69,7 @@ import { canCollide } from './ids.ts';
 import { findPlacement, listHosts } from './instances.ts';
 import { type CompiledFlow, END, type Host, type Instruction } from './instruction.ts';
 import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
+import { findSharedClock, findTimestamps, listClockReads } from './timestamps.ts';
 import { FOUND, OPERATIONS } from './values.ts';
 
 interface Failover {
@@ -97,6 +99,10 @@ export interface Program {
   readonly measuresTime: boolean;
   /** A row's key or an idempotency key contains `now`, so it matters that a repeat happens a moment later. */
   readonly hasTimeInKey: boolean;
+  /** Each `now` by which rows are put in order: see `timestamps.ts`. */
+  readonly timestamps: ReadonlySet<Expression>;
+  /** The tables whose rows others refer to, and some statement locks `for update`. */
+  readonly keyLockedTables: ReadonlySet<string>;
   /** Some transaction runs at repeatable read or serializable. */
   readonly hasSnapshots: boolean;
   readonly stepBounds: ReadonlyMap<Instruction, StepBound>;
@@ -141,16 +147,22 @@ function listEarlyIds(statement: Statement, isAtomic: boolean): IdExpression[] {
 }
 
 /**
- * Others can commit between an update's `nextval()` and its own commit, just as if it were in a transaction. The same
- * goes for any statement of a workflow, which has no early IDs, because each attempt at a step makes its own.
+ * Others can commit between an update's `nextval()` or `clock_timestamp()` and its own commit, just as if it were in a
+ * transaction. The same goes for any statement of a workflow, which has no early values, because each attempt at a step
+ * makes its own.
  */
-function needsSeparateCommit({ workflow }: Flow, statement: Statement): boolean {
+function needsSeparateCommit(
+  { workflow }: Flow,
+  statement: Statement,
+  timestamps: ReadonlySet<Expression>,
+): boolean {
   const earlyCount = statement.verb === 'insert' && !workflow ? statement.values.length : 0;
-  return usesSequence(
-    listAssignments(statement)
-      .slice(earlyCount)
-      .map(({ value }) => value),
-  );
+  const values = listAssignments(statement)
+    .slice(earlyCount)
+    .map(({ value }) => value);
+  const isLateTimestamp = (value: Expression) =>
+    value.kind === 'now' && timestamps.has(value) && (value.isCurrent || workflow);
+  return usesSequence(values) || values.some(isLateTimestamp);
 }
 
 function isIndependent(design: FlowDesign, statement: Statement, following: Statement | undefined): boolean {
@@ -183,13 +195,16 @@ interface OpenTransaction {
   /** The index of the instruction that begins it. */
   readonly index: number;
   readonly rules: ReturnType<typeof findTransactionRules>;
+  /** The index at which an instruction is part of the step that begins it. */
+  readonly joinedIndex?: number;
 }
 
 /** The instructions come in the order of the text, so every edge leads forward, except at the end of a loop. */
-function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
+function compileFlow(design: FlowDesign, flow: Flow, timestamps: ReadonlySet<Expression>): CompiledFlow {
   const instructions: Instruction[] = [];
   const transactions = new Map<Statement, OpenTransaction>();
   const earlyIds = new Map<Statement, Map<IdExpression, string>>();
+  const earlyTimes = new Map<Expression, string>();
   const queries = new Map<Statement, TableStatement | undefined>(
     flattenStatements(flow.statements).flatMap((one) =>
       one.verb === 'loop' ? [[one, findLoopQuery(flow.statements, one)] as const] : [],
@@ -217,11 +232,37 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
     add({ kind: 'generate ids', statement, transaction, earlyIds: earlyIds.get(statement) });
   }
 
+  function addClockRead(statement: Statement, reads: readonly Expression[], transaction?: number): void {
+    const name = `$time ${instructions.length}`;
+    for (const read of reads) earlyTimes.set(read, name);
+    const isTimestamp = reads.some((read) => timestamps.has(read));
+    add({
+      kind: 'read clock',
+      statement,
+      name,
+      isTimestamp,
+      transaction,
+      isJoined: statement.verb === 'transaction',
+    });
+  }
+
+  /** A timestamp exists before its statement takes effect, except that an update calls `clock_timestamp()` once it has the row. */
+  function addEarlyTimestamp(statement: Statement, transaction?: number): void {
+    const inNewRow = statement.verb === 'insert' ? statement.values.map(({ value }) => value) : [];
+    const reads = listClockReads(statement).filter(
+      (read) =>
+        !earlyTimes.has(read) && (!read.isCurrent || statement.verb === 'compute' || inNewRow.includes(read)),
+    );
+    if (!flow.workflow && reads.some((read) => timestamps.has(read)))
+      addClockRead(statement, reads, transaction);
+  }
+
   /** Adds a statement without its branches or its block. */
   function addStep(statement: Statement, open?: OpenTransaction): Instruction {
     const { verb } = statement;
     const isAtomic = open !== undefined && !open.rules?.isInteractive;
     if (!isAtomic) addEarlyIds(statement, false, open?.index);
+    addEarlyTimestamp(statement, open?.index);
     const query = queries.get(statement);
     const instruction = add({
       kind: 'statement',
@@ -232,8 +273,11 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
         (flow.workflow ? verb === 'if' : isInstant(statement)) ||
         verb === 'compensate' ||
         (verb === 'return' && isReturnJoined) ||
-        (open?.index === instructions.length - 1 && verb !== 'wait'),
+        (open?.joinedIndex === instructions.length && verb !== 'wait'),
       earlyIds: earlyIds.get(statement),
+      earlyTimes: new Map(
+        [...earlyTimes].filter(([read]) => listClockReads(statement).some((one) => one === read)),
+      ),
       startsLoop: [...queries.values()].some((one) => one === statement),
       maxRows: query && 'limit' in query ? query.limit : undefined,
       canCancel: open?.rules?.isCanceledByCondition && isConditionalWrite(design, statement),
@@ -247,7 +291,15 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
     const rules = findTransactionRules(design, inside);
     if (!rules?.isInteractive) for (const one of inside) addEarlyIds(one, true);
     addStep(statement);
-    return { index: instructions.length - 1, rules };
+    const index = instructions.length - 1;
+    const reads = inside
+      .filter((one) => rules?.isInteractive && findSharedClock(design, one)?.isFixedInTransaction)
+      .flatMap(listClockReads)
+      .filter(({ isCurrent }) => !isCurrent);
+    if (reads.length > 0) addClockRead(statement, reads, index);
+    // Another transaction can begin later and still be the first to get a lock, which only a timestamp shows.
+    const canBeOvertaken = reads.some((read) => timestamps.has(read));
+    return { index, rules, joinedIndex: canBeOvertaken ? undefined : instructions.length };
   }
 
   const addCommit = ({ index, rules }: OpenTransaction) =>
@@ -292,7 +344,7 @@ function compileFlow(design: FlowDesign, flow: Flow): CompiledFlow {
   function addWithBranches(statement: Statement, open?: OpenTransaction): void {
     const { verb, exit, otherwise, line } = statement;
     const own =
-      !open && needsSeparateCommit(flow, statement)
+      !open && needsSeparateCommit(flow, statement, timestamps)
         ? beginTransaction({ verb: 'transaction', statements: [statement], text: 'transaction', line }, [
             statement,
           ])
@@ -333,11 +385,12 @@ function listUsedNames(
 ): readonly string[] {
   if (instruction.kind === 'for each row')
     return listReferences('name', listOperands(flow.forEachRow?.where));
-  if (!('statement' in instruction))
+  if (!('statement' in instruction) || instruction.kind === 'read clock')
     return instruction.kind === 'acquire lease' ? [findLease(flow)?.name ?? ''] : [];
   const { statement } = instruction;
   const names = listReferences('name', listExpressions(statement));
-  if (instruction.kind === 'statement') names.push(...(instruction.earlyIds?.values() ?? []));
+  if (instruction.kind === 'statement')
+    names.push(...(instruction.earlyIds?.values() ?? []), ...(instruction.earlyTimes?.values() ?? []));
   if (listStatementConditions(statement).some(usesFound)) names.push(FOUND);
   if (statement.verb === 'call') names.push(...(specification.calls?.[statement.name]?.fields ?? []));
   if (statement.verb === 'send') names.push(...(findWorkflow(design, statement.queue)?.workflow?.id ?? []));
@@ -354,6 +407,7 @@ function listDefinedNames(
   instruction: Instruction,
 ): readonly string[] {
   if (instruction.kind === 'generate ids') return [...(instruction.earlyIds?.values() ?? [])];
+  if (instruction.kind === 'read clock') return [instruction.name];
   if (instruction.kind !== 'statement') return [];
   const { statement } = instruction;
   const names = listNewNames({ calls }, statement);
@@ -487,10 +541,18 @@ function readsOwnClock(
   statement: Statement,
   timestampedTables: ReadonlySet<string>,
 ): boolean {
-  const readsClock = listTerms(listExpressions(statement)).some(({ kind }) => kind === 'now');
-  if (!isTableStatement(statement)) return readsClock;
-  if (statement.verb !== 'select' && timestampedTables.has(statement.table)) return true;
-  return readsClock && !findContract(design, statement.table)?.clock?.isShared;
+  if (isTableStatement(statement) && statement.verb !== 'select' && timestampedTables.has(statement.table))
+    return true;
+  return listClockReads(statement).length > 0 && !findSharedClock(design, statement);
+}
+
+function listKeyLockedTables(design: FlowDesign): Set<string> {
+  const parents = design.tables.flatMap(({ foreignKeys = [] }) => foreignKeys.map(({ parent }) => parent));
+  const locked = listStatements(design)
+    .filter(isTableStatement)
+    .filter(locksKeys)
+    .map(({ table }) => table);
+  return new Set(intersection(parents, locked));
 }
 
 function listFailovers({ faults }: Specification, design: FlowDesign): Failover[] {
@@ -525,8 +587,9 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     return query && flow.trigger.kind !== 'timer' && canLag(design, query);
   });
   const hosts = listHosts(design);
+  const timestamps = findTimestamps(design);
   const flows = design.flows.map((flow) => ({
-    ...compileFlow(design, flow),
+    ...compileFlow(design, flow, timestamps),
     placement: findPlacement(design, hosts, flow),
   }));
   const timeOffsets = listTimeOffsets(design);
@@ -556,6 +619,8 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     bucketEnds,
     measuresTime: measuresTime(design),
     hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),
+    timestamps,
+    keyLockedTables: listKeyLockedTables(design),
     hasSnapshots: listStatements(design).some((one) => one.verb === 'transaction' && one.isolation),
     stepBounds: findStepBounds({ specification, flows }, timeOffsets),
     deadlineCount: countDeadlines(design) + Math.sign(bucketEnds.length),

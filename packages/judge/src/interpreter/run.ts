@@ -30,6 +30,9 @@ export interface OpenTransaction {
   readonly isCanceled?: true;
 }
 
+/** A lock on a row's key, with its mode and the row's address. */
+export type KeyLock = `${'shared' | 'exclusive'} ${string}`;
+
 /** One run of a flow: a request, a message, a change or a timer's tick. */
 export interface Run {
   readonly flow: number;
@@ -58,6 +61,8 @@ export interface Run {
   readonly hasReplied?: true;
   /** `transactions.ts`. */
   readonly transaction?: OpenTransaction;
+  /** `key-locks.ts`: what its transaction holds. */
+  readonly heldKeys?: readonly KeyLock[];
   /** `tables.ts`: the rows that its statement had matched when it began to wait for a lock. It will see no others. */
   readonly awaitedRows?: readonly string[];
   /** `caches.ts`: the rows that it has read after a miss, and not yet cached. */
@@ -145,6 +150,7 @@ export const normalizeRun = (run: Run): Run & Record<keyof Run, unknown> => ({
     snapshot: run.transaction.snapshot,
     isCanceled: run.transaction.isCanceled,
   },
+  heldKeys: run.heldKeys,
   awaitedRows: run.awaitedRows,
   loaded: run.loaded,
   lane: run.lane,

@@ -79,6 +79,7 @@ function getOwnSeconds({ specification, flows }: Flows, flow: number, index: num
     return deliverySeconds + (specification.calls?.[statement.name]?.p99Ms ?? 0) / 1000;
   const isInService =
     instruction.kind === 'generate ids' ||
+    instruction.kind === 'read clock' ||
     instruction.kind === 'leave transaction' ||
     statement?.verb === 'if' ||
     statement?.verb === 'loop' ||

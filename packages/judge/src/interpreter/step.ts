@@ -158,6 +158,14 @@ function execute(frame: Frame, instruction: Instruction): number | 'blocked' {
       frame.events.push({ kind: 'generate ids', run, statement: instruction.statement, values });
       return next;
     }
+    case 'read clock': {
+      const { statement, name, isTimestamp } = instruction;
+      frame.selectClock(statement);
+      const time = frame.takeTime(isTimestamp);
+      frame.addNames({ [name]: time });
+      if (isTimestamp) frame.events.push({ kind: 'timestamp', run, statement, time });
+      return next;
+    }
     case 'commit':
       return commitTransaction(frame, next);
     case 'leave transaction':

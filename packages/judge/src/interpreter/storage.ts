@@ -54,6 +54,7 @@ export function toStoreScope(contract: Contract | undefined, scope: Scope): Scop
     names: scope.names,
     doNullsPropagate: true,
     generateId: scope.generateId?.bind(scope),
+    readClock: scope.readClock?.bind(scope),
   };
 }
 
@@ -76,8 +77,8 @@ export interface View {
   findRow(address: string): Fields | undefined;
   listRows(): Iterable<Fields>;
   listColumns(): readonly string[];
-  /** Whether the row that a foreign key of this row refers to exists. */
-  hasParent(key: ForeignKey, row: Fields): boolean;
+  /** Returns the row that a foreign key of this row refers to. */
+  findParent(key: ForeignKey, row: Fields): Fields | undefined;
   /** These concern the open transactions of other runs. A row that is written is locked, and one that is deleted is written. */
   isLocked(address: string): boolean;
   isWritten(address: string): boolean;
@@ -326,7 +327,11 @@ export function executeStatement(
   const violation =
     isWrite &&
     table.columns &&
-    rows.map((row) => findViolatedConstraint(table, row, scope, view.hasParent)).find(Boolean);
+    rows
+      .map((row) =>
+        findViolatedConstraint(table, row, scope, (key) => view.findParent(key, row) !== undefined),
+      )
+      .find(Boolean);
   if (violation) return { ...NO_ROWS, violation };
   if (isWrite && table.uniqueKeys.length > 0) {
     const contested = view.listContestedRows();

@@ -2,6 +2,7 @@
  * Takes a statement to its table: through any caches, to the rows that the run can see, and on to a commit or a lock.
  * `storage.ts` says what the statement does with those rows. Owns a run's `awaitedRows`.
  */
+
 import { requireDefined } from '@quorum/util';
 import { findCache, getTable } from '../notation/names.ts';
 import type { Table, TableStatement } from '../notation/syntax.ts';
@@ -10,6 +11,7 @@ import { invalidateCache, prepareFill, readCache } from './caches.ts';
 import type { Outcome } from './events.ts';
 import type { Frame } from './frame.ts';
 import { placeOnInstance, restrictToInstance } from './instances.ts';
+import { addKeyShares, takeKeyLocks } from './key-locks.ts';
 import { hasLaterTimestamp, readLagging } from './replication.ts';
 import {
   describeRows,
@@ -44,11 +46,12 @@ function executeInView(
   table: Table,
   statement: TableStatement,
 ): StatementResult | Interruption {
-  const result = executeStatement(restrictView(frame, table, view), table, statement, frame);
+  const ownView = addKeyShares(frame, restrictView(frame, table, view), table, statement);
+  const result = executeStatement(ownView, table, statement, frame);
+  if (typeof result === 'string') return result;
+  if (!takeKeyLocks(frame, view, table, statement, result)) return 'blocked';
   const instance = findInstance(frame, table);
-  return instance && typeof result !== 'string'
-    ? { ...result, changes: placeOnInstance(result.changes, instance) }
-    : result;
+  return instance ? { ...result, changes: placeOnInstance(result.changes, instance) } : result;
 }
 
 /** Lists the rows of the flow's `for each row`. */

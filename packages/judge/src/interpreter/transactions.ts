@@ -2,6 +2,7 @@
  * Commits, and the locks and uncommitted writes of open transactions. Owns `locked` and `written`, and a run's
  * `transaction`. `isolation.ts` has the snapshots of the levels above read committed.
  */
+
 import { isEqual, zip } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { getTable, listColumns } from '../notation/names.ts';
@@ -10,6 +11,7 @@ import type { Fields } from '../problem/specification.ts';
 import { ageCaches } from './caches.ts';
 import { type Frame, keepLiveNames } from './frame.ts';
 import { Snapshots } from './isolation.ts';
+import { releaseKeyLocks } from './key-locks.ts';
 import { GENERATION, type RowChanges, type RowWrite } from './layout.ts';
 import { publishChange } from './queues.ts';
 import { rememberLastWrite, replicateRow } from './replication.ts';
@@ -54,10 +56,10 @@ export function createView(frame: Frame, table: Table, older: RowChanges = {}): 
       return rows.values();
     },
     listColumns: () => listColumns(design, table.name),
-    hasParent: ({ columns, parent: name, parentColumns }, row) => {
+    findParent: ({ columns, parent: name, parentColumns }, row) => {
       const parent = getTable(design, name);
       const pairs = zip(columns, parentColumns.length > 0 ? parentColumns : parent.key);
-      return [...createView(frame, parent).listRows()].some((one) =>
+      return [...createView(frame, parent).listRows()].find((one) =>
         pairs.every(([own, theirs]) => row[own] === one[theirs]),
       );
     },
@@ -169,6 +171,7 @@ export function closeTransaction(frame: Frame): void {
     world.set(layout.written, address, undefined);
   }
   if (run.transaction?.snapshot) getSnapshots(frame).release(run.transaction.snapshot);
+  releaseKeyLocks(frame);
   run.transaction = undefined;
 }
 

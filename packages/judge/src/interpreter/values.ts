@@ -21,6 +21,8 @@ export interface Scope {
   readonly names: Fields;
   /** Arithmetic on a null column gives null, as the contract of the table's store says. */
   readonly doNullsPropagate?: boolean;
+  /** Returns the value of one `now`, which can have been read earlier. Without this, they are all `now`. */
+  readClock?(read: Expression): number;
   /** @param inputs The values of a hash's inputs. */
   generateId?(id: IdExpression, inputs: readonly Value[]): Value;
 }
@@ -79,7 +81,7 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
     case 'literal':
       return expression.value;
     case 'now':
-      return scope.now + elapsedSeconds;
+      return (scope.readClock?.(expression) ?? scope.now) + elapsedSeconds;
     case 'uuid':
     case 'uuidv7':
     case 'snowflake':

@@ -45,7 +45,7 @@ export function formatExpression(expression: Expression): string {
     case 'column':
       return expression.name;
     case 'now':
-      return 'now';
+      return expression.isCurrent ? 'clock_timestamp()' : 'now';
     case 'uuid':
     case 'uuidv7':
     case 'snowflake':

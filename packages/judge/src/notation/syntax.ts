@@ -326,7 +326,8 @@ export type Expression =
     }
   /** A duration is a number of seconds. */
   | { readonly kind: 'literal'; readonly value: string | number | null; readonly isDuration?: boolean }
-  | { readonly kind: 'now' }
+  /** In a PostgreSQL transaction, it is the time of `BEGIN`, unless it is current, as `clock_timestamp()` is. */
+  | { readonly kind: 'now'; readonly isCurrent?: boolean }
   | IdExpression
   | { readonly kind: ArithmeticOperator; readonly left: Expression; readonly right: Expression }
   /** It is `left` if the condition holds, and otherwise `right`. */
@@ -430,6 +431,13 @@ export const raisesErrors = ({ columns }: Table, statement: TableStatement): boo
     ? statement.conflictTarget !== undefined ||
       (statement.onConflict !== 'nothing' && Boolean(columns || statement.isStandard))
     : columns !== undefined;
+
+/** Whether a statement takes the strongest row lock, which also keeps others from referring to the row by a foreign key. */
+export const locksKeys = (statement: TableStatement): boolean =>
+  statement.verb === 'select'
+    ? Boolean(statement.isForUpdate && !statement.allowsKeyShare)
+    : statement.verb === 'delete' ||
+      (statement.verb === 'update' && Boolean(statement.skipsLocked && !statement.allowsKeyShare));
 
 /** Returns the seconds after which the rows that a statement writes expire, if it sets that. */
 export const findTtl = (statement: Statement): number | undefined =>

@@ -20,6 +20,7 @@ const FAULT_LABELS: Partial<Record<Event['kind'], string>> = {
   'lose lease': 'lose the lease',
   'slow clock': 'get a slow clock',
   collision: 'codes collide',
+  'equal timestamp': 'get the same timestamp',
 };
 
 /** Nothing retries a tick, but the next one comes anyway. */
@@ -31,6 +32,7 @@ const TIMER_FAULT_LABELS: typeof FAULT_LABELS = {
 const STEP_LABELS: Partial<Record<Event['kind'], string>> = {
   'for each row': 'find its rows',
   'generate ids': 'take an ID',
+  timestamp: 'read the clock',
   'fill cache': 'fill the cache',
   wait: 'wait for the lock',
   rollback: 'roll back',

@@ -11,7 +11,7 @@ import { TIMING } from '../problem/timing.ts';
 /** The disturbances that a run has had, as bits. */
 export const FAULT = 1;
 export const PAUSE = 2;
-/** Slow work, clock skew or a collision of two codes. Every rule must hold under it, since nothing has failed. */
+/** Slow work, clock skew or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
 export const JITTER = 4;
 export const SECOND_FAULT = 8;
 export const BOTH_FAULTS = FAULT | SECOND_FAULT;
@@ -94,7 +94,12 @@ export function listDisturbances(
       ? []
       : machine.clock.listDelays(state, bit === PAUSE ? 'pause' : 'slow work', ready, limits);
     if (bit === PAUSE) return delays;
-    return [...delays, ...machine.listSkews(state, next), ...machine.listCollisions(state, next)];
+    return [
+      ...delays,
+      ...machine.listSkews(state, next),
+      ...machine.listCollisions(state, next),
+      ...machine.listEqualTimestamps(state, next),
+    ];
   }
   if (machine.clock.hasHadLongPause(state.world)) return [];
   // An instance can crash or lose a key before the independent step, which may be one of its own.

@@ -26,6 +26,7 @@ const BUGS = {
   'out-of-order': ['Out-of-order messages', 'sqs', 'FIFO queues and message groups'],
   'publish-before-commit': ['Publishing before the commit', 'saga', 'Pitfall: publishing too early'],
   'skipping-cursor': ['Cursor that skips rows', 'api-design', 'Pitfall: cursors that skip rows'],
+  'timestamp-order': ['Timestamps out of commit order', 'api-design', 'Pitfall: cursors that skip rows'],
   'clock-skew': ['Ordering by skewed clocks', 'clocks', 'How clock skew loses writes'],
   'unfenced-lease': ['Work that outlives its lease', 'lock', 'Process pauses'],
 

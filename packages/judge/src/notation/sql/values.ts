@@ -57,7 +57,8 @@ function readTruncation(reader: TokenReader, readValue: () => Expression): Expre
 export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression): Expression | undefined {
   const seconds = acceptInterval(reader);
   if (seconds !== undefined) return { kind: 'literal', value: seconds, isDuration: true };
-  if (reader.acceptSql('current_timestamp ( )', 'clock_timestamp ( )')) return { kind: 'now' };
+  if (reader.acceptSql('current_timestamp ( )', 'transaction_timestamp ( )')) return { kind: 'now' };
+  if (reader.acceptSql('clock_timestamp ( )')) return { kind: 'now', isCurrent: true };
   if (reader.acceptSql(CURRENT_TIMESTAMP)) return { kind: 'column', name: CURRENT_TIMESTAMP };
   if (reader.acceptSql('gen_random_uuid ( )', 'uuid_generate_v4 ( )')) return { kind: 'uuid' };
   if (reader.acceptSql('values (')) {

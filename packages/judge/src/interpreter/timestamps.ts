@@ -1,0 +1,112 @@
+/**
+ * Which clock each `now` reads, and when.
+ *
+ * The clock stands still between steps, so times from different steps are equal. That is harmless for a deadline, but not
+ * for a design that puts rows in order by the time at which they were written. There, each reading is a timestamp, a few
+ * microseconds after the one before. It is taken before its row commits, so timestamps can commit out of order, and two
+ * that are taken together can be equal.
+ */
+import { type Contract, findContract } from '../catalog/contracts.ts';
+import { listInTransaction } from '../notation/branches.ts';
+import { findTable, listStatements } from '../notation/names.ts';
+import {
+  type Condition,
+  type Expression,
+  type FlowDesign,
+  flattenStatements,
+  hasSqlMeaning,
+  isTableStatement,
+  listAssignments,
+  listExpressions,
+  listOperands,
+  listReferences,
+  listSortKeys,
+  listTerms,
+  type Statement,
+  type TableStatement,
+} from '../notation/syntax.ts';
+
+export const listClockReads = (statement: Statement) =>
+  listTerms(listExpressions(statement)).filter((term) => term.kind === 'now');
+
+/** Returns the rules of the store whose clock a statement reads, or undefined if it reads that of its own server. */
+export function findSharedClock(design: FlowDesign, statement: Statement): Contract['clock'] {
+  const findClock = ({ table }: TableStatement) => {
+    const clock = findContract(design, table)?.clock;
+    return clock?.isShared ? clock : undefined;
+  };
+  if (isTableStatement(statement)) return findClock(statement);
+  const block = listStatements(design)
+    .map((one) => (one.verb === 'transaction' ? listInTransaction(one.statements) : []))
+    .find((inside) => inside.includes(statement));
+  const access = block?.find(isTableStatement);
+  // A transaction that is one request runs on its store's server from beginning to end, as a Redis script does.
+  if (access && !findContract(design, access.table)?.transactions?.isInteractive) return findClock(access);
+  // In SQL, `now()` is the database's function wherever it stands.
+  const accesses = hasSqlMeaning(design) ? listStatements(design).filter(isTableStatement) : [];
+  return accesses.map(findClock).find((clock) => clock?.isFixedInTransaction);
+}
+
+/** Lists the columns that a condition compares with another moment, as opposed to with a deadline that it computes. */
+function listComparedColumns(condition: Condition | undefined): string[] {
+  if (condition && 'operands' in condition) return condition.operands.flatMap(listComparedColumns);
+  if (condition?.kind !== 'comparison' || condition.operator === '=' || condition.operator === '!=')
+    return [];
+  const operands = listOperands(condition);
+  return operands.every(({ kind }) => kind === 'column' || kind === 'name')
+    ? listReferences('column', operands)
+    : [];
+}
+
+/** Whether it matters to some key or statement which of two values in a column is the later. */
+function isOrderedColumn(design: FlowDesign, name: string, column: string): boolean {
+  const table = findTable(design, name);
+  if (!table || !findContract(design, name)?.clock?.isFixedInTransaction) return false;
+  const accesses = listStatements(design)
+    .filter(isTableStatement)
+    .filter((one) => findTable(design, one.table) === table);
+  return [
+    ...table.key,
+    ...table.uniqueKeys.flatMap(({ columns }) => columns),
+    ...accesses.flatMap((one) => [
+      ...listSortKeys('orderBy' in one ? one.orderBy : undefined).map((key) => key.column),
+      ...one.outputs.flatMap((output) =>
+        output.aggregate === 'max' || output.aggregate === 'min' ? output.column : [],
+      ),
+      ...listComparedColumns(one.where),
+    ]),
+  ].includes(column);
+}
+
+/** Returns each `now` that is a timestamp. Those of timers are not, or a timer that writes the time would never be done. */
+export function findTimestamps(design: FlowDesign): Set<Expression> {
+  return new Set(
+    design.flows.flatMap(({ trigger, statements }) => {
+      const all = trigger.kind === 'timer' ? [] : flattenStatements(statements);
+      const results = all.flatMap((one) => (one.verb === 'compute' ? one.results : []));
+      return all
+        .filter(isTableStatement)
+        .flatMap((one) =>
+          listAssignments(one).filter(({ column }) => isOrderedColumn(design, one.table, column)),
+        )
+        .flatMap(({ value }) =>
+          value.kind === 'name'
+            ? results.filter(({ name }) => name === value.name).map((one) => one.value)
+            : value,
+        )
+        .filter(({ kind }) => kind === 'now');
+    }),
+  );
+}
+
+/** The counter of the timestamps so far. */
+export const TIMESTAMP_COUNT = 'timestamps';
+
+/** Timestamps are this far apart, so that a plain reading of the clock fits between two of them. */
+export const TIMESTAMP_STEP_SECONDS = 2e-6;
+
+/** Later ones are all equal. This keeps them within one `CLOCK_TICK_SECONDS`, so that no deadline can tell them apart. */
+export const MAX_TIMESTAMPS = 45;
+
+/** Returns the time that the clock showed when a timestamp was taken. */
+export const toClockTime = (timestamp: number): number => Math.floor(timestamp * 1e4 + 0.005) / 1e4;
