@@ -1,44 +1,32 @@
-/** Lists what can happen next in a state: a step of a run, a timer's tick or a fault. `clock.ts` adds the passing of time. */
+/** Lists what can happen next in a state: a step of a run or a timer's tick. `clock.ts` adds the passing of time, and `faults.ts` what can go wrong. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { intersection, partition, pick, range, sumBy, uniq } from 'es-toolkit';
-import { findContract, getContract, type WriteLoss } from '../catalog/contracts.ts';
-import { COPY_NUMBER_COLUMN, findStore, getTable, listColumns } from '../notation/names.ts';
+import { intersection, pick, range, sumBy } from 'es-toolkit';
+import { findContract, type WriteLoss } from '../catalog/contracts.ts';
+import { COPY_NUMBER_COLUMN, getTable, listColumns } from '../notation/names.ts';
 import { type Component, type Flow, listReferences, type Statement } from '../notation/syntax.ts';
 import type { SearchBudget } from '../problem/budget.ts';
-import { type History, READER } from '../problem/history.ts';
+import type { History } from '../problem/history.ts';
 import { type Fields, type Situation, START_TIME } from '../problem/specification.ts';
 import { type Location, ReadMemo, WorldAccess } from './access.ts';
 import { createRequestRun } from './clients.ts';
-import { Clock, hasExpired } from './clock.ts';
+import { Clock } from './clock.ts';
 import { Environment } from './environment.ts';
 import type { Event, RunFault } from './events.ts';
 import { createRun, Frame } from './frame.ts';
-import { getCodeLength, IdGenerator } from './ids.ts';
-import { copyToAllInstances, getOtherInstance, listPossibleInstances, placeOnInstance } from './instances.ts';
+import { copyToAllInstances, listPossibleInstances, placeOnInstance } from './instances.ts';
 import type { Host } from './instruction.ts';
 import { INSTANCE, WorldLayout } from './layout.ts';
 import type { Move, State } from './move.ts';
 import { getInstruction, type Program } from './program.ts';
-import { ruleOutFailovers } from './replication.ts';
-import {
-  findLandingTime,
-  hasStarted,
-  type InternedRun,
-  isAbandoned,
-  isAsleep,
-  type Run,
-  RunStore,
-} from './run.ts';
+import { findLandingTime, hasStarted, type InternedRun, isAsleep, type Run, RunStore } from './run.ts';
 import { advance, breakDeadlock, injectFault } from './step.ts';
-import { getAddress, getTableName, listRows, toStoreScope } from './storage.ts';
-import { TIMESTAMP_COUNT, TIMESTAMP_STEP_SECONDS } from './timestamps.ts';
+import { getAddress, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import { Execution } from './workflows.ts';
 import {
   type Contents,
   type Entry,
-  findEntry,
   getContents,
   type Part,
   toRecord,
@@ -77,8 +65,6 @@ interface RunRecord {
   /** The run after time has passed and any wait has ended. */
   woken: InternedRun | undefined;
   heldUp: InternedRun | undefined;
-  /** Its next instruction calls a third party. */
-  readonly canTimeOut: boolean;
 }
 
 /** A run that a timer would start. Many states begin with the same tick, so they share its events. */
@@ -88,7 +74,7 @@ interface Tick {
 }
 
 /** The replacements come last, as the newest. This runs for every move, so it allocates one list of the right size. */
-function replaceRun(
+export function replaceRun(
   runs: readonly InternedRun[],
   run: InternedRun,
   replacements: readonly InternedRun[],
@@ -124,7 +110,8 @@ export class Machine {
   readonly #records: RunRecord[] = [];
   readonly #firstRuns = new Map<string, readonly InternedRun[]>();
   readonly #dueTicks = new ReadMemo<readonly Tick[]>();
-  readonly #writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
+  /** The ways in which the stores can lose writes, each with what it has been found to change. */
+  readonly writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
   readonly #histories = new Map<Contents, Map<Contents, Map<Contents, History>>>();
 
   /** @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose. */
@@ -136,21 +123,21 @@ export class Machine {
     this.runs = new RunStore(budget);
     this.layout = new WorldLayout(program.design, this.worlds);
     this.clock = new Clock(this);
-    this.#writeLosses = program.failovers.flatMap(({ store, losses }) =>
+    this.writeLosses = program.failovers.flatMap(({ store, losses }) =>
       losses.map((kind) => ({ store, kind, memo: new ReadMemo<readonly Entry[]>() })),
     );
-    const world = this.#changeWorld(this.worlds.createWorld([]), (access) => {
+    const world = this.changeWorld(this.worlds.createWorld([]), (access) => {
       access.set(this.layout.clock, '', START_TIME);
       if (canFail)
         for (const { store } of program.failovers) access.set(this.layout.beforeLastWrite, store.name, {});
       this.#insertInitialRows(access);
       for (const host of program.hosts)
-        for (const instance of host.instances) this.#loadMemory(access, host, instance);
+        for (const instance of host.instances) this.loadMemory(access, host, instance);
     });
     this.initialState = { world, runs: [] };
   }
 
-  #changeWorld(world: World, change: (access: WorldAccess) => void): World {
+  changeWorld(world: World, change: (access: WorldAccess) => void): World {
     const access = new WorldAccess(this.worlds, world);
     change(access);
     return this.worlds.write(world, access.listChanges());
@@ -181,7 +168,7 @@ export class Machine {
   }
 
   /** Fills the tables that an instance loads when it starts with what their sources hold now. */
-  #loadMemory(access: WorldAccess, host: Host, instance: number): void {
+  loadMemory(access: WorldAccess, host: Host, instance: number): void {
     const { design } = this.program;
     for (const name of host.tables) {
       const table = getTable(design, name);
@@ -240,9 +227,11 @@ export class Machine {
       awaitedCall: request && !hasStarted(run) ? this.environment.findRequest(request)?.afterCall : undefined,
       woken: undefined,
       heldUp: undefined,
-      canTimeOut:
-        statement?.verb === 'call' && Boolean(this.program.specification.calls?.[statement.name]?.party),
     };
+  }
+
+  isTimer(run: InternedRun): boolean {
+    return this.#getRecord(run).isTimer;
   }
 
   /** Has the clients of these scripts send their first requests. */
@@ -334,7 +323,8 @@ export class Machine {
     return this.#getEffects(world, run, 'step').length > 0;
   }
 
-  #addMoves(moves: Move[], { world, runs }: State, run: InternedRun, action: Action): void {
+  /** Adds the ways in which a run's action can turn out to `moves`. */
+  addMoves(moves: Move[], { world, runs }: State, run: InternedRun, action: Action): void {
     for (const effect of this.#getEffects(world, run, action))
       moves.push({
         state: { world: this.worlds.write(world, effect.changes), runs: replaceRun(runs, run, effect.runs) },
@@ -345,7 +335,7 @@ export class Machine {
   /** Lists the ways in which these runs can take their next steps. A run has none if it is blocked, and two if it can read stale rows. */
   listSteps(state: State, runs: readonly InternedRun[]): Move[] {
     const moves: Move[] = [];
-    for (const run of runs) this.#addMoves(moves, state, run, 'step');
+    for (const run of runs) this.addMoves(moves, state, run, 'step');
     return moves;
   }
 
@@ -354,63 +344,6 @@ export class Machine {
     const reads: Location[] = [];
     this.#act(run, 'step', () => new WorldAccess(this.worlds, world, reads));
     return reads;
-  }
-
-  /** Lists the ways in which one of these runs can begin on a server whose clock is behind. */
-  listSkews({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
-    return ready
-      .filter(({ value }) => !hasStarted(value) && this.program.flowsWithOwnClock.has(value.flow))
-      .map((run) => ({
-        state: {
-          world,
-          runs: replaceRun(runs, run, [this.runs.intern({ ...run.value, hasSlowClock: true })]),
-        },
-        events: [{ kind: 'slow clock', run: run.value }],
-      }));
-  }
-
-  /** Lists the ways in which a code that one of these runs is about to make can be equal to an earlier one. */
-  listCollisions({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
-    const { collidingLengths } = this.program;
-    if (collidingLengths.size === 0) return [];
-    const { codes } = this.layout;
-    const earlier = getContents(world, codes).entries;
-    if (earlier.length === 0) return [];
-    return ready.flatMap(({ value: run }) =>
-      this.listReads(world, run).flatMap((cell) => {
-        if (cell.kind !== 'cell' || cell.part !== codes || findEntry(world, cell)) return [];
-        const length = getCodeLength(cell.key);
-        const candidates = earlier.filter(
-          (one) => collidingLengths.has(length) && getCodeLength(one.cell.key) === length,
-        );
-        return uniq(candidates.flatMap(({ value }) => value ?? [])).map(
-          (code): Move => ({
-            state: { world: this.#changeWorld(world, (access) => access.set(codes, cell.key, code)), runs },
-            events: [{ kind: 'collision', run, code }],
-          }),
-        );
-      }),
-    );
-  }
-
-  /** Lists the ways in which one of these runs can get the same timestamp as another that has yet to use it. */
-  listEqualTimestamps({ world, runs }: State, ready: readonly InternedRun[]): Move[] {
-    if (this.program.timestamps.size === 0) return [];
-    const { counters } = this.layout;
-    const count = new WorldAccess(this.worlds, world).get(counters, TIMESTAMP_COUNT) ?? 0;
-    const latest = this.layout.getTime(world) + count * TIMESTAMP_STEP_SECONDS;
-    const holders = count > 0 ? runs.filter(({ value }) => Object.values(value.names).includes(latest)) : [];
-    if (holders.length === 0) return [];
-    const rewound = this.#changeWorld(world, (access) =>
-      access.set(counters, TIMESTAMP_COUNT, count - 1 || undefined),
-    );
-    return ready
-      .filter((run) => holders.some((holder) => holder !== run))
-      .flatMap((run) => this.listSteps({ world: rewound, runs }, [run]))
-      .flatMap(({ state, events }) => {
-        const taken = events.find((event) => event.kind === 'timestamp');
-        return taken ? { state, events: [...events, { kind: 'equal timestamp', run: taken.run }] } : [];
-      });
   }
 
   /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */
@@ -435,7 +368,7 @@ export class Machine {
     // The others may only be waiting for a transaction that sleeps.
     if (state.runs.some(({ value }) => value.transaction && isAsleep(value))) return moves;
     for (const run of this.listReadyRuns(state))
-      if (run.value.transaction) this.#addMoves(moves, state, run, 'deadlock');
+      if (run.value.transaction) this.addMoves(moves, state, run, 'deadlock');
     return moves;
   }
 
@@ -529,162 +462,6 @@ export class Machine {
     const record = this.#getRecord(run);
     record.heldUp ??= this.runs.intern({ ...run.value, isHeldUp: true });
     return record.heldUp;
-  }
-
-  /** A step that is in flight can time out. Nothing retries one that a cancellation has abandoned, so it can be lost. */
-  #findWorkflowFault(run: Run): RunFault | undefined {
-    if (isAbandoned(run)) return 'crash';
-    const { isWorkflowStep, onCancel } = getInstruction(this.program, run);
-    const isInFlight =
-      run.phase.kind === 'scheduled' || run.phase.kind === 'backing off' || onCancel === undefined;
-    return isWorkflowStep && isInFlight ? 'time out and retry' : undefined;
-  }
-
-  listRunFaults(state: State, runs: readonly InternedRun[]): Move[] {
-    const moves: Move[] = [];
-    for (const run of runs) {
-      const { hasReplied, request, lease, instance } = run.value;
-      // A fault could only make the added reader fill the cache at another moment, which the search tries anyway.
-      if (request?.script.endsWith(READER)) continue;
-      if (run.value.execution || isAbandoned(run.value)) {
-        const fault = this.#findWorkflowFault(run.value);
-        if (fault) this.#addMoves(moves, state, run, fault);
-        continue;
-      }
-      const { isTimer, canTimeOut } = this.#getRecord(run);
-      const { placement } = getElementOrThrow(this.program.flows, run.value.flow);
-      if (!hasStarted(run.value) && !placement?.isVolatile && !placement?.isOnEveryInstance)
-        this.#addMoves(moves, state, run, 'duplicate');
-      // A run that is on an instance crashes together with it, which `listInstanceFaults` covers.
-      const canCrash = hasStarted(run.value) && !instance;
-      if (canCrash && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'crash and retry');
-      if (canCrash && (isTimer || request)) this.#addMoves(moves, state, run, 'crash');
-      if (canTimeOut && !isTimer && !hasReplied) this.#addMoves(moves, state, run, 'time out and retry');
-      if (canTimeOut && (isTimer || request)) this.#addMoves(moves, state, run, 'time out');
-      if (
-        lease &&
-        !getContents(state.world, this.layout.locked).entries.some(({ cell }) => cell.key === lease)
-      )
-        this.#addMoves(moves, state, run, 'lose lease');
-    }
-    return moves;
-  }
-
-  /** Lists the ways in which an instance can crash, or lose a key to another. */
-  listInstanceFaults(state: State): Move[] {
-    return this.program.hosts.flatMap((host) => [
-      ...host.instances.flatMap((instance) => this.#listInstanceCrashes(state, host, instance)),
-      ...this.#listRebalances(state, host),
-    ]);
-  }
-
-  /** The instance that replaces it has the same number and the same keys, and only the rows that tables start with. */
-  #listInstanceCrashes({ world, runs }: State, host: Host, instance: number): Move[] {
-    const getPlacement = (run: InternedRun) =>
-      getElementOrThrow(this.program.flows, run.value.flow).placement;
-    const [ended, others] = partition(
-      runs,
-      (run) => run.value.instance === instance && getPlacement(run)?.host === host,
-    );
-    const hasClient = ended.some(({ value }) => value.request && !value.hasReplied);
-    return (hasClient ? [false, true] : [false]).flatMap((isRetried): Move[] => {
-      const access = new WorldAccess(this.worlds, world);
-      const retries = ended.flatMap((run) => {
-        const { request, hasReplied } = run.value;
-        const isLost = request
-          ? hasReplied || !isRetried
-          : this.#getRecord(run).isTimer || getPlacement(run)?.isVolatile;
-        const frame = new Frame(this, access, run.value);
-        injectFault(frame, isLost ? 'crash' : 'crash and retry');
-        return frame.runs.map((one) => this.runs.intern(one));
-      });
-      for (const table of host.tables) this.#resetRows(access, table, (row) => row[INSTANCE] === instance);
-      this.#loadMemory(access, host, instance);
-      const changes = access.listChanges();
-      if (ended.length === 0 && changes.length === 0) return [];
-      const { service } = host;
-      return [
-        {
-          state: { world: this.worlds.write(world, changes), runs: [...others, ...retries] },
-          events: [
-            { kind: 'instance crash', service, instance, runs: ended.map(({ value }) => value), isRetried },
-          ],
-        },
-      ];
-    });
-  }
-
-  /** The old owner keeps its rows and its messages, and finishes its runs, so for a while a key can have two. */
-  #listRebalances({ world, runs }: State, { service, instances }: Host): Move[] {
-    if (instances.length === 1) return [];
-    const prefix = `${service.name}|`;
-    return getContents(world, this.layout.owners)
-      .entries.filter(({ cell }) => cell.key.startsWith(prefix))
-      .map(({ cell, value: owner = 1 }) => {
-        const instance = getOtherInstance(owner);
-        return {
-          state: { world: this.worlds.write(world, [this.worlds.getEntry(cell, instance)]), runs },
-          events: [{ kind: 'rebalance', service, instance, value: cell.key.slice(prefix.length) }],
-        };
-      });
-  }
-
-  /** Replaces the rows that are lost with those of them that the table starts with. */
-  #resetRows(access: WorldAccess, table: string, isLost: (row: Fields) => boolean): void {
-    const rows = this.layout.getRows(table);
-    for (const [address, row] of access.list(rows)) if (isLost(row)) access.set(rows, address, undefined);
-    for (const { cell, value } of getContents(this.initialState.world, rows).entries)
-      if (value && isLost(value)) access.set(rows, cell.key, value);
-  }
-
-  /** Lists the ways in which a store can fail over and lose writes that it has acknowledged. */
-  listFailovers({ world, runs }: State): Move[] {
-    if (getContents(world, this.layout.beforeLastWrite).entries.length === 0) return [];
-    // A failover would abort the open transactions, which is the same as one that comes before they begin.
-    const hasTransactions =
-      getContents(world, this.layout.locked).entries.length > 0 ||
-      getContents(world, this.layout.snapshots).entries.length > 0;
-    return this.#writeLosses.flatMap(({ store, kind, memo }) => {
-      if (hasTransactions && getContract(store)?.transactions?.isInteractive) return [];
-      let changes = memo.find(world);
-      if (!changes) {
-        const access = new WorldAccess(this.worlds, world);
-        if (kind === 'lose last write') this.#loseLastWrite(access, store);
-        else this.#loseAllWrites(access, store);
-        if (this.environment.maxFaults > 1) access.set(this.layout.beforeLastWrite, store.name, {});
-        else ruleOutFailovers(this, access);
-        changes = memo.add(world, access.reads, access.listChanges());
-      }
-      return { state: { world: this.worlds.write(world, changes), runs }, events: [{ kind, store }] };
-    });
-  }
-
-  #loseLastWrite(access: WorldAccess, store: Component): void {
-    const now = access.get(this.layout.clock) ?? 0;
-    const {
-      rows = {},
-      cached = {},
-      fillLeases = {},
-      draws = [],
-    } = access.get(this.layout.beforeLastWrite, store.name) ?? {};
-    new IdGenerator(access, this.layout).undo(draws);
-    for (const [id, entry] of Object.entries(cached))
-      access.set(this.layout.cached, id, entry.expires > now ? entry : undefined);
-    for (const [id, entry] of Object.entries(fillLeases)) access.set(this.layout.fillLeases, id, entry);
-    for (const [address, row] of Object.entries(rows))
-      access.set(
-        this.layout.getRows(getTableName(address)),
-        address,
-        row && !hasExpired(row, now) ? row : undefined,
-      );
-  }
-
-  #loseAllWrites(access: WorldAccess, store: Component): void {
-    const isInStore = (table: string) => findStore(this.program.design, table) === store;
-    for (const table of this.layout.tables.keys())
-      if (isInStore(table)) this.#resetRows(access, table, () => true);
-    for (const part of [this.layout.cached, this.layout.fillLeases])
-      for (const [id, { cache }] of access.list(part)) if (isInStore(cache)) access.set(part, id, undefined);
   }
 
   /** Whether a run's next step commutes with everything that the others can do, so that it may as well come first. */

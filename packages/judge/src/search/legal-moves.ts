@@ -1,6 +1,14 @@
 /** Which moves a run of a scenario may make. The search tries them all, and a player of `puzzle/attack.ts` chooses among them. */
 
 import type { DelayLimits } from '../interpreter/clock.ts';
+import {
+  listCollisions,
+  listEqualTimestamps,
+  listFailovers,
+  listInstanceFaults,
+  listRunFaults,
+  listSkews,
+} from '../interpreter/faults.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import { type InternedRun, isAsleep } from '../interpreter/run.ts';
@@ -96,17 +104,17 @@ export function listDisturbances(
     if (bit === PAUSE) return delays;
     return [
       ...delays,
-      ...machine.listSkews(state, next),
-      ...machine.listCollisions(state, next),
-      ...machine.listEqualTimestamps(state, next),
+      ...listSkews(machine, state, next),
+      ...listCollisions(machine, state, next),
+      ...listEqualTimestamps(machine, state, next),
     ];
   }
   if (machine.clock.hasHadLongPause(state.world)) return [];
   // An instance can crash or lose a key before the independent step, which may be one of its own.
-  const instanceFaults = machine.listInstanceFaults(state);
+  const instanceFaults = listInstanceFaults(machine, state);
   return [
-    ...machine.listRunFaults(state, next),
-    ...(independent ? [] : machine.listFailovers(state)),
+    ...listRunFaults(machine, state, next),
+    ...(independent ? [] : listFailovers(machine, state)),
     ...instanceFaults,
   ];
 }
