@@ -1,6 +1,14 @@
 /** Which moves a run of a scenario may make. The search tries them all, and a player of `puzzle/attack.ts` chooses among them. */
 
 import type { DelayLimits } from '../interpreter/clock.ts';
+import {
+  listCollisions,
+  listEqualTimestamps,
+  listFailovers,
+  listInstanceFaults,
+  listRunFaults,
+  listSkews,
+} from '../interpreter/faults.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import { type InternedRun, isAsleep } from '../interpreter/run.ts';
@@ -11,7 +19,7 @@ import { TIMING } from '../problem/timing.ts';
 /** The disturbances that a run has had, as bits. */
 export const FAULT = 1;
 export const PAUSE = 2;
-/** Slow work, clock skew or a collision of two codes. Every rule must hold under it, since nothing has failed. */
+/** Slow work, clock skew or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
 export const JITTER = 4;
 export const SECOND_FAULT = 8;
 export const BOTH_FAULTS = FAULT | SECOND_FAULT;
@@ -94,14 +102,19 @@ export function listDisturbances(
       ? []
       : machine.clock.listDelays(state, bit === PAUSE ? 'pause' : 'slow work', ready, limits);
     if (bit === PAUSE) return delays;
-    return [...delays, ...machine.listSkews(state, next), ...machine.listCollisions(state, next)];
+    return [
+      ...delays,
+      ...listSkews(machine, state, next),
+      ...listCollisions(machine, state, next),
+      ...listEqualTimestamps(machine, state, next),
+    ];
   }
   if (machine.clock.hasHadLongPause(state.world)) return [];
   // An instance can crash or lose a key before the independent step, which may be one of its own.
-  const instanceFaults = machine.listInstanceFaults(state);
+  const instanceFaults = listInstanceFaults(machine, state);
   return [
-    ...machine.listRunFaults(state, next),
-    ...(independent ? [] : machine.listFailovers(state)),
+    ...listRunFaults(machine, state, next),
+    ...(independent ? [] : listFailovers(machine, state)),
     ...instanceFaults,
   ];
 }
