@@ -354,7 +354,8 @@ type ExpressionBody =
       /** It is a whole number with a decimal point, such as `2.0`, which SQL doesn't take for an integer. */
       readonly isDecimal?: boolean;
     }
-  | { readonly kind: 'now' }
+  /** In a PostgreSQL transaction, it is the time of `BEGIN`, unless it is current, as `clock_timestamp()` is. */
+  | { readonly kind: 'now'; readonly isCurrent?: boolean }
   | IdExpression
   | {
       readonly kind: ArithmeticOperator;
@@ -464,6 +465,13 @@ export const raisesErrors = ({ columns }: Table, statement: TableStatement): boo
     ? statement.conflictTarget !== undefined ||
       (statement.onConflict !== 'nothing' && Boolean(columns || statement.isStandard))
     : columns !== undefined;
+
+/** Whether a statement takes the strongest row lock, which also keeps others from referring to the row by a foreign key. */
+export const locksKeys = (statement: TableStatement): boolean =>
+  statement.verb === 'select'
+    ? Boolean(statement.isForUpdate && !statement.allowsKeyShare)
+    : statement.verb === 'delete' ||
+      (statement.verb === 'update' && Boolean(statement.skipsLocked && !statement.allowsKeyShare));
 
 /** Returns the seconds after which the rows that a statement writes expire, if it sets that. */
 export const findTtl = (statement: Statement): number | undefined =>
