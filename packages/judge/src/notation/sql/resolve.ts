@@ -1,6 +1,6 @@
 /** Fills in what SQL leaves to the schema: a table's store and first rows, an insert's columns and defaults, and `*`. */
 import { joinWithOr } from '@quorum/util';
-import { cloneDeepWith, isEqual, uniq, xor } from 'es-toolkit';
+import { cloneDeepWith, isEqual, omit, uniq, xor } from 'es-toolkit';
 import type { Brief } from '../../problem/brief.ts';
 import { implies, listUniqueColumns } from '../access.ts';
 import { endsFlow, listBranches } from '../branches.ts';
@@ -13,6 +13,9 @@ import {
   flattenStatements,
   hasSqlMeaning,
   isTableStatement,
+  listAssignments,
+  listExpressions,
+  listTerms,
   mapStatements,
   type NotationError,
   type Output,
@@ -224,6 +227,23 @@ function matchByPosition({ columns = [] }: Table, values: readonly Assignment[])
   });
 }
 
+/** Existing rows have some value in each `NOT NULL` column. If the problem's data lacks one that no flow uses, it can stay null. */
+function relaxUnusedColumns(
+  design: FlowDesign,
+  table: Table,
+  given: readonly Assignment[],
+): Table['columns'] {
+  const statements = listStatements(design);
+  const used = [
+    ...[...given, ...statements.flatMap(listAssignments)].map(({ column }) => column),
+    ...statements.filter(isTableStatement).flatMap(({ outputs }) => outputs.map(({ column }) => column)),
+    ...listTerms(statements.flatMap(listExpressions)).map((term) => 'name' in term && term.name),
+  ];
+  return table.columns?.map((column) =>
+    column.defaultValue || used.includes(column.name) ? column : omit(column, ['isRequired']),
+  );
+}
+
 function resolveTable(brief: Brief, design: FlowDesign, table: Table): Table {
   const rows = table.initialRows ?? findExistingData(brief, design, table);
   if (table.ttlSeconds && (rows || table.loadedFrom))
@@ -231,6 +251,7 @@ function resolveTable(brief: Brief, design: FlowDesign, table: Table): Table {
   return {
     ...table,
     store: table.store || chooseStore(design, table),
+    ...(rows && !table.initialRows && { columns: relaxUnusedColumns(design, table, rows.values) }),
     ...(rows && {
       initialRows: { ...rows, values: completeRow(table, matchByPosition(table, rows.values), table) },
     }),

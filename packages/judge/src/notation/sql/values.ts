@@ -12,7 +12,7 @@ export const CURRENT_TIMESTAMP = 'current_timestamp';
 const SECONDS_PER_INTERVAL_UNIT = new Map(
   Object.entries({ millisecond: 0.001, ms: 0.001, second: 1, sec: 1, s: 1, minute: 60, min: 60, m: 60 })
     .concat(Object.entries({ hour: 3600, h: 3600, day: 86_400, d: 86_400, week: 604_800 }))
-    .concat(Object.entries({ month: 2_592_000, year: 31_536_000 })),
+    .concat(Object.entries({ month: 2_592_000, mon: 2_592_000, year: 31_536_000 })),
 );
 
 const findUnit = (word = '') =>
@@ -24,7 +24,11 @@ export function acceptInterval(reader: TokenReader): number | undefined {
   const amount = reader.peek(isCast ? 0 : 1);
   if (!(isCast || reader.isAt('interval')) || (amount?.kind !== 'string' && amount?.kind !== 'number'))
     return undefined;
-  const parts: string[] = amount.value.toLowerCase().match(/[\d.]+|[^\d.\s]+/g) ?? [];
+  const parts: string[] =
+    amount.value
+      .toLowerCase()
+      .replace(/(\d+):(\d+):([\d.]+)$/, '$1 h $2 m $3 s')
+      .match(/[\d.]+|[^\d.\s]+/g) ?? [];
   const unit = parts.length === 1 && !isCast ? reader.peek(2)?.value : undefined;
   if (unit) parts.push(unit);
   let seconds = 0;
@@ -73,9 +77,18 @@ export const addCast = (value: Expression, type: string): Expression => ({
   casts: [...(value.casts ?? []), type],
 });
 
-/** Reads any number of `::type` after a value. */
-export const acceptCasts = (reader: TokenReader, value: Expression): Expression =>
-  reader.acceptSql('::') ? acceptCasts(reader, addCast(value, readTypeName(reader))) : value;
+/** The judge's server runs in UTC, so a conversion to that zone changes nothing. */
+function readTimeZone(reader: TokenReader): void {
+  if (reader.acceptToken('string', "a 'string'")?.toLowerCase() !== 'utc')
+    reader.fail("The only time zone is `'UTC'`.");
+  reader.acceptSql(':: text');
+}
+
+/** Reads any number of `::type` and `AT TIME ZONE` after a value. */
+export function acceptCasts(reader: TokenReader, value: Expression): Expression {
+  while (reader.acceptSql('at time zone')) readTimeZone(reader);
+  return reader.acceptSql('::') ? acceptCasts(reader, addCast(value, readTypeName(reader))) : value;
+}
 
 /** Reads what follows `date_trunc(`. Months and years are left out, because their lengths vary. */
 function readTruncation(reader: TokenReader, readValue: () => Expression): Expression {
@@ -92,6 +105,19 @@ export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression):
   if (seconds !== undefined) return { kind: 'literal', value: seconds, isDuration: true };
   if (reader.acceptSql('current_timestamp ( )', 'transaction_timestamp ( )')) return { kind: 'now' };
   if (reader.acceptSql('clock_timestamp ( )')) return { kind: 'now', isCurrent: true };
+  if (reader.isAt('(', 1) && reader.isAt(')', 3) && reader.acceptSql(CURRENT_TIMESTAMP)) {
+    reader.skipSql(3);
+    return { kind: 'now' };
+  }
+  if (reader.acceptSql('timezone (')) {
+    readTimeZone(reader);
+    reader.expect(',');
+    const time = readValue();
+    reader.expect(')');
+    return time;
+  }
+  // A dump names the schema of a function.
+  if (reader.isAt('(', 3)) reader.acceptSql('public .', 'pg_catalog .', 'extensions .');
   if (reader.acceptSql(CURRENT_TIMESTAMP)) return { kind: 'column', name: CURRENT_TIMESTAMP };
   if (reader.acceptSql('gen_random_uuid ( )', 'uuid_generate_v4 ( )')) return { kind: 'uuid' };
   if (reader.acceptSql('values (')) {
