@@ -54,7 +54,7 @@ describe('a dump', () => {
     const judge = (migration: string) =>
       judgeDesign(
         specification,
-        withFlow(DUMP + migration, insert, 'SELECT 1 FROM members WHERE id = :member else return taken'),
+        withFlow(`db: postgres, standby\n${DUMP}${migration}`, insert, 'SELECT 1 FROM members WHERE id = :member else return taken'),
       ).verdict;
     expect(judge('')).toBe('accepted');
     expect(judge('ALTER TABLE members DROP CONSTRAINT members_handle_key;')).toBe('rejected');
@@ -111,7 +111,7 @@ ALTER TYPE "Role_new" RENAME TO "Role";
 DROP TYPE "Role_old";
 COMMIT;
 ALTER TYPE "Role" ADD VALUE 'ADMIN' BEFORE 'USER';
-UPDATE "User" SET "nickName" = 'n/a' WHERE "nickName" IS NULL;
+UPDATE "User" SET "nickName" = 'n/a' WHERE "nickName" IS NULL
 ALTER TABLE "User" DROP COLUMN "age",
 ADD COLUMN     "teamId" TEXT,
 ALTER COLUMN "nickName" SET NOT NULL;

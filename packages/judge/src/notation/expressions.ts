@@ -10,6 +10,7 @@ import {
   compareRows,
   negate,
   readColumn,
+  readTypeName,
   toNumber,
   toSchemaString,
 } from './sql/values.ts';
@@ -125,7 +126,7 @@ function acceptIdFunction(reader: TokenReader, kind: string): Expression | undef
       .acceptToken('string', "a 'string'")
       ?.toLowerCase()
       .replace(/^.*\.|"/g, '');
-    reader.acceptSql(':: regclass');
+    if (reader.acceptSql('::')) readTypeName(reader);
     if (sequence !== undefined && !/^[\w-]{1,100}$/.test(sequence))
       reader.fail('The name of a sequence can have up to 100 letters, digits and underscores.');
     reader.expect(')');

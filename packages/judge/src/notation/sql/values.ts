@@ -81,7 +81,7 @@ export const addCast = (value: Expression, type: string): Expression => ({
 function readTimeZone(reader: TokenReader): void {
   if (reader.acceptToken('string', "a 'string'")?.toLowerCase() !== 'utc')
     reader.fail("The only time zone is `'UTC'`.");
-  reader.acceptSql(':: text');
+  if (reader.acceptSql('::')) readTypeName(reader);
 }
 
 /** Reads any number of `::type` and `AT TIME ZONE` after a value. */

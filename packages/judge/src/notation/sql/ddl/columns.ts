@@ -30,6 +30,12 @@ export interface Types {
   readonly domains: Map<string, readonly Token[]>;
   /** The collations under which different strings can be equal. */
   readonly looseCollations: Set<string>;
+  /**
+   * Counts tokens that are about to be visited, by default all those of the schema.
+   *
+   * @throws NotationSyntaxError if that makes too many.
+   */
+  addWork(tokens?: number): void;
 }
 
 /** The later words of types such as `DOUBLE PRECISION`. */
@@ -37,6 +43,8 @@ const TYPE_SUFFIXES = ['precision', 'varying', 'with time zone', 'without time z
 
 /** These order text by its bytes, as the judge does, or leave the order to the database. */
 const PLAIN_COLLATIONS = ['c', 'posix', 'ucs_basic', 'pg_c_utf8', 'default'];
+
+const MAX_DOMAIN_DEPTH = 5;
 
 const CLAUSE_WORDS =
   'not null primary unique default check references constraint collate generated auto_increment on'.split(
@@ -91,6 +99,7 @@ function applyDomain(reader: TokenReader, relation: Relation, column: Column, ty
     .map((token) =>
       isWord(token, 'value') ? { ...token, value: column.name, source: ` "${column.name}"` } : token,
     );
+  types.addWork(200 * tokens.length);
   const definition = new TokenReader({ ...reader.line, tokens });
   definition.isInSchema = true;
   if (column.domains.length > MAX_DOMAIN_DEPTH) reader.fail('The domains are nested too deeply.');
@@ -99,8 +108,6 @@ function applyDomain(reader: TokenReader, relation: Relation, column: Column, ty
   readClauses(definition, relation, column, types);
   definition.expectEnd();
 }
-
-const MAX_DOMAIN_DEPTH = 5;
 
 /** Reads a type. The judge's values have no types, so it keeps only what limits them. */
 function readType(reader: TokenReader, relation: Relation, column: Column, types: Types): void {

@@ -1,4 +1,5 @@
 /** Parses keys, checks, foreign keys and indexes. */
+import { formatTruncatedInlineCode } from '@quorum/util';
 import { intersection, uniq } from 'es-toolkit';
 import { readCondition, readKey } from '../../expressions.ts';
 import { type Condition, listOperands, listTerms } from '../../syntax.ts';
@@ -23,6 +24,8 @@ import {
 
 /** PostgreSQL cuts every identifier to this length. */
 const MAX_NAME_LENGTH = 63;
+
+const MAX_KEY_COLUMNS = 64;
 
 const NAME_SUFFIXES = {
   primary: 'pkey',
@@ -65,6 +68,8 @@ export function addConstraint(
     reader.fail(
       `\`${table.name}\` already has a primary key. For several columns, write \`PRIMARY KEY (a, b)\`.`,
     );
+  if (constraint.kind !== 'check' && constraint.columns.length + (constraint.parentColumns?.length ?? 0) > MAX_KEY_COLUMNS)
+    reader.fail('This key has too many columns.');
   if (constraint.name && (isIndex(constraint) ? findIndex : findConstraint)(relation, constraint.name))
     reader.fail(`\`${constraint.name}\` is already declared.`);
   constraint.name ??= chooseName(relation, constraint, suffix);
@@ -87,12 +92,16 @@ export function tryFormula(
   const cause = tryReading(() => {
     if (tokens.length > MAX_TOKENS_PER_LINE) reader.fail('It is too long.');
     read();
-    if (reader.position !== end) reader.failUnexpected([], `It has \`${reader.peek()?.source.trim()}\`.`);
+    if (reader.position !== end) reader.failUnexpected();
   });
   reader.position = end;
+  const token = cause?.unexpected?.token;
+  const reason = token
+    ? `It has no ${formatTruncatedInlineCode(token.source.trim())} there. Leave it out, or test it in the flow.`
+    : cause?.message;
   return (
     cause && {
-      error: new NotationSyntaxError(`The judge cannot evaluate ${subject}. ${cause.message}`, cause.line),
+      error: new NotationSyntaxError(`The judge cannot evaluate ${subject}. ${reason}`, cause.line),
       columns: uniq(tokens.flatMap(({ kind, value }) => (kind === 'word' ? value : []))),
     }
   );

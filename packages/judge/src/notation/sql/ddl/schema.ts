@@ -6,7 +6,7 @@
  * the relations (`relation.ts`), and `usage.ts` turns those that the flows use into the design's tables.
  */
 import { findClosestMatch } from '@quorum/util';
-import { pull, remove } from 'es-toolkit';
+import { pull, remove, sumBy } from 'es-toolkit';
 import type { Table } from '../../syntax.ts';
 import {
   collectError,
@@ -14,7 +14,7 @@ import {
   isWord,
   type Line,
   MAX_TOKENS_PER_LINE,
-  type NotationSyntaxError,
+  NotationSyntaxError,
   type Token,
   TokenReader,
 } from '../../tokens.ts';
@@ -32,6 +32,7 @@ import {
   type Relation,
   readIdentifier,
   readQualifiedName,
+  tryReading,
 } from './relation.ts';
 import {
   type Context,
@@ -44,9 +45,12 @@ import {
   readTableDefinition,
 } from './tables.ts';
 
-/** This bounds the work, since a statement such as `DROP INDEX` searches all the tables. */
 const MAX_RELATIONS = 1000;
-const MAX_MISSING_TABLES = 20;
+
+/** A statement such as `DROP INDEX` searches the whole schema, and a domain is read for each column, so this bounds the tokens visited. */
+const MAX_WORK = 1e8;
+
+const TOO_LARGE_MESSAGE = 'The schema has too many changes. Paste a dump of the result, from `pg_dump -s`.';
 
 /** These have an effect only through a table, a trigger or a flow that names them, and it is refused there. */
 const INERT_OBJECTS = [
@@ -76,6 +80,14 @@ export const isSchemaLine = ({ tokens }: Line): boolean =>
   (isWord(tokens[0], 'create', 'alter', 'drop') ||
     (isWord(tokens[0], 'insert') && tokens.some((token) => isWord(token, 'values', 'select'))));
 
+function acceptSeed(reader: TokenReader): ReturnType<typeof acceptValues> {
+  let values: ReturnType<typeof acceptValues>;
+  const error = tryReading(() => {
+    values = acceptValues(reader);
+  });
+  return error ? reader.fail(`The judge cannot load the row of this insert. ${error.message}`) : values;
+}
+
 const has = ({ line }: TokenReader, ...words: string[]) =>
   line.tokens.some((token) => isWord(token, ...words));
 
@@ -99,7 +111,8 @@ export class Schema implements Context {
   /** The error for each sequence that the judge doesn't model. */
   readonly sequenceErrors = new Map<string, NotationSyntaxError>();
   isIdempotent = false;
-  #missingCount = 0;
+  #size = 0;
+  #work = 0;
   readonly #byName = new Map<string, Relation[]>();
   readonly #stores: readonly string[];
   readonly #acceptOption: OptionReader;
@@ -119,12 +132,24 @@ export class Schema implements Context {
 
   /** Adds the mistakes that count whichever tables the flows use to `errors`. */
   run(lines: readonly Line[], errors: NotationSyntaxError[]): void {
-    for (const line of lines) collectError(errors, () => this.#runStatement(line));
+    const runAll = (some: readonly Line[], found: NotationSyntaxError[]) => {
+      for (const line of some) {
+        if (this.#work > MAX_WORK) return;
+        collectError(found, () => this.#runStatement(line));
+        if (this.#work > MAX_WORK) errors.push(new NotationSyntaxError(TOO_LARGE_MESSAGE, line.number));
+      }
+    };
+    this.#size = sumBy([...lines, ...lines.flatMap(({ block }) => block)], ({ tokens }) => tokens.length);
+    runAll(lines, errors);
     const postponed = this.#postponed ?? [];
     this.#postponed = undefined;
     // A line that could not be parsed may be the one that declares the table.
-    const lateErrors = errors.length === 0 ? errors : [];
-    for (const line of postponed) collectError(lateErrors, () => this.#runStatement(line));
+    runAll(postponed, errors.length === 0 ? errors : []);
+  }
+
+  addWork(tokens = this.#size): void {
+    this.#work += tokens;
+    if (this.#work > MAX_WORK) throw new NotationSyntaxError(TOO_LARGE_MESSAGE, 1);
   }
 
   /** A name without a qualifier is in `public`, or else in the first schema that has it. */
@@ -143,6 +168,7 @@ export class Schema implements Context {
   }
 
   rename(relation: Relation, { qualifier = relation.qualifier, name }: QualifiedName): void {
+    this.addWork();
     for (const { constraints } of this.relations)
       for (const key of constraints)
         if (key.parent?.name === relation.table.name && this.find(key.parent) === relation)
@@ -198,6 +224,7 @@ export class Schema implements Context {
   ): boolean {
     const words = new Set(reader.line.tokens.flatMap(({ value }) => value.toLowerCase().split(/[^\w-]+/)));
     const named = [...words].flatMap((word) => this.#byName.get(word) ?? []);
+    this.addWork(10 * named.length);
     const limitation = createLimitation(reader, message, matters);
     for (const relation of named.filter(isAffected)) limitTable(relation, limitation);
     return named.length > 0;
@@ -214,7 +241,7 @@ export class Schema implements Context {
       return;
     }
     // `pg_dump --clean` starts by dropping things, and `ALTER TABLE … OWNER TO` also works on a sequence.
-    if (isOptional || reader.isAt('drop') || reader.isAt('owner')) return;
+    if (isOptional || has(reader, 'drop', 'owner')) return;
     if (this.#postponed) this.#postponed.push(reader.line);
     else this.#limitMisspelled(reader, name.name);
   }
@@ -223,7 +250,8 @@ export class Schema implements Context {
   #limitMisspelled(reader: TokenReader, name: string): void {
     const message = `There is no table \`${name}\`.`;
     if (reader.line.tokens.some(({ kind }) => kind === 'name')) reader.fail(message);
-    if (++this.#missingCount > MAX_MISSING_TABLES || this.find({ name })) return;
+    if (this.find({ name })) return;
+    this.addWork(1000 * this.relations.length);
     const meant = this.find({ name: findClosestMatch(name, [...this.#byName.keys()]) ?? '' });
     if (meant)
       limitTable(meant, createLimitation(reader, `${message} Did you mean \`${meant.table.name}\`?`, always));
@@ -356,6 +384,7 @@ export class Schema implements Context {
     else if (reader.acceptSql('index if exists', 'index')) {
       const { name } = readQualifiedName(reader);
       if (!reader.acceptSql('rename to')) return;
+      this.addWork();
       const relation = this.relations.find((one) => findIndex(one, name));
       const index = relation && findIndex(relation, name);
       if (index) index.name = readIdentifier(reader);
@@ -370,6 +399,7 @@ export class Schema implements Context {
     const type = this.enums.get(name);
     if (!type) return;
     const { labels } = type;
+    this.addWork(reader.isAt('rename') ? undefined : labels.length);
     if (reader.acceptSql('rename to')) {
       this.enums.delete(name);
       this.enums.set(readIdentifier(reader), type);
@@ -397,6 +427,7 @@ export class Schema implements Context {
   #alterDomain(reader: TokenReader): void {
     const { name } = readQualifiedName(reader);
     if (reader.isAt('owner')) return;
+    this.addWork();
     const message =
       'The judge doesn’t model `ALTER DOMAIN`. Write the domain as it ends up in `CREATE DOMAIN`.';
     const limitation = createLimitation(reader, message, isTouched);
@@ -418,6 +449,8 @@ export class Schema implements Context {
     reader.acceptSql('if exists');
     for (const target of reader.readList(() => readQualifiedName(reader))) {
       const { name } = target;
+      // `pg_dump --clean` drops everything while there is nothing to search.
+      if (this.relations.length > 0) this.addWork();
       if (kind === 'trigger' || kind === 'rule') {
         const relation = reader.acceptSql('on') && this.find(readQualifiedName(reader));
         if (relation) dropConstraint(relation, `${kind} ${name}`);
@@ -458,8 +491,9 @@ export class Schema implements Context {
         reader.position = tokens.length;
         return;
       }
-      const values = tokens.length <= MAX_TOKENS_PER_LINE && acceptValues(reader);
-      reader.acceptSql('on conflict do nothing');
+      const values = tokens.length <= MAX_TOKENS_PER_LINE && acceptSeed(reader);
+      if (reader.isAt('nothing', tokens.length - reader.position - 1) && reader.isAt('conflict', 1))
+        reader.position = tokens.length;
       if (!values || table.initialRows || !reader.isAtEnd) return reader.fail(SEED_MESSAGE);
       // A later migration can change the positions of the columns.
       table.initialRows = {
@@ -494,10 +528,15 @@ export class Schema implements Context {
       const statement = new TokenReader({ ...reader.line, tokens: [...tokens] });
       const message = this.#describeUnknown(reader);
       if (!has(statement, ...CHANGING_WORDS)) return;
-      if (isWord(tokens[0], 'execute') && tokens.some(({ value }) => /%I|\|\|/.test(value)))
-        for (const relation of this.relations)
-          limitTable(relation, createLimitation(reader, message, isTouched));
-      else this.#limitNamed(statement, message, isTouched);
+      const text = tokens.map(({ value }) => value).join(' ');
+      // A statement that is put together at run time can name any table.
+      const isDynamic = isWord(tokens[0], 'execute') && /%I|\|\|/.test(text) && /create|alter|drop|insert/i.test(text);
+      if (!isDynamic) this.#limitNamed(statement, message, isTouched);
+      else {
+        this.addWork();
+        const limitation = createLimitation(reader, message, isTouched);
+        for (const relation of this.relations) limitTable(relation, limitation);
+      }
     };
     this.isIdempotent = true;
     try {

@@ -11,8 +11,10 @@ const SQL_TOKEN = new RegExp(
     String.raw`(?<atomic>begin\s+atomic\b[^]*?(?:\n\s?end\b|\bend(?=;\s*\n\S)|$))`,
     String.raw`e'(?<escaped>(?:[^'\\]|\\[^]|'')*)'`,
     `'(?<text>(?:[^']|'')*)'`,
-    `["“](?<quoted>[^"”\\n]*)["”]`,
-    '(?<operator>#[>-])',
+    // With `--quote-all-identifiers`, a dump quotes the names of functions too.
+    String.raw`(?:"\w+"\.)?"(?<call>\w+(?="\(\))|nextval|timezone)"(?=\()`,
+    String.raw`["“](?<quoted>[^"”\n]{0,200})["”]|‘(?<curly>[^'’\n]{0,200})['’]`,
+    `(?<operator>#[>-]|['"‘“])`,
     TOKEN.source,
   ].join('|'),
   'giu',
@@ -26,9 +28,12 @@ const DATA_WORDS =
 
 const FLOW_START = /(?:on|every|workflow|steps) .*[^:\n]:(?:\s|$)/iy;
 
+const STATEMENT_START =
+  /create |insert into |do \$|(?:alter|drop) (?:table|index|type|view|trigger|sequence|policy) (?!\w+ (?:set|drop) (?:not|default))/iy;
+
 /** Matches the start of a line that cannot continue a statement. */
 const DECLARATION_START = new RegExp(
-  String.raw`${FLOW_START.source}|[\w-]+ *:(?!:)|table [\w-]+(?: in |,)|cache [\w-]+ of |create |alter table |insert into `,
+  String.raw`${FLOW_START.source}|[\w-]+ *:(?!:)|table [\w-]+(?: in |,)|cache [\w-]+ of |${STATEMENT_START.source}`,
   'iy',
 );
 
@@ -48,11 +53,10 @@ interface Lexeme {
 }
 
 function toToken({ groups = {} }: RegExpExecArray): Pick<Token, 'kind' | 'value'> | undefined {
-  const { body, atomic, escaped, text, string, quoted, identifier, word, name, number, operator, symbol } =
-    groups;
-  const literal = body ?? atomic ?? escaped ?? text?.replaceAll("''", "'") ?? string;
+  const { body, atomic, escaped, text, curly, quoted, call, identifier, word, name, number, operator, symbol } = groups;
+  const literal = body ?? atomic ?? escaped ?? text?.replaceAll("''", "'") ?? curly;
   if (literal !== undefined) return { kind: 'string', value: literal };
-  const value = (quoted ?? identifier ?? word ?? name ?? number ?? operator ?? symbol)?.toLowerCase();
+  const value = (quoted ?? call ?? identifier ?? word ?? name ?? number ?? operator ?? symbol)?.toLowerCase();
   const kind = name ? 'name' : number ? 'number' : (operator ?? symbol) ? 'symbol' : 'word';
   return value === undefined ? undefined : { kind, value: value === '<>' ? '!=' : value };
 }
@@ -67,7 +71,7 @@ function scan(text: string, firstLine: number): Lexeme[] {
     for (; counted < start; counted++)
       if (text[counted] === '\n') [line, lineStart] = [line + 1, counted + 1];
     const part = toToken(match);
-    const source = /\S/.test(text[start - 1] ?? '') ? match[0] : ` ${match[0]}`;
+    const source = (/\S/.test(text[start - 1] ?? '') ? '' : ' ') + (match.groups?.call ?? match[0]);
     const token = part && { ...part, source, line, column: start - lineStart + 1 };
     let end = start + match[0].length;
     isCopy ||= isWord(token, 'stdin') && isWord(lexemes.at(-1)?.token, 'from');
@@ -76,7 +80,7 @@ function scan(text: string, firstLine: number): Lexeme[] {
       isCopy = false;
     }
     // An apostrophe that is never closed must not take the flows below it for a string.
-    const isRunaway = token?.kind === 'string' && /\n *on \w+:\s*\n/.test(token.value);
+    const isRunaway = match.groups?.text !== undefined && /\n *on \w+:\s*\n/.test(match[0]);
     if (isRunaway) end = start + 1;
     else lexemes.push({ token, start, end, startsLine: line !== lastLine });
     if (token) lastLine = line;
@@ -108,7 +112,7 @@ function findEnd(text: string, lexemes: readonly Lexeme[], first: number): numbe
 }
 
 export interface Script {
-  /** The statements outside the flows that end with a semicolon. Those of a `DO` are its block. */
+  /** The statements of SQL outside the flows. Those of a `DO` are its block. */
   readonly statements: readonly Line[];
   /** The text with empty lines in place of those statements and of the comments above them. */
   readonly rest: string;
@@ -142,16 +146,22 @@ export function splitScript(source: string): Script {
     const isBelowFlow = flowColumn !== undefined;
     const isStatement = isWord(token, ...DEFINITION_WORDS, ...(isBelowFlow ? [] : DATA_WORDS));
     if (!isStatement || isWord(lexemes[index + 1]?.token, ':')) continue;
-    const last = findEnd(text, lexemes, index);
-    const semicolon = lexemes[last];
-    if (!semicolon || !isWord(semicolon.token, ';')) {
-      index = last - 1;
-      continue;
+    const end = findEnd(text, lexemes, index);
+    const hasSemicolon = isWord(lexemes[end]?.token, ';');
+    // The last statement of a migration needs no semicolon. The notation's own indentation ends any other that has none.
+    const endsMigration =
+      statements.length > 0 &&
+      !isBelowFlow &&
+      (!isWord(token, 'create', 'alter', 'insert') ||
+        matchAt(STATEMENT_START, text, lexemes[end]?.start ?? text.length) !== null);
+    const last = hasSemicolon ? end : end - 1;
+    if (hasSemicolon || endsMigration) {
+      statements.push(toLine(lexemes.slice(index, end).flatMap((one) => one.token ?? [])));
+      remove(index, last);
+      flowColumn = undefined;
+      previousEnd = last;
     }
-    statements.push(toLine(lexemes.slice(index, last).flatMap((one) => one.token ?? [])));
-    remove(index, last);
-    flowColumn = undefined;
-    index = previousEnd = last;
+    index = last;
   }
   return { statements, rest: rest + text.slice(copied), restLength };
 }

@@ -2,7 +2,7 @@
 import { cloneDeepWith, isEqual, union } from 'es-toolkit';
 import { readCount, readDuration } from '../../expressions.ts';
 import { type Draft, listTestedColumns, type Table } from '../../syntax.ts';
-import { isWord, type TokenReader } from '../../tokens.ts';
+import { isWord, MAX_TOKENS_PER_LINE, type TokenReader } from '../../tokens.ts';
 import { readColumnList } from '../clauses.ts';
 import { acceptConstraintName, readColumnChange, readColumnDefinition, type Types } from './columns.ts';
 import { acceptConstraint, findConstraint, readAttributes } from './constraints.ts';
@@ -179,6 +179,7 @@ export function readTableDefinition(
       else readLeniently(reader, relation, end, () => readElement(reader, relation, context));
     });
   readLeniently(reader, relation, length, () => {
+    if (length - reader.position > MAX_TOKENS_PER_LINE) reader.fail('The table has too many options.');
     while (!reader.isAtEnd) {
       reader.accept(',');
       if (acceptServerClause(reader, relation)) continue;
@@ -209,6 +210,7 @@ export function dropColumn(relation: Relation, { name }: Column): void {
 }
 
 function renameColumn(relation: Relation, column: Column, name: string, context: Context): void {
+  context.addWork();
   const old = column.name;
   const rename = (names: readonly string[]) => names.map((one) => (one === old ? name : one));
   const renameIn = <Node>(node: Node): Node =>

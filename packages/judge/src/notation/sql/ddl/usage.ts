@@ -24,7 +24,7 @@ import {
 import { isWord, type Line, NotationSyntaxError } from '../../tokens.ts';
 import { DEFAULT_VALUE, UNNAMED_COLUMN } from '../clauses.ts';
 import { toSchemaString } from '../values.ts';
-import { type Constraint, findKey, isFilled, isWritten, type Relation, type Usage } from './relation.ts';
+import { type Constraint, type Enum, findKey, isFilled, isWritten, type Relation, type Usage } from './relation.ts';
 import type { Schema } from './schema.ts';
 import { isFull } from './tables.ts';
 
@@ -187,6 +187,15 @@ function addMissingKey(table: Table): Table {
     : { ...table, key: [ROW_ID.name], columns: [...columns, ROW_ID] };
 }
 
+const labelLists = new WeakMap<Enum, Expression[]>();
+
+/** The columns of an enum share one list, since it can be long. */
+function listLabels(type: Enum): Expression[] {
+  const labels = labelLists.get(type) ?? type.labels.map(toSchemaString);
+  labelLists.set(type, labels);
+  return labels;
+}
+
 function toTable(relation: Relation, foreignKeys: readonly Constraint[], schema: Schema): Table {
   const { table, constraints } = relation;
   const keys = constraints.filter((one) => isKey(one) && !one.isPartlyRead);
@@ -199,7 +208,7 @@ function toTable(relation: Relation, foreignKeys: readonly Constraint[], schema:
   const checks = [
     ...constraints.flatMap(({ kind, where }) => (kind === 'check' && where) || []),
     ...relation.columns.flatMap(({ name, enum: type }): Condition | [] => {
-      const right = type?.labels.map(toSchemaString);
+      const right = type && listLabels(type);
       return right
         ? { kind: 'comparison', left: { kind: 'column', name }, operator: '=', right, isIn: true }
         : [];
