@@ -1,7 +1,7 @@
 /** Reads the problems and designs that the judge's subcommands are given, and reports their mistakes as a compiler does. */
 
 import { isatty } from 'node:tty';
-import { addErrorColumns, createBrief, extractDesign, readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, extractDesign, locateErrors, readFlowDesign } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { InvalidInputError, requireDefined } from '@quorum/util';
@@ -101,7 +101,7 @@ export function requireDesign(specification: Specification, file: string) {
   const brief = createBrief(specification);
   const { design, errors } = readFlowDesign(brief, text);
   assertNoErrors(
-    toDiagnostics(file, 'error', addErrorColumns(text, errors)),
+    toDiagnostics(file, 'error', errors.length > 0 ? locateErrors(brief, text) : []),
     ' `quorum design judge` lists them all.',
   );
   return { text, brief, design };

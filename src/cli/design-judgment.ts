@@ -1,6 +1,6 @@
 /** Judges one design for `quorum design judge`, whether it was named or found in a folder. */
 import { deepCheckDesign, judgeDesign } from '@quorum/judge';
-import { addErrorColumns } from '@quorum/judge/notation';
+import { createBrief, locateErrors } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { describeDeepCheck } from '@quorum/judge/report';
 import type { DeepCheck, Verdict } from '@quorum/judge/verdict';
@@ -25,7 +25,10 @@ export function startTimeLimit(seconds: number): { shouldStop: () => boolean } {
 
 export function runJudge(specification: Specification, text: string, flags: JudgeFlags): Judgment {
   const judged = judgeDesign(specification, text);
-  const verdict = { ...judged, errors: addErrorColumns(text, judged.errors) };
+  const verdict = {
+    ...judged,
+    errors: judged.errors.length > 0 ? locateErrors(createBrief(specification), text) : [],
+  };
   if (!flags.deep) return { verdict };
   if (verdict.verdict !== 'accepted') return { verdict, deepCheck: null };
   return { verdict, deepCheck: deepCheckDesign(specification, text, startTimeLimit(flags.timeLimit)) };

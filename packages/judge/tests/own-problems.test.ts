@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { formatProblemAudit, formatVerdictTitle } from '../src/explain/report.ts';
 import { auditProblem, deepCheckDesign, judgeDesign } from '../src/index.ts';
 import { compileDesign } from '../src/judge.ts';
-import { addErrorColumns } from '../src/notation/index.ts';
+import { createBrief, locateErrors } from '../src/notation/index.ts';
 import { createSearchBudget, SearchLimitError } from '../src/problem/budget.ts';
 import { parseProblem } from '../src/problem/text/index.ts';
 import { searchForViolation } from '../src/search/index.ts';
@@ -185,7 +185,7 @@ it.each([
   ['an invisible character', 'call em^\u200bail'],
 ])('finds the column of %s', (_, marked) => {
   const text = IN_POSTGRES.replace('call email', marked.replace('^', ''));
-  expect(addErrorColumns(text, judgeDesign(REMINDERS, text).errors)).toMatchObject([
+  expect(locateErrors(createBrief(REMINDERS), text)).toMatchObject([
     { line: 9, column: 3 + marked.indexOf('^') },
   ]);
 });

@@ -388,7 +388,8 @@ export function describeRows(
     findContract(design, getTable(design, statement.table).name),
   );
   // As in SQL, a count or a sum has a result even if no row matches.
-  const isFound = rows.length > 0 || statement.outputs.some(({ aggregate }) => aggregate !== undefined);
+  const isFound =
+    rows.length > 0 || (statement.verb === 'select' && statement.outputs.some(({ aggregate }) => aggregate));
   const written =
     statement.verb === 'select' || statement.verb === 'delete'
       ? undefined

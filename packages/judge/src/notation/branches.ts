@@ -116,7 +116,7 @@ export function* checkLoop(
   if (workflow || findTransaction(statements, loop) || findEnclosingLoop(statements, loop))
     yield 'A loop cannot be in a workflow, a transaction or another loop. Use `in (:name)`, or `send` each row to a queue.';
   else if (trigger.kind === 'timer' && !forEachRow)
-    yield 'The loop of a timer must be outside any branch, with no `if`, `return` or transaction before it.';
+    yield 'The loop of a timer must be outside any branch or transaction, with no `return` before it.';
   const overwritten = flattenStatements(loop.exit ?? [])
     .filter(isTableStatement)
     .flatMap((one) => one.outputs)

@@ -1,7 +1,7 @@
 /** Explains mistakes that a learner can't see: characters that are invisible, or that look like other ones. */
-import { normalizeText } from '@quorum/util';
-import type { NotationError } from './syntax.ts';
-import { COMMENT } from './tokens.ts';
+import { listTokensOn } from './mistakes.ts';
+import type { Mistake } from './syntax.ts';
+import type { Line } from './tokens.ts';
 
 /** Tabs and visible spaces, such as the no-break space, are left out because they work as spaces. */
 const INVISIBLE = /(?![\t\v\f])[\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}\u2800]/u;
@@ -17,8 +17,6 @@ const INVISIBLE_NAMES: Readonly<Record<string, string>> = {
   '\u2060': 'word joiner',
   '\ufeff': 'byte order mark',
 };
-
-const COMMENTS = new RegExp(String.raw`${COMMENT.source}|/\*[^]*?(?:\*/|$)`, 'g');
 
 const RETYPE_LETTER = 'Retype the word in Latin letters.';
 
@@ -48,15 +46,22 @@ function describeCharacter(character: string, column: number): string | undefine
   return name && `Column ${column} has \`${character}\` (${codePoint}), ${name}. ${advice}`;
 }
 
-/** Rewords each syntax error whose line has such a character outside comments, so that it names the first one. */
-export function explainHiddenCharacters(text: string, errors: readonly NotationError[]): NotationError[] {
-  if (errors.length === 0) return [];
-  const lines = normalizeText(text)
-    .replace(COMMENTS, (comment) => comment.replace(/./gu, ' '))
-    .split('\n');
-  return errors.map(({ line, message }) => {
-    const characters = [...(lines[line - 1] ?? '')];
-    const descriptions = characters.map((character, index) => describeCharacter(character, index + 1));
-    return { line, message: descriptions.find(Boolean) ?? message };
+/** Rewords each syntax error whose line has such a character in its indentation or its tokens, so that it names the first one. */
+export function explainHiddenCharacters(lines: readonly Line[], mistakes: readonly Mistake[]): Mistake[] {
+  return mistakes.map((mistake) => {
+    const { line } = mistake;
+    const found = listTokensOn(lines, line)
+      .flatMap(({ source, column, margin = '' }) =>
+        [...(margin + source.trim())].map((character, index) => ({
+          character,
+          column: column - margin.length + index,
+        })),
+      )
+      .map(({ character, column }) => ({
+        line,
+        column,
+        message: describeCharacter(character, column) ?? '',
+      }));
+    return found.find(({ message }) => message) ?? mistake;
   });
 }

@@ -30,6 +30,7 @@ import {
   type ComponentType,
   type Condition,
   type Expression,
+  type Finding,
   type Flow,
   type FlowDesign,
   findConflictKey,
@@ -49,7 +50,7 @@ import {
   listSortKeys,
   listTerms,
   listTestedColumns,
-  type NotationError,
+  type Mistake,
   RETRY_STATUS,
   receivesFrom,
   type Statement,
@@ -70,8 +71,11 @@ function describeOptions(name: string, options: readonly string[], prefix = ''):
   return options.length > 0 ? ` You can use ${joinWithOr(quoteAll(options, prefix))}.` : '';
 }
 
-/** Each function yields the messages for one line. */
-type Messages = Generator<string>;
+/** Each function yields the mistakes of one line. */
+type Messages = Generator<string | Finding>;
+
+const toFinding = (found: string | Finding): Finding =>
+  typeof found === 'string' ? { message: found } : found;
 
 class ReferenceChecker {
   readonly #brief: Brief;
@@ -87,12 +91,15 @@ class ReferenceChecker {
     this.#alwaysKnown = findKnownNames(brief, design, 'all');
   }
 
-  listErrors(): NotationError[] {
+  listErrors(): Mistake[] {
     const { components, tables, caches, flows } = this.#design;
     const check = <Part extends { line: number }>(
       parts: readonly Part[],
       checkPart: (part: Part) => Messages,
-    ) => parts.flatMap((part) => [...checkPart(part)].map((message) => ({ line: part.line, message })));
+    ) =>
+      parts.flatMap((part) =>
+        [...checkPart(part)].map((found) => ({ ...toFinding(found), line: part.line })),
+      );
     const declarationErrors = [
       ...check(components, (component) => this.#checkUniqueName(component, components)),
       ...check([...tables, ...caches], (table) => this.#checkUniqueName(table, [...tables, ...caches])),
@@ -108,14 +115,15 @@ class ReferenceChecker {
   }
 
   /** A mistake in named steps is reported once, with the first `run` that has it, since another flow may not. */
-  #listStatementErrors(): NotationError[] {
+  #listStatementErrors(): Mistake[] {
     const errors = this.#design.flows.flatMap((flow) =>
       flattenStatements(flow.statements).flatMap((statement) =>
-        [...this.#checkStatement(flow, statement)].map((message) => ({ statement, message })),
+        [...this.#checkStatement(flow, statement)].map((found) => ({ ...toFinding(found), statement })),
       ),
     );
     return uniqBy(errors, ({ statement, message }) => `${statement.line} ${message}`).map(
-      ({ statement: { line, runLine }, message }) => ({
+      ({ statement: { line, runLine }, message, ...finding }) => ({
+        ...finding,
         line,
         message: runLine ? `${message} These steps are run on line ${runLine}.` : message,
       }),
@@ -142,7 +150,11 @@ class ReferenceChecker {
   *#checkComponent(name: string, types: readonly ComponentType[]): Messages {
     const component = this.#design.components.find((one) => one.name === name);
     if (!component)
-      yield `There is no component \`${name}\`. Declare it with a line such as \`${name}: ${types[0]}\`.`;
+      yield {
+        kind: 'unknown component',
+        subject: name,
+        message: `There is no component \`${name}\`. Declare it with a line such as \`${name}: ${types[0]}\`.`,
+      };
     else if (!types.includes(component.type))
       yield `\`${name}\` is a \`${component.type}\` component, but this needs ${joinWithOr(quoteAll(types))}.`;
   }
@@ -211,7 +223,11 @@ class ReferenceChecker {
     const declaration = this.#design.tables.some(({ columns }) => columns)
       ? `CREATE TABLE ${name} (…)`
       : `table ${name} in STORE, key (column)`;
-    yield `There is no table \`${name}\`. ${closest ? `Did you mean \`${closest}\`?` : `Declare it with \`${declaration}\`.`}`;
+    yield {
+      kind: 'unknown table',
+      subject: name,
+      message: `There is no table \`${name}\`. ${closest ? `Did you mean \`${closest}\`?` : `Declare it with \`${declaration}\`.`}`,
+    };
   }
 
   *#checkKeyIsGiven(table: Table, columns: readonly string[]): Messages {
@@ -226,16 +242,27 @@ class ReferenceChecker {
     for (const column of used.filter((one) => !columns.includes(one))) {
       const advice = `A name that the flow knows is written \`:${column}\`, and a string \`'${column}'\`.`;
       const closest = findClosestMatch(column, columns);
-      yield table === undefined
-        ? `\`${column}\` would be a column, but there is no row here. ${advice}`
-        : `\`${table}\` has no column \`${column}\`, because nothing writes one. ${closest ? `Did you mean \`${closest}\`?` : advice}`;
+      const message =
+        table === undefined
+          ? `\`${column}\` would be a column, but there is no row here. ${advice}`
+          : `\`${table}\` has no column \`${column}\`, because nothing writes one. ${closest ? `Did you mean \`${closest}\`?` : advice}`;
+      yield {
+        kind: table === undefined ? 'column without a row' : 'unknown column',
+        subject: column,
+        message,
+      };
     }
   }
 
   /** `known` is undefined in a flow that never runs, which is reported once, on its trigger. */
   *#checkNames(known: ReadonlySet<string> | undefined, used: readonly string[], purpose = ''): Messages {
     for (const name of used.filter((one) => known && !known.has(one)))
-      yield `The flow doesn't know \`:${name}\` here${purpose}.${describeOptions(name, [...(known ?? [])], ':')}`;
+      yield {
+        kind: 'unknown name',
+        subject: name,
+        closest: findClosestMatch(name, [...(known ?? [])]),
+        message: `The flow doesn't know \`:${name}\` here${purpose}.${describeOptions(name, [...(known ?? [])], ':')}`,
+      };
   }
 
   /** Runs that lack the name that orders or places them would all share one key, at a cost that no test would see. */
@@ -308,7 +335,10 @@ class ReferenceChecker {
     if (trigger.kind === 'operation') {
       const { operation } = trigger;
       if (!known)
-        yield `This problem has no operation \`${operation}\`.${describeOptions(operation, Object.keys(this.#brief.operations))}`;
+        yield {
+          subject: operation,
+          message: `This problem has no operation \`${operation}\`.${describeOptions(operation, Object.keys(this.#brief.operations))}`,
+        };
       if (
         this.#design.flows.find(
           (one) => one.trigger.kind === 'operation' && one.trigger.operation === operation,
@@ -325,7 +355,12 @@ class ReferenceChecker {
       if (owner && owner !== flow)
         yield `\`${queue}\` is the workflow on line ${owner.line}. Choose another name.`;
       else if (owner && component?.type !== 'workflow') yield `\`${queue}\` is already declared.`;
-      if (!known) yield `No flow that can run has \`${flow.workflow ? 'start' : 'send to'} ${queue}\`.`;
+      if (!known)
+        yield {
+          kind: flow.workflow ? undefined : 'unsent queue',
+          subject: queue,
+          message: `No flow that can run has \`${flow.workflow ? 'start' : 'send to'} ${queue}\`.`,
+        };
     }
     if (trigger.kind === 'change') yield* this.#checkRows(trigger.table, trigger.where, known);
     if (forEachRow?.limit && trigger.kind !== 'timer')
@@ -404,14 +439,21 @@ class ReferenceChecker {
       const { queue } = statement;
       yield* this.#checkComponent(queue, ['queue', 'stream', 'local']);
       if (!this.#design.flows.some((one) => receivesFrom(one, queue)))
-        yield `Nothing receives from \`${queue}\`. Add a flow \`on message in ${queue}:\`.`;
+        yield {
+          kind: 'unread queue',
+          subject: queue,
+          message: `Nothing receives from \`${queue}\`. Add a flow \`on message in ${queue}:\`.`,
+        };
       const key = this.#design.components.find(({ name }) => name === queue)?.key ?? [];
       yield* this.#checkKeyNames(statement, key, `, which is the key of \`${queue}\``);
     } else if (statement.verb === 'call') {
       const { name } = statement;
       const call = this.#brief.calls[name];
       if (!call)
-        yield `This problem has no call \`${name}\`.${describeOptions(name, Object.keys(this.#brief.calls))}`;
+        yield {
+          subject: name,
+          message: `This problem has no call \`${name}\`.${describeOptions(name, Object.keys(this.#brief.calls))}`,
+        };
       if (call && statement.arguments && xor(statement.arguments, call.fields).length > 0)
         yield `\`${name}\` always takes ${joinWithAnd(quoteAll(call.fields, ':'))}, so write \`call ${name}\`. To make a repeat harmless, add \`idempotency key :name\`.`;
       yield* this.#checkNames(known, call?.fields ?? [], `, which \`call ${name}\` needs`);
@@ -419,7 +461,10 @@ class ReferenceChecker {
       const { operation } = flow.trigger;
       const replies = ['ok', ...(this.#brief.operations[operation]?.refusals ?? []), RETRY_STATUS];
       if (known && !replies.includes(statement.status))
-        yield `\`${operation}\` has no reply \`${statement.status}\`. It can return ${joinWithOr([...quoteAll(replies), 'values such as `:name`'])}.`;
+        yield {
+          subject: statement.status,
+          message: `\`${operation}\` has no reply \`${statement.status}\`. It can return ${joinWithOr([...quoteAll(replies), 'values such as `:name`'])}.`,
+        };
     }
   }
 
@@ -481,7 +526,10 @@ class ReferenceChecker {
     const updates = listAssignments(statement).slice(verb === 'insert' ? statement.values.length : 0);
     const keyColumn = updates.find(({ column }) => table.key.includes(column))?.column;
     if (keyColumn)
-      yield `\`${keyColumn}\` is in the key, so it cannot be updated. Delete the row and insert a new one.`;
+      yield {
+        subject: keyColumn,
+        message: `\`${keyColumn}\` is in the key, so it cannot be updated. Delete the row and insert a new one.`,
+      };
   }
 
   /** Whether a value is a unique ID that the run has just made, or the name of one. */
@@ -518,5 +566,5 @@ class ReferenceChecker {
   }
 }
 
-export const checkReferences = (brief: Brief, design: FlowDesign): NotationError[] =>
+export const checkReferences = (brief: Brief, design: FlowDesign): Mistake[] =>
   new ReferenceChecker(brief, design).listErrors();

@@ -1,13 +1,6 @@
 /** Parses values, durations and conditions. */
 import { FULL_HASH_LENGTH } from './ids.ts';
-import {
-  acceptInterval,
-  acceptRowCountTest,
-  acceptSqlPredicate,
-  acceptSqlTerm,
-  negate,
-  readColumn,
-} from './sql/values.ts';
+import { acceptInterval, acceptSqlPredicate, acceptSqlTerm, negate, readColumn } from './sql/values.ts';
 import {
   type ArithmeticOperator,
   type Assignment,
@@ -208,6 +201,8 @@ function readTerm(reader: TokenReader): Expression {
 }
 
 function readPlainTerm(reader: TokenReader): Expression {
+  const ofQuery = reader.acceptQueryTerm();
+  if (ofQuery) return ofQuery;
   if (reader.isAt('(')) return readInParentheses(reader);
   const name = reader.acceptToken('name', 'a :name');
   if (name !== undefined) return { kind: 'name', name };
@@ -289,6 +284,8 @@ function isAtValueInParentheses(reader: TokenReader): boolean {
 }
 
 function readComparison(reader: TokenReader): Condition {
+  const ofQuery = reader.acceptQueryTest();
+  if (ofQuery) return ofQuery;
   if (!isAtValueInParentheses(reader) && reader.accept('(')) {
     const condition = readCondition(reader);
     reader.expect(')');
@@ -299,8 +296,6 @@ function readComparison(reader: TokenReader): Condition {
     reader.skipSql(1);
     return negate(readComparison(reader));
   }
-  const rowCountTest = acceptRowCountTest(reader);
-  if (rowCountTest) return rowCountTest;
   const found = reader.acceptOneOf(['found', 'not found']);
   if (found) return { kind: 'found', isNegated: found === 'not found' };
   const left = readExpression(reader);
@@ -314,7 +309,7 @@ function readComparison(reader: TokenReader): Condition {
     return { kind: 'null', value: left, isNegated };
   }
   if (operator === 'in' || operator === 'not in') {
-    const isBare = reader.peek()?.kind === 'name';
+    const isBare = reader.isAtName;
     const right = isBare ? [readTerm(reader)] : reader.readListInParentheses(() => readExpression(reader));
     return operator === 'in'
       ? { kind: 'comparison', left, operator: '=', right, isIn: true }

@@ -11,7 +11,6 @@ export {
   listBriefSections,
   summarizeBrief,
 } from '../problem/brief.ts';
-export { addErrorColumns } from './columns.ts';
 export { listCompletions } from './complete.ts';
 export { extractDesign } from './extract.ts';
 export { formatFlowDesign } from './format.ts';
@@ -25,11 +24,11 @@ export {
   listFlowArrows,
 } from './graph.ts';
 export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
-export { LOST_LINE_BREAKS_MESSAGE } from './mistakes.ts';
+export { hasLostLineBreaks } from './mistakes.ts';
 export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from './names.ts';
 export { isCopyOf, outlineDesign } from './outline.ts';
 export { parseFlowDesign } from './parse.ts';
-export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
+export { locateErrors, MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
 export {
   type Assignment,
   COMPONENT_TYPES,

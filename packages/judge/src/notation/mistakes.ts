@@ -1,8 +1,8 @@
 /** The parser and the checks report symptoms. This names the mistake behind them, once. */
-import { findClosestMatch, joinWithAnd } from '@quorum/util';
+import { findClosestMatch, formatTruncatedInlineCode, joinWithAnd } from '@quorum/util';
 import type { Brief } from '../problem/brief.ts';
 import { VERBS } from './statements.ts';
-import type { NotationError } from './syntax.ts';
+import type { Mistake } from './syntax.ts';
 import {
   ELSE_IF_WORDS,
   findWord,
@@ -10,11 +10,8 @@ import {
   joinTokens,
   type Line,
   type NotationSyntaxError,
-  splitIntoLines,
+  type Token,
 } from './tokens.ts';
-
-export const LOST_LINE_BREAKS_MESSAGE =
-  'The line breaks were lost, so the whole design is on one line. Each declaration and statement needs a line of its own.';
 
 const FLOW_WORDS = ['on', 'every', 'workflow', 'steps'];
 const STATEMENT_WORDS = [
@@ -23,31 +20,45 @@ const STATEMENT_WORDS = [
   ...'begin commit rollback else end for declare set'.split(' '),
 ];
 
-/** This reads the raw text, because a design that starts with a comment becomes one long comment. */
-export function findLostLineBreaks({ operations }: Brief, text: string): NotationError | undefined {
-  const lines = text.split(/\r\n?|\n/);
-  const [only, ...others] = lines.filter((line) => line.trim());
-  if (!only || others.length > 0) return undefined;
-  const triggers = [...only.trim().matchAll(/(?:\s|\\n)on (\w+)(?:,[^:]{0,60})?:./gi)];
-  return triggers.some(([, name = '']) => Object.hasOwn(operations, name.toLowerCase()))
-    ? { line: lines.indexOf(only) + 1, message: LOST_LINE_BREAKS_MESSAGE }
-    : undefined;
+/**
+ * Lists the operations whose flows start in the middle of a text that has one line. This can't use tokens, because a
+ * design that starts with a comment becomes one long comment.
+ */
+function listJoinedOperations(text: string): string[] {
+  const line = text.trim();
+  const triggers = /[\r\n]/.test(line) ? [] : [...line.matchAll(/(?:\s|\\n)on (\w+)(?:,[^:]{0,60})?:./gi)];
+  return triggers.map(([, name = '']) => name.toLowerCase());
+}
+
+export const hasLostLineBreaks = (text: string): boolean => listJoinedOperations(text).length > 0;
+
+export function findLostLineBreaks({ operations }: Brief, text: string): Mistake | undefined {
+  if (!listJoinedOperations(text).some((name) => Object.hasOwn(operations, name))) return undefined;
+  return {
+    line: text.slice(0, text.search(/\S/)).split(/\r\n?|\n/).length,
+    message:
+      'The line breaks were lost, so the whole design is on one line. Each declaration and statement needs a line of its own.',
+  };
 }
 
 const flattenLines = (lines: readonly Line[]): Line[] =>
   lines.flatMap((line) => [line, ...flattenLines(line.block)]);
 
+/** Lists the tokens on one line of the text. */
+export const listTokensOn = (lines: readonly Line[], number: number): Token[] =>
+  flattenLines(lines).flatMap(({ tokens }) => tokens.filter(({ line }) => line === number));
+
 /** Explains a line that was taken for the rest of the line above it. */
-function explainContinuation(lines: readonly Line[], error: NotationSyntaxError): NotationError {
-  const { token, keywords = [] } = error.unexpected ?? {};
-  if (!token || !isWord(token, ...VERBS, 'begin', 'table', 'cache', 'create')) return error;
+function explainContinuation(lines: readonly Line[], error: NotationSyntaxError): Mistake | undefined {
+  const { token, keywords = [], canEnd } = error.unexpected ?? {};
+  if (!token || !isWord(token, ...VERBS, 'begin', 'table', 'cache', 'create')) return undefined;
   const { tokens = [] } = lines.findLast(({ number }) => number <= token.line) ?? {};
   const before = tokens.filter(({ line }) => line < token.line);
   const line = before.at(-1)?.line;
-  if (!line || tokens[before.length]?.column !== token.column) return error;
+  if (!line || tokens[before.length] !== token) return undefined;
   if (keywords.includes(':'))
     return { line, message: `This line needs a colon at its end. Write \`${joinTokens(before)}:\`.` };
-  if (!error.message.includes('the end of the line')) return error;
+  if (!canEnd) return undefined;
   return {
     line: token.line,
     message: `This line is indented more than line ${before[0]?.line}, so it is read as part of that line. Give both the same indentation.`,
@@ -80,10 +91,10 @@ const AWS_TERMS = [
   },
 ];
 
-function translateAwsTerm({ line, unexpected }: NotationSyntaxError): NotationError | undefined {
+function translateAwsTerm({ line, column, unexpected }: NotationSyntaxError): Mistake | undefined {
   const { token, keywords = [] } = unexpected ?? {};
   const term = AWS_TERMS.find(({ words, keyword }) => isWord(token, ...words) && keywords.includes(keyword));
-  return term && { line, message: `The notation has no \`${token?.source.trim()}\`. ${term.advice}` };
+  return term && { line, column, message: `The notation has no \`${token?.source.trim()}\`. ${term.advice}` };
 }
 
 const LOGICAL_OPERATORS = new Map([
@@ -94,31 +105,52 @@ const LOGICAL_OPERATORS = new Map([
 /** Corrects the habits of programming languages: `&&`, `||`, and a call without `call`. */
 function correctCodeSyntax(
   { calls }: Brief,
-  { line, unexpected }: NotationSyntaxError,
-): NotationError | undefined {
+  { line, column, unexpected }: NotationSyntaxError,
+): Mistake | undefined {
   const { token, keywords = [] } = unexpected ?? {};
   const source = token?.source.trim() ?? '';
   const symbol = source.charAt(0);
   const operator = LOGICAL_OPERATORS.get(symbol);
   if (operator && keywords.includes(operator))
-    return { line, message: `Write \`${operator}\` instead of \`${symbol.repeat(2)}\`.` };
+    return { line, column, message: `Write \`${operator}\` instead of \`${symbol.repeat(2)}\`.` };
   return Object.hasOwn(calls, source) && keywords.includes('call')
-    ? { line, message: `Write \`call ${source}\`. A call takes its fields from the flow.` }
+    ? { line, column, message: `Write \`call ${source}\`. A call takes its fields from the flow.` }
     : undefined;
+}
+
+/** In SQL, an unexpected word is more often valid SQL that the judge lacks than a typo, so the message says that first. */
+function toMistake(
+  { line, column, message, kind, verb, unexpected }: NotationSyntaxError,
+  usesSql: boolean,
+): Mistake {
+  const word = usesSql && kind === 'bare' && unexpected?.token?.source.trim();
+  return {
+    line,
+    column,
+    message: word
+      ? `The judge reads a subset of SQL, which has no ${formatTruncatedInlineCode(word)} here. ${message}`
+      : message,
+    ...(verb === 'if' && { kind: 'malformed if' }),
+  };
 }
 
 /** Rewords the syntax errors that come from indentation or other languages. Statements that have lost theirs are one mistake. */
 export function explainSyntaxErrors(
   brief: Brief,
-  text: string,
-  errors: readonly NotationSyntaxError[],
-): NotationError[] {
+  {
+    lines: topLevel,
+    errors,
+    usesSql,
+  }: { lines: readonly Line[]; errors: readonly NotationSyntaxError[]; usesSql: boolean },
+): Mistake[] {
   if (errors.length === 0) return [];
-  const topLevel = splitIntoLines(text);
   const lines = flattenLines(topLevel);
   const explained = errors.map(
     (error) =>
-      correctCodeSyntax(brief, error) ?? translateAwsTerm(error) ?? explainContinuation(lines, error),
+      correctCodeSyntax(brief, error) ??
+      translateAwsTerm(error) ??
+      explainContinuation(lines, error) ??
+      toMistake(error, usesSql),
   );
   const triggers = topLevel.filter(({ tokens }) => isWord(tokens[0], ...FLOW_WORDS));
   const strayNumbers = new Set(
@@ -141,7 +173,10 @@ const FAILURE_TEST =
 const FALLIBLE_VERBS = ['call', 'insert', 'update', 'delete', 'select'];
 
 /** Returns the corrected line for an `if` whose condition is a guess at how to test the statement before it. */
-function correctFailureTest(lines: readonly Line[], { line, message }: NotationError): string | undefined {
+function correctFailureTest(
+  lines: readonly Line[],
+  { line, kind, subject, closest }: Mistake,
+): string | undefined {
   const siblings = lines.find(({ block }) => block.some(({ number }) => number === line))?.block ?? [];
   const index = siblings.findIndex(({ number }) => number === line);
   const { tokens = [], block = [] } = siblings[index] ?? {};
@@ -151,9 +186,10 @@ function correctFailureTest(lines: readonly Line[], { line, message }: NotationE
   if (!isWord(tokens[0], 'if') || !FAILURE_TEST.test(words.join(' '))) return undefined;
   // The mistake may instead be in the branch, or in a comparison with a real name.
   const isAboutCondition =
-    message.endsWith('`if CONDITION: STEP; STEP`.') ||
-    condition.some(({ value }) => condition[0]?.kind !== 'name' && message.startsWith(`\`${value}\` `)) ||
-    message.startsWith(`The flow doesn't know \`:${words[0]}\` here. You`);
+    kind === 'malformed if' ||
+    (kind === 'unknown name'
+      ? subject === words[0] && !closest
+      : condition[0]?.kind !== 'name' && words.includes(subject ?? ''));
   const verbs = words.includes('declined') ? ['call'] : FALLIBLE_VERBS;
   const tested = siblings.slice(0, index).findLast((one) => isWord(one.tokens[0], ...verbs));
   if (!isAboutCondition || !tested || tested.tokens.some((token) => isWord(token, 'else'))) return undefined;
@@ -165,49 +201,62 @@ function correctFailureTest(lines: readonly Line[], { line, message }: NotationE
 }
 
 /** Replaces the errors of a line such as `if failed:` with the corrected line. */
-export function correctFailureTests(text: string, errors: readonly NotationError[]): NotationError[] {
-  if (errors.length === 0) return [];
-  const lines = flattenLines(splitIntoLines(text));
+export function correctFailureTests(topLevel: readonly Line[], mistakes: readonly Mistake[]): Mistake[] {
+  const lines = flattenLines(topLevel);
   const corrections = new Map<number, string | undefined>();
-  for (const error of errors)
-    corrections.set(error.line, corrections.get(error.line) ?? correctFailureTest(lines, error));
-  return errors.map(({ line, message }) => ({ line, message: corrections.get(line) ?? message }));
+  for (const mistake of mistakes)
+    corrections.set(mistake.line, corrections.get(mistake.line) ?? correctFailureTest(lines, mistake));
+  return mistakes.map((mistake) => {
+    const message = corrections.get(mistake.line);
+    return message ? { line: mistake.line, message } : mistake;
+  });
 }
 
-const UNREAD_QUEUE = /^Nothing receives from `(\S+)`/;
-const UNSENT_QUEUE = /^No flow that can run has `send to (\S+)`/;
-const UNKNOWN_NAME =
-  /^(?:There is no (?:table|component)|The flow doesn't know|Nothing receives|`\S+` has no column) /;
+const UNKNOWN_NAME_KINDS: readonly Mistake['kind'][] = [
+  'unknown table',
+  'unknown component',
+  'unknown column',
+  'unknown name',
+  'unread queue',
+];
 
-/** Drops the errors that follow from another, and reports an unknown name only where it is first used. */
-export function mergeSymptoms(errors: readonly NotationError[]): NotationError[] {
-  const listNames = (pattern: RegExp) => errors.flatMap(({ message }) => pattern.exec(message)?.[1] ?? []);
-  const misspelledColumns = new Set(listNames(/ has no column `(\w+)`/));
-  const nonConditions = new Set(listNames(/^`(\w+)` doesn't hold /));
-  const unsentQueues = listNames(UNSENT_QUEUE);
+/** Drops the mistakes that follow from another, and reports an unknown name only where it is first used. */
+export function mergeSymptoms(mistakes: readonly Mistake[]): Mistake[] {
+  const listSubjects = (kind: Mistake['kind']) =>
+    mistakes.flatMap((one) => (one.kind === kind && one.subject) || []);
   const meantQueues = new Map(
-    listNames(UNREAD_QUEUE).map((name) => [name, findClosestMatch(name, unsentQueues)]),
+    listSubjects('unread queue').map((name) => [name, findClosestMatch(name, listSubjects('unsent queue'))]),
   );
-  const merged = new Map<string, NotationError & { otherLines: string[] }>();
-  for (const error of errors) {
-    const findName = (pattern: RegExp) => pattern.exec(error.message)?.[1] ?? '';
-    const isSymptom =
-      misspelledColumns.has(findName(/Did you mean `:(\w+)`/)) ||
-      nonConditions.has(findName(/^`(\w+)` would be a column/)) ||
-      [...meantQueues.values()].includes(findName(UNSENT_QUEUE));
-    if (isSymptom) continue;
-    const queue = findName(UNREAD_QUEUE);
-    const meant = meantQueues.get(queue);
-    const message = meant ? `Nothing receives from \`${queue}\`. Did you mean \`${meant}\`?` : error.message;
-    const key = UNKNOWN_NAME.test(message) ? message : `${error.line} ${message}`;
-    if (merged.has(key)) merged.get(key)?.otherLines.push(String(error.line));
-    else merged.set(key, { line: error.line, message, otherLines: [] });
+  const isSymptom = ({ kind, subject = '', closest = '' }: Mistake) =>
+    (kind === 'unknown name' && listSubjects('unknown column').includes(closest)) ||
+    (kind === 'column without a row' && listSubjects('not a condition').includes(subject)) ||
+    (kind === 'unsent queue' && [...meantQueues.values()].includes(subject));
+  const merged = new Map<string, Mistake & { otherLines: string[] }>();
+  for (const mistake of mistakes.filter((one) => !isSymptom(one))) {
+    const { kind, subject = '', line } = mistake;
+    const meant = kind === 'unread queue' && meantQueues.get(subject);
+    const message = meant
+      ? `Nothing receives from \`${subject}\`. Did you mean \`${meant}\`?`
+      : mistake.message;
+    const key = UNKNOWN_NAME_KINDS.includes(kind) ? message : `${line} ${message}`;
+    if (merged.has(key)) merged.get(key)?.otherLines.push(String(line));
+    else merged.set(key, { ...mistake, message, otherLines: [] });
   }
-  return [...merged.values()].map(({ line, message, otherLines }) => ({
-    line,
+  return [...merged.values()].map(({ otherLines, ...mistake }) => ({
+    ...mistake,
     message:
       otherLines.length > 0
-        ? `${message} The same goes for ${otherLines.length > 1 ? 'lines' : 'line'} ${joinWithAnd(otherLines)}.`
-        : message,
+        ? `${mistake.message} The same goes for ${otherLines.length > 1 ? 'lines' : 'line'} ${joinWithAnd(otherLines)}.`
+        : mistake.message,
   }));
+}
+
+/** Returns the column of a mistake: where the parser stopped, or else its subject, or else the start of its line. */
+export function findColumn(lines: readonly Line[], { line, column, kind, subject }: Mistake): number {
+  const tokens = listTokensOn(lines, line);
+  // A column and a name are often spelled alike, as in `seat = :seat`.
+  const blamed = tokens.find(
+    (token) => token.value === subject && (token.kind === 'name') === (kind === 'unknown name'),
+  );
+  return column ?? (blamed ?? tokens[0])?.column ?? 1;
 }

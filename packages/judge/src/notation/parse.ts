@@ -1,7 +1,7 @@
 /** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
 import { formatThousands, joinWithOr } from '@quorum/util';
-import { omit } from 'es-toolkit';
 import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog/index.ts';
+import { readFlowBlock } from './blocks.ts';
 import {
   readAssignment,
   readColumns,
@@ -12,7 +12,7 @@ import {
   readWhere,
 } from './expressions.ts';
 import { splitStatements } from './sql/lines.ts';
-import { applyLoop, splitAtLoops } from './sql/loops.ts';
+import { assertAreSequential, splitAtLoops } from './sql/loops.ts';
 import {
   acceptTableChange,
   applyTableChanges,
@@ -22,7 +22,7 @@ import {
   skipSequence,
   type TableChange,
 } from './sql/schema.ts';
-import { readStatements, VERBS } from './statements.ts';
+import { VERBS } from './statements.ts';
 import {
   type Cache,
   COMPONENT_TYPES,
@@ -34,6 +34,7 @@ import {
   type Flow,
   type FlowDesign,
   type NamedSteps,
+  type Statement,
   type Table,
   type Trigger,
 } from './syntax.ts';
@@ -242,13 +243,17 @@ function readFlow(
     }
   }
   reader.expect(':');
-  return splitAtLoops(flow, reader.line.block).map(({ line, lines, loop }, _, parts) => {
-    const [query] = loop ? readStatements([loop.query], errors) : [];
-    const part = { ...flow, line, statements: readStatements(lines, errors) };
-    if (loop && query) return applyLoop(part, loop, query, tables);
-    // The limits of a timer that has a loop apply to the loop's rows.
-    return parts.length > 1 ? omit(part, ['concurrency', 'maxRunsPerSecond']) : part;
-  });
+  const errorCount = errors.length;
+  const { statements, loops } = readFlowBlock(reader.line.block, errors);
+  const whole = { ...flow, statements };
+  return errors.length > errorCount ? [whole] : splitAtLoops(whole, loops, tables);
+}
+
+/** Reads the block of a workflow or of named steps, whose loops go through their rows in order. */
+function readStatements(lines: readonly Line[], errors: NotationSyntaxError[]): Statement[] {
+  const { statements, loops } = readFlowBlock(lines, errors);
+  assertAreSequential(loops);
+  return statements;
 }
 
 function readNamedSteps(reader: TokenReader, errors: NotationSyntaxError[]): NamedSteps {
@@ -266,12 +271,14 @@ const hasSqlToken = ({ tokens, block }: Line): boolean =>
 /**
  * Parses the text without checking its names.
  *
- * @returns The design, which leaves out the lines that have errors, and whether the text uses spellings that only SQL has.
+ * @returns The design, which leaves out the lines that have errors, whether the text uses spellings that only SQL has,
+ *   and its tokens.
  */
 export function parseFlowDesign(text: string): {
   design: FlowDesign;
   errors: NotationSyntaxError[];
   usesSql: boolean;
+  lines: readonly Line[];
 } {
   const design = {
     components: [] as Component[],
@@ -321,6 +328,7 @@ export function parseFlowDesign(text: string): {
     design: { ...design, tables: applyTableChanges(design.tables, changes, errors) },
     errors,
     usesSql: lines.some(hasSqlToken),
+    lines,
   };
 }
 

@@ -5,7 +5,13 @@ import { sortBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
-import { correctFailureTests, explainSyntaxErrors, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
+import {
+  correctFailureTests,
+  explainSyntaxErrors,
+  findColumn,
+  findLostLineBreaks,
+  mergeSymptoms,
+} from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseFlowDesign } from './parse.ts';
@@ -15,9 +21,10 @@ import {
   type Component,
   type ComponentType,
   type FlowDesign,
+  type Mistake,
   type NotationError,
 } from './syntax.ts';
-import { splitIntoLines } from './tokens.ts';
+import type { Line } from './tokens.ts';
 
 export const MAX_DESIGN_LENGTH = 20_000;
 const MAX_STATEMENTS = 100;
@@ -25,10 +32,8 @@ const MAX_DECLARATIONS = 40;
 
 const EMPTY_DESIGN: FlowDesign = { components: [], tables: [], caches: [], flows: [], namedSteps: [] };
 
-function findArrow(text: string): NotationError | undefined {
-  const arrow = splitIntoLines(text).find(({ tokens }) =>
-    tokens.some(({ value }) => ['->', '→', '~'].includes(value)),
-  );
+function findArrow(lines: readonly Line[]): NotationError | undefined {
+  const arrow = lines.find(({ tokens }) => tokens.some(({ value }) => ['->', '→', '~'].includes(value)));
   return (
     arrow && {
       line: arrow.number,
@@ -78,6 +83,32 @@ function findSizeError(design: FlowDesign): NotationError | undefined {
   );
 }
 
+function read(
+  brief: Brief,
+  text: string,
+): { design: FlowDesign; mistakes: Mistake[]; lines: readonly Line[]; usesSql?: boolean } {
+  if (text.length > MAX_DESIGN_LENGTH) {
+    const message = `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`;
+    return { design: EMPTY_DESIGN, mistakes: [{ line: 1, message }], lines: [] };
+  }
+  const parsed = parseFlowDesign(text);
+  const { lines, usesSql } = parsed;
+  const fatal = findLostLineBreaks(brief, text) ?? findArrow(lines) ?? findSizeError(parsed.design);
+  if (fatal) return { design: EMPTY_DESIGN, mistakes: [fatal], lines };
+  const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
+  const resolved = resolveSql(brief, expanded.design, usesSql);
+  const design = addImpliedComponents(resolved.design);
+  // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
+  const found =
+    [
+      explainHiddenCharacters(lines, explainSyntaxErrors(brief, parsed)),
+      expanded.errors,
+      resolved.errors.map(({ line, message }) => ({ line, message })),
+    ].find((stage) => stage.length > 0) ?? checkReferences(brief, design);
+  const distinct = uniqBy(correctFailureTests(lines, found), ({ line, message }) => `${line} ${message}`);
+  return { design, mistakes: mergeSymptoms(sortBy(distinct, ['line'])), lines, usesSql };
+}
+
 /**
  * Reads a design for a problem. Its cost is small and bounded, so an editor can call it on every change.
  *
@@ -88,35 +119,16 @@ export function readFlowDesign(
   brief: Brief,
   text: string,
 ): { design: FlowDesign; errors: NotationError[]; usesSql?: boolean } {
-  const refuse = (error: NotationError) => ({ design: EMPTY_DESIGN, errors: [error] });
-  if (text.length > MAX_DESIGN_LENGTH)
-    return refuse({
-      line: 1,
-      message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`,
-    });
-  const parsed = parseFlowDesign(text);
-  const fatalError = findLostLineBreaks(brief, text) ?? findArrow(text) ?? findSizeError(parsed.design);
-  if (fatalError) return refuse(fatalError);
-  const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
-  const resolved = resolveSql(brief, expanded.design, parsed.usesSql);
-  const design = addImpliedComponents(resolved.design);
-  // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
-  const errors =
-    [
-      explainHiddenCharacters(text, explainSyntaxErrors(brief, text, parsed.errors)),
-      expanded.errors,
-      resolved.errors,
-    ]
-      .find((stageErrors) => stageErrors.length > 0)
-      ?.map(({ line, message }) => ({ line, message })) ?? checkReferences(brief, design);
-  return {
-    design,
-    usesSql: parsed.usesSql,
-    errors: mergeSymptoms(
-      sortBy(
-        uniqBy(correctFailureTests(text, errors), ({ line, message }) => `${line} ${message}`),
-        ['line'],
-      ),
-    ),
-  };
+  const { design, mistakes, usesSql } = read(brief, text);
+  return { design, usesSql, errors: mistakes.map(({ line, message }) => ({ line, message })) };
+}
+
+/**
+ * Lists the errors of `readFlowDesign` for tools that want `file:line:column`.
+ *
+ * @returns Each with a column, starting at 1. If no token is to blame, it is where the line's text starts.
+ */
+export function locateErrors(brief: Brief, text: string): (NotationError & { readonly column: number })[] {
+  const { mistakes, lines } = read(brief, text);
+  return mistakes.map((one) => ({ line: one.line, column: findColumn(lines, one), message: one.message }));
 }

@@ -8,6 +8,28 @@ export interface NotationError {
   readonly message: string;
 }
 
+/** What is known about a mistake besides its wording. Only the mistakes that other code acts on have a kind. */
+export interface Finding {
+  readonly message: string;
+  readonly kind?:
+    | 'unknown table'
+    | 'unknown component'
+    | 'unknown column'
+    | 'unknown name'
+    | 'column without a row'
+    | 'not a condition'
+    | 'unread queue'
+    | 'unsent queue'
+    | 'malformed if';
+  /** The word of the text that it is about, in lowercase and without a colon. */
+  readonly subject?: string;
+  /** The name that was probably meant instead. */
+  readonly closest?: string;
+}
+
+/** A mistake before it is shown. Its column starts at 1. */
+export type Mistake = Finding & NotationError & { readonly column?: number };
+
 /** A part of the tree that the parser is still filling in. */
 export type Draft<Part> = { -readonly [Key in keyof Part]: Part[Key] };
 
@@ -180,6 +202,8 @@ export type Statement = StatementBody & {
   readonly line: number;
   /** If it is a copy of a named step, the line of the `run` in its flow. */
   readonly runLine?: number;
+  /** A later step computes with its outputs, which means what the SQL did only if it has at most one row. */
+  readonly needsOneRow?: boolean;
 };
 
 export type StatementBody =
@@ -232,6 +256,8 @@ export type StatementBody =
       readonly allowsKeyShare?: boolean;
       readonly skipsLocked?: boolean;
       readonly isOnReplica?: boolean;
+      /** It is a subquery that picks the rows of the next write by these columns, which must be a key. */
+      readonly pickedBy?: readonly string[];
       /** It sees only this many of each partition's last rows. No text sets this: see `search/bounds/limits.ts`. */
       readonly newest?: number;
       /** It finds nothing in its caches. No text sets this: see `search/bounds/readers.ts`. */
@@ -245,6 +271,8 @@ export type StatementBody =
   | {
       readonly verb: 'transaction';
       readonly statements: readonly Statement[];
+      /** It has the steps of one SQL statement. */
+      readonly isImplicit?: boolean;
       /** Without one, it runs at its store's default, which in PostgreSQL is read committed. */
       readonly isolation?: (typeof ISOLATION_LEVELS)[number];
     }

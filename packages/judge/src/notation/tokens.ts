@@ -1,5 +1,6 @@
 /** Splits a design into nested lines of tokens, and reads the tokens of one line. */
 import { findClosestMatch, formatTruncatedInlineCode, joinWithOr } from '@quorum/util';
+import type { Condition, Expression } from './syntax.ts';
 
 export interface Token {
   /** A `name` starts with a colon, which `value` leaves out. Only a problem's text has sentences. */
@@ -9,8 +10,10 @@ export interface Token {
   /** The token as written, with a space before it if there was any. */
   readonly source: string;
   readonly line: number;
-  /** It starts at 1. A token that the parser has made up has none. */
-  readonly column?: number;
+  /** It starts at 1. */
+  readonly column: number;
+  /** The white space before it, if it is the first on its line. */
+  readonly margin?: string;
   /** The parser sets this if it reads the token as a spelling that only SQL has. */
   isSql?: true;
 }
@@ -21,8 +24,6 @@ export interface Line {
   readonly indent: number;
   readonly tokens: Token[];
   readonly block: Line[];
-  /** The lines of the `else` that follows an `if`, once `sql/blocks.ts` has moved them here. */
-  readonly otherwise?: readonly Line[];
 }
 
 /** Matches the comment at the end of a line. A valid string can't contain any of these markers. */
@@ -79,6 +80,7 @@ function tokenize(
   firstColumn: number,
 ): { tokens: Token[]; endsInComment: boolean; hasAside: boolean } {
   const tokens: Token[] = [];
+  const indent = text.search(/\S/);
   let hasAside = false;
   for (const match of text.matchAll(TOKEN)) {
     const { groups = {} } = match;
@@ -94,6 +96,7 @@ function tokenize(
       source: /\S/.test(text[match.index - 1] ?? '') ? match[0] : ` ${match[0]}`,
       line,
       column: firstColumn + match.index,
+      ...(match.index === indent && { margin: text.slice(0, indent) }),
     });
     // MySQL writes a variable as `@name`, and puts an identifier between backticks.
     if (kind === 'identifier' || match[0].startsWith('@')) markAsSql(tokens.at(-1));
@@ -169,15 +172,21 @@ export function isInCase(tokens: readonly Token[]): boolean {
 }
 
 /** Whether no statement can end here. That includes a `WITH` without its statement, and an insert without its values. */
-const isUnfinished = (tokens: readonly Token[]): boolean =>
-  isWord(tokens.at(-1), '(', ',', '=', 'set', 'where', 'and', 'or', 'from') ||
-  (isWord(tokens[0], 'with') &&
-    findWord(tokens, ['select', 'insert', 'update', 'delete']) === tokens.length) ||
-  (isWord(tokens[0], 'insert') &&
-    isWord(tokens.at(-1), ')') &&
-    tokens.every(
-      (token) => isWord(token, '(', ',', ')') || (token.kind === 'word' && token.value !== 'values'),
-    ));
+function isUnfinished(tokens: readonly Token[]): boolean {
+  const start = isWord(tokens[0], 'with') ? findWord(tokens, ['select', 'insert', 'update', 'delete']) : 0;
+  const hasOnlyColumns = tokens
+    .slice(start)
+    .every(
+      (token) =>
+        isWord(token, '(', ',', ')', '.') || (token.kind === 'word' && !isWord(token, 'values', 'select')),
+    );
+  return (
+    start === tokens.length ||
+    isWord(tokens.at(-1), '(', ',', '=', 'set', 'where', 'and', 'or', 'from') ||
+    (isWord(tokens[0], 'return') && isWord(tokens.at(-1), 'query')) ||
+    (isWord(tokens[start], 'insert') && hasOnlyColumns)
+  );
+}
 
 /** `SET` is a clause only of an `UPDATE` that has none yet. Otherwise, it gives a variable its value. */
 function lacksSet({ tokens }: Line): boolean {
@@ -253,15 +262,38 @@ export interface Expectation {
   readonly rareKeywords: string[];
 }
 
+/** The token at which parsing stopped, and what could have been there. At the end of a line, there is no token. */
+interface Unexpected extends Expectation {
+  readonly token?: Token;
+  readonly position: number;
+  /** The line could have ended before the token. */
+  readonly canEnd: boolean;
+}
+
 export class NotationSyntaxError extends Error {
   readonly line: number;
-  /** Set if the error is an unexpected token. */
-  readonly unexpected?: Expectation & { readonly token?: Token; readonly position: number };
+  /** It starts at 1. Without it, the whole line is to blame. */
+  readonly column?: number;
+  readonly unexpected?: Unexpected;
+  /** A `bare` error only lists what was expected, and a `subquery` can be rewritten as a statement of its own. */
+  kind?: 'bare' | 'subquery';
+  /** The first word of the statement, if the unexpected token comes before its branches. */
+  verb?: string;
 
-  constructor(message: string, line: number, unexpected?: NotationSyntaxError['unexpected']) {
+  constructor(
+    message: string,
+    line: number,
+    details?: Pick<NotationSyntaxError, 'column' | 'unexpected' | 'kind'>,
+  ) {
     super(message);
     this.line = line;
-    this.unexpected = unexpected;
+    this.column = details?.column;
+    this.unexpected = details?.unexpected;
+    this.kind = details?.kind;
+  }
+
+  reword(message: string): NotationSyntaxError {
+    return new NotationSyntaxError(message, this.line, { column: this.column, unexpected: this.unexpected });
   }
 }
 
@@ -279,6 +311,8 @@ export function collectError<Result>(errors: NotationSyntaxError[], read: () => 
 /** Words that end an identifier's clause, so that a missing identifier is reported where it is missing. */
 const RESERVED_WORDS = new Set(['and', 'else', 'from', 'in', 'on', 'or', 'returning', 'set', 'where']);
 
+const END_OF_LINE = 'the end of the line';
+
 /** The tokens of a phrase are separated by spaces, which are not written around punctuation. */
 export const formatKeyword = (phrase: string): string => phrase.replace(' ( )', '()');
 
@@ -286,8 +320,10 @@ export const formatKeyword = (phrase: string): string => phrase.replace(' ( )', 
 export class TokenReader {
   readonly line: Line;
   position = 0;
-  /** The other names that the statement in progress has given its table. */
-  readonly aliases: string[] = [];
+  /** The other name that the statement in progress has given its table. */
+  alias: string | undefined;
+  /** Its columns that were written as `qualifier.column`. They can come before the table, so they are checked afterward. */
+  readonly qualifiedColumns: { readonly qualifier: Token; readonly column: string }[] = [];
   #expectation: Expectation = { keywords: [], slots: [], rareKeywords: [] };
 
   constructor(line: Line) {
@@ -300,6 +336,10 @@ export class TokenReader {
 
   get isAtEnd(): boolean {
     return this.peek() === undefined;
+  }
+
+  get isAtName(): boolean {
+    return this.peek()?.kind === 'name';
   }
 
   get lineNumber(): number {
@@ -377,6 +417,16 @@ export class TokenReader {
     return token.value;
   }
 
+  /** Reads a subquery or an aggregate. Only the statements of a flow have them: see `sql/queries.ts`. */
+  acceptQueryTerm(): Expression | undefined {
+    return undefined;
+  }
+
+  /** Reads a test such as `EXISTS (…)`, which likewise only a statement has. */
+  acceptQueryTest(): Condition | undefined {
+    return undefined;
+  }
+
   readWord(slot: Slot): string {
     return this.acceptToken('word', slot) ?? this.failUnexpected();
   }
@@ -402,17 +452,19 @@ export class TokenReader {
   }
 
   expectEnd(): void {
-    if (!this.isAtEnd) this.failUnexpected(['the end of the line']);
+    if (!this.isAtEnd) this.failUnexpected([END_OF_LINE]);
   }
 
   fail(message: string): never {
-    throw new NotationSyntaxError(message, this.lineNumber);
+    throw new NotationSyntaxError(message, this.lineNumber, {
+      column: (this.peek() ?? this.peek(-1))?.column,
+    });
   }
 
   /** Reports the next token. Unless a `message` is given, the error lists what would have been accepted. */
   failUnexpected(otherOptions: readonly string[] = [], message?: string): never {
     const { keywords, slots } = this.#expectation;
-    const token = this.peek();
+    const [token, last] = [this.peek(), this.peek(-1)];
     const options = new Set([
       ...slots,
       ...keywords.map((keyword) => `\`${formatKeyword(keyword)}\``),
@@ -425,7 +477,16 @@ export class TokenReader {
       message ??
         `Expected ${joinWithOr(options)}, but ${found}.${closest ? ` Did you mean \`${closest}\`?` : ''}`,
       this.lineNumber,
-      { ...this.#expectation, token, position: this.position },
+      {
+        column: token ? token.column : last && last.column + last.source.trim().length,
+        unexpected: {
+          ...this.#expectation,
+          token,
+          position: this.position,
+          canEnd: options.has(END_OF_LINE),
+        },
+        kind: message || closest ? undefined : 'bare',
+      },
     );
   }
 }

@@ -2,7 +2,7 @@
 
 import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
-import { createFollowUpStarter, LOST_LINE_BREAKS_MESSAGE } from '@quorum/judge/notation';
+import { createFollowUpStarter, hasLostLineBreaks } from '@quorum/judge/notation';
 import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
 import type { TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
@@ -298,7 +298,7 @@ async function buildShownVerdictBlocks(
     })),
     ...(bug ? [text(`**${bug.name}.** The lesson explains it under “${bug.sectionTitle}.”`)] : []),
     ...(details.length > 0 ? [buttons(...details)] : []),
-    ...(!isReadByModel && verdict.errors[0]?.message === LOST_LINE_BREAKS_MESSAGE
+    ...(!isReadByModel && verdict.errors.length > 0 && hasLostLineBreaks(submission.text)
       ? [
           text(
             `Press **${EDIT_LABEL}** and paste your design into the form, which keeps line breaks, or upload it as a file.`,

@@ -2,25 +2,30 @@
 import { joinWithAnd } from '@quorum/util';
 import { isEqual, xor } from 'es-toolkit';
 import { getSize } from '../../catalog/index.ts';
-import { listUniqueColumns } from '../access.ts';
+import { listEqualities, listUniqueColumns } from '../access.ts';
 import { listInTransaction } from '../branches.ts';
 import { findStore, findTable, listColumns, listStatements } from '../names.ts';
 import {
   type Assignment,
+  type Expression,
+  type Finding,
   type FlowDesign,
   type ForeignKey,
   findTtl,
+  flattenStatements,
   getPartitionKey,
   isTableStatement,
   listAssignments,
+  listConjuncts,
   listExpressions,
   listOperands,
   listTerms,
   type Statement,
   type Table,
+  type TableStatement,
 } from '../syntax.ts';
 
-type Messages = Generator<string>;
+type Messages = Generator<string | Finding>;
 
 /** A store that doesn't exist is reported elsewhere. */
 export const isInPostgres = (design: FlowDesign, table: string): boolean =>
@@ -88,7 +93,7 @@ export function* checkSchema(design: FlowDesign, table: Table): Messages {
     ...foreignKeys.flatMap((key) => key.columns),
   ];
   for (const name of used.filter((one) => !known.includes(one)))
-    yield `\`${table.name}\` has no column \`${name}\`.`;
+    yield { kind: 'unknown column', subject: name, message: `\`${table.name}\` has no column \`${name}\`.` };
   for (const name of table.key.filter((one) => columns?.every((column) => column.name !== one)))
     yield `The key has \`${name}\`, but \`${table.name}\` declares no such column.`;
   if (checked.some(({ kind }) => kind !== 'column' && kind !== 'literal'))
@@ -118,6 +123,12 @@ function isBoolean(design: FlowDesign, name: string): boolean {
     ...statements.flatMap(listAssignments),
     ...design.tables.flatMap(({ initialRows }) => initialRows?.values ?? []),
   ];
+  const isCondition = (value: Expression): boolean =>
+    value.kind === 'case'
+      ? isCondition(value.left)
+      : value.kind === 'literal' && ['true', 'false'].includes(String(value.value));
+  const results = listStatements(design).flatMap((one) => (one.verb === 'compute' ? one.results : []));
+  if (results.some((one) => one.name === name && isCondition(one.value))) return true;
   const declared = design.tables.flatMap(({ columns = [] }) => columns);
   return [name, ...sources].some((column) => {
     const constants = writes.flatMap((one) =>
@@ -155,13 +166,33 @@ export function findQuotedString(design: FlowDesign, statement: Statement): stri
   return undefined;
 }
 
+function hasOneRow(table: Table, statement: TableStatement): boolean {
+  if (statement.verb === 'insert' || ('limit' in statement && statement.limit === 1)) return true;
+  const tests = listConjuncts(statement.where).filter((one) => one.kind === 'comparison' && !one.isIn);
+  const given = listEqualities({ kind: 'and', operands: tests }).map(({ column }) => column);
+  return [table.key, ...listUniqueColumns(table, statement.where)].some((key) =>
+    key.every((column) => given.includes(column)),
+  );
+}
+
 export function* checkSqlStatement(design: FlowDesign, statement: Statement): Messages {
   for (const term of listTerms(listExpressions(statement)))
     if ('name' in term && term.isCondition && !isBoolean(design, term.name))
-      yield `\`${term.name}\` doesn't hold \`true\` or \`false\`, so it is not a condition. Compare it with something, or write \`is not null\`.`;
+      yield {
+        kind: 'not a condition',
+        subject: term.name,
+        message: `\`${term.name}\` doesn't hold \`true\` or \`false\`, so it is not a condition. Compare it with something, or write \`is not null\`.`,
+      };
   if (statement.verb === 'transaction') yield* checkTransactionExits(design, statement.statements);
   const table = isTableStatement(statement) && findTable(design, statement.table);
+  if (statement.verb === 'transaction' && statement.isImplicit)
+    if (
+      flattenStatements([statement]).some((one) => isTableStatement(one) && !isInPostgres(design, one.table))
+    )
+      yield 'Only PostgreSQL runs a `WITH`, a locking subquery or an insert of several rows as one statement. Write separate statements.';
   if (!table) return;
+  if (statement.needsOneRow && !hasOneRow(table, statement))
+    yield `This statement can match several rows of \`${table.name}\`, but a formula, an \`INSERT … SELECT\` or a \`WITH\` can use only one. Give its whole key or \`LIMIT 1\`, or go through its rows with a loop.`;
   yield* checkLengths(table, listAssignments(statement));
   if (statement.verb === 'insert')
     yield* checkRequiredColumns(

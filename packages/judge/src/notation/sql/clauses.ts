@@ -1,8 +1,8 @@
 /** The clauses of statements that only SQL has. */
 import { uniq } from 'es-toolkit';
 import { readAssignment, readCount, readExpression, readWhere } from '../expressions.ts';
-import type { Assignment, Expression, Order, Output, StatementOf } from '../syntax.ts';
-import { findWord, markAsSql, NotationSyntaxError, type TokenReader } from '../tokens.ts';
+import type { Assignment, Expression, Order, StatementOf } from '../syntax.ts';
+import { isWord, markAsSql, NotationSyntaxError, type TokenReader } from '../tokens.ts';
 import { readColumn } from './values.ts';
 
 /** Stands for a value of `VALUES` until the table's columns are known. */
@@ -14,39 +14,64 @@ export const DEFAULT_VALUE: Expression = { kind: 'column', name: 'default' };
 export const readColumnList = (reader: TokenReader): string[] =>
   reader.readListInParentheses(() => reader.readWord('a column'));
 
-/** Reads the table of a statement, and its alias if it has one. */
-export function readTableName(reader: TokenReader): string {
-  const table = reader.readWord('a table');
+/** The words that can follow a table and its alias. */
+const WORDS_AFTER_ALIAS = ['where', 'set', 'order', 'for', 'limit', 'loop', 'using', 'returning', ')'];
+
+/** Reads `[AS] alias`. Without `AS`, a word that nothing shows to be an alias is more likely a misspelled keyword. */
+export function acceptTableAlias(reader: TokenReader): string | undefined {
   const next = reader.peek();
-  // Any other word is more likely a misspelled keyword.
   const isAlias =
     next?.kind === 'word' &&
-    !reader.isAt('where') &&
-    !reader.isAt('set') &&
-    (reader.isAt('where', 1) ||
+    !isWord(next, ...WORDS_AFTER_ALIAS) &&
+    (isWord(reader.peek(1), ...WORDS_AFTER_ALIAS) ||
       reader.line.tokens.some(
         ({ value }, index, tokens) => value === next.value && tokens[index + 1]?.value === '.',
       ));
-  if (reader.acceptSql('as') || isAlias) {
-    markAsSql(reader.peek());
-    reader.aliases.push(reader.readWord('a new name'));
-  }
+  if (!reader.acceptSql('as') && !isAlias) return undefined;
+  markAsSql(reader.peek());
+  return reader.readWord('a new name');
+}
+
+/** Reads the table of a statement, and its alias if it has one. */
+export function readTableName(reader: TokenReader): string {
+  // No table inherits from another, so `ONLY` leaves nothing out.
+  if (reader.peek(1)?.kind === 'word' && !isWord(reader.peek(1), ...WORDS_AFTER_ALIAS))
+    reader.acceptSql('only');
+  reader.acceptSql('public .');
+  const table = reader.readWord('a table');
+  reader.alias = acceptTableAlias(reader);
   return table;
 }
 
-/** Fails if a column since `start` is qualified with anything but this table or its alias. */
-export function assertOwnQualifiers(reader: TokenReader, start: number, table?: string): void {
-  const tokens = reader.line.tokens.slice(start, reader.position);
-  const known = [table, ...reader.aliases.splice(0), 'excluded'];
-  const index = tokens.findIndex(
-    ({ value }, position) => tokens[position + 1]?.source.trim() === '.' && !known.includes(value),
+/** Fails if a column of the statement that has just been read is qualified with anything but its table or that table's alias. */
+export function assertOwnQualifiers(reader: TokenReader, table?: string): void {
+  const known = [table, table && reader.alias, 'excluded'];
+  const foreign = reader.qualifiedColumns.splice(0).find(({ qualifier }) => !known.includes(qualifier.value));
+  if (!foreign) return;
+  const { qualifier, column } = foreign;
+  throw new NotationSyntaxError(
+    `This statement doesn't read \`${qualifier.value}\`, and there are no joins or correlated subqueries. Select \`${column}\` first, and then write \`:${column}\`.`,
+    qualifier.line,
+    { column: qualifier.column },
   );
-  const [qualifier, column] = [tokens[index], tokens[index + 2]?.value];
-  if (qualifier)
-    throw new NotationSyntaxError(
-      `This statement doesn't read \`${qualifier.value}\`. Select \`${column}\` first, and then write \`:${column}\`.`,
-      qualifier.line,
+}
+
+export const readRow = (reader: TokenReader): Expression[] =>
+  reader.readListInParentheses(() => (reader.acceptSql('default') ? DEFAULT_VALUE : readExpression(reader)));
+
+/** Pairs the values of a row with the columns that are listed for them, if any are. */
+export function nameValues(
+  reader: TokenReader,
+  columns: readonly string[] | undefined,
+  values: readonly Expression[],
+): Assignment[] {
+  if (columns?.[0] && uniq(columns).length < columns.length)
+    reader.fail('The statement lists a column twice.');
+  if (columns && columns.length !== values.length)
+    reader.fail(
+      `The statement has ${columns.length} columns and ${values.length} values. Put a comma and a space between two values.`,
     );
+  return values.map((value, index) => ({ column: columns?.[index] ?? UNNAMED_COLUMN, value }));
 }
 
 /** Reads `[(columns)] VALUES (values)`, if the row is written that way. */
@@ -55,16 +80,8 @@ export function acceptValues(reader: TokenReader): Assignment[] | undefined {
   if (reader.isAt('(')) while (reader.peek(end) && !reader.isAt(')', end++));
   if (!reader.isAt('values', end)) return undefined;
   const columns = end > 0 ? readColumnList(reader) : undefined;
-  if (columns && uniq(columns).length < columns.length) reader.fail('The insert lists a column twice.');
   reader.skipSql(1);
-  const values = reader.readListInParentheses(() =>
-    reader.acceptSql('default') ? DEFAULT_VALUE : readExpression(reader),
-  );
-  if (columns && columns.length !== values.length)
-    reader.fail(
-      `The insert has ${columns.length} columns and ${values.length} values. Put a comma and a space between two values.`,
-    );
-  return values.map((value, index) => ({ column: columns?.[index] ?? UNNAMED_COLUMN, value }));
+  return nameValues(reader, columns, readRow(reader));
 }
 
 export type ConflictClause = Pick<StatementOf<'insert'>, 'onConflict' | 'conflictTarget' | 'where'>;
@@ -88,35 +105,38 @@ export function acceptOtherConflictClause(reader: TokenReader): ConflictClause |
 
 /** Reads `*` or `table.*`, which `resolve.ts` expands. */
 export function acceptAllColumns(reader: TokenReader): boolean {
-  if (reader.isAt('.', 1) && reader.isAt('*', 2)) reader.skipSql(2);
+  const qualifier = reader.peek();
+  if (qualifier && reader.isAt('.', 1) && reader.isAt('*', 2)) {
+    reader.qualifiedColumns.push({ qualifier, column: '*' });
+    reader.skipSql(2);
+  }
   return reader.acceptSql('*') !== undefined;
-}
-
-/** Reads `INTO a, :b`, which renames the outputs. */
-export function readInto<Named extends Pick<Output, 'name'>>(
-  reader: TokenReader,
-  outputs: readonly Named[],
-): readonly Named[] {
-  if (!reader.acceptSql('into')) return outputs;
-  const names = reader.readList(() => reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name'));
-  if (names.length !== outputs.length || outputs.some(({ name }) => name === '*'))
-    reader.fail('`INTO` needs one name for each column that is listed before it.');
-  return outputs.map((output, index) => ({ ...output, name: names[index] ?? '', isVariable: true }));
 }
 
 /** Reads the columns of an `order by`. */
 export function readOrder(reader: TokenReader): Order {
-  const readKey = () => ({
-    column: readColumn(reader),
-    isDescending: reader.acceptOneOf(['asc', 'desc']) === 'desc',
-  });
+  function readKey(): Order {
+    const column = reader.peek()?.kind === 'number' || reader.isAt('(') ? undefined : readColumn(reader);
+    if (!column || isWord(reader.peek(), '(', '+', '-', '*', '/', '='))
+      reader.fail(
+        '`ORDER BY` takes the names of plain columns. To sort by a formula, store its value in a column.',
+      );
+    return { column, isDescending: reader.acceptOneOf(['asc', 'desc']) === 'desc' };
+  }
   const first = readKey();
   return reader.acceptSql(',') ? { ...first, thenBy: reader.readList(readKey) } : first;
 }
 
-/** Reads the standard's spelling of `limit`. */
-export function acceptFetchFirst(reader: TokenReader): number | undefined {
-  if (!reader.acceptSql('fetch first')) return undefined;
+/** Reads `limit 20`, or the standard's spelling of it. */
+export function readLimit(reader: TokenReader): number | undefined {
+  if (reader.accept('limit')) {
+    if (reader.isAtName)
+      reader.fail(
+        'A `LIMIT` must be a number, because the judge prices it. Write the largest that is allowed.',
+      );
+    return readCount(reader);
+  }
+  if (!reader.acceptSql('fetch first', 'fetch next')) return undefined;
   const count = reader.peek()?.kind === 'number' ? readCount(reader) : 1;
   if (!reader.acceptSql('row only')) reader.expect('rows only');
   return count;
@@ -132,38 +152,14 @@ export function readLock(reader: TokenReader): Lock {
     );
   const allowsKeyShare = reader.acceptSql('for no key update') !== undefined;
   const isForUpdate = allowsKeyShare || reader.accept('for update');
+  const qualifier = isForUpdate && reader.acceptSql('of') && reader.peek();
+  if (qualifier) reader.qualifiedColumns.push({ qualifier, column: reader.readWord('a table') });
   if (isForUpdate && reader.isAt('nowait'))
     reader.fail(
       'There is no `NOWAIT`. Leave it out to wait for the lock, or write `SKIP LOCKED` and test `FOUND`.',
     );
   const skipsLocked = isForUpdate && reader.accept('skip locked');
   return { isForUpdate, ...(allowsKeyShare && { allowsKeyShare }), skipsLocked };
-}
-
-/** Reads `WHERE id = (SELECT id FROM table … LIMIT 1 FOR UPDATE SKIP LOCKED)`, which is how PostgreSQL claims a job. */
-export function acceptPickingSubquery(
-  reader: TokenReader,
-  table: string,
-): Partial<StatementOf<'update'>> | undefined {
-  const { tokens } = reader.line;
-  const operator = findWord(tokens, ['=', 'in'], reader.position);
-  const subject = tokens.slice(reader.position + 1, operator);
-  const pickedBy = subject.flatMap(({ kind, value }) => (kind === 'word' ? value : []));
-  const spelled = tokens
-    .slice(reader.position + 1, operator + 1)
-    .map(({ value }) => value)
-    .join(' ');
-  if (!reader.acceptSql(`where ${spelled} ( select ${pickedBy.join(' , ')} from ${table}`)) return undefined;
-  const where = readWhere(reader);
-  const orderBy = reader.accept('order by') ? readOrder(reader) : undefined;
-  const early = readLock(reader);
-  reader.expect('limit');
-  const limit = readCount(reader);
-  const { skipsLocked, allowsKeyShare } = early.isForUpdate ? early : readLock(reader);
-  if (!skipsLocked) reader.failUnexpected();
-  if (limit > 1 && spelled.endsWith('=')) reader.failUnexpected();
-  reader.expect(')');
-  return { where, orderBy, limit, skipsLocked, pickedBy, ...(allowsKeyShare && { allowsKeyShare }) };
 }
 
 /** Reads the arguments of a call, which can be followed by `idempotency_key => value`. */

@@ -1,7 +1,8 @@
 /**
- * Reads the spellings of a loop over a query. A loop that only hands out background work becomes its flow's `for each row`
- * option, whose runs are independent. Any other goes through its rows in order.
+ * Decides how a loop runs. One that only hands out background work becomes its flow's `for each row` option, whose runs
+ * are independent. Any other goes through its rows in order.
  */
+import { omit } from 'es-toolkit';
 import {
   type Condition,
   type Flow,
@@ -11,129 +12,118 @@ import {
   type Statement,
   type Table,
 } from '../syntax.ts';
-import { findWord, isWord, joinTokens, type Line, markAsSql, type Token } from '../tokens.ts';
-import { createHiddenTokens, fail, listStatementLines, startsWith, withTokens } from './lines.ts';
+import { isWord, type Line, NotationSyntaxError } from '../tokens.ts';
+import { lowerQuery, readQuery, type StatementReader } from './queries.ts';
+import { acceptWrite } from './writes.ts';
 
+/** What the statements of a loop don't show about how it was written. */
 export interface Loop {
-  readonly query: Line;
+  readonly line: number;
   readonly body: readonly Line[];
   /** The columns that the body reads as `record.column`. */
-  readonly fields: ReadonlySet<string>;
-  /** How many lines of its block it takes up. */
-  readonly lineCount: 1 | 2;
+  readonly fields: readonly string[];
+  /** The line of each `CONTINUE`, which was read as a `return`. */
+  readonly continues: number[];
 }
 
-export const mentions = ({ tokens, block }: Line, word: string): boolean =>
-  tokens.some((token) => isWord(token, word)) || block.some((line) => mentions(line, word));
+function fail({ line }: { line: number }, message: string): never {
+  throw new NotationSyntaxError(message, line);
+}
 
-/** Makes each `CONTINUE` the end of this row's run, except in an inner loop. */
-const respellContinue = (lines: readonly Line[]): Line[] =>
-  lines.map((line) => {
-    const tokens = line.tokens.map((token, index) =>
-      isWord(token, 'continue') && (index === 0 || isWord(line.tokens[index - 1], 'then', 'else', ';', ':'))
-        ? { ...token, value: 'return' }
-        : token,
+/** Reads the rest of `for each row in (query):`, or all of `FOR r IN query LOOP` or `FOR a, b IN query LOOP`. */
+export function readLoopQuery(
+  reader: StatementReader,
+  isSql: boolean,
+): { query: Statement[]; record?: string } {
+  const readVariable = () => reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
+  const variables = isSql && reader.acceptSql('for') ? reader.readList(readVariable) : [];
+  if (isSql) reader.expect('in');
+  let depth = 0;
+  while (reader.acceptSql('(')) depth++;
+  if (!isWord(reader.peek(), 'select', 'with', 'insert', 'update', 'delete'))
+    reader.fail(
+      'A `FOR` loop goes through the rows of a query, as in `FOR r IN SELECT … LOOP`, and not through a range.',
     );
-    return startsWith(line, 'for') ? line : withTokens(line, tokens, respellContinue(line.block));
-  });
-
-/** Makes each `record.column` a name. */
-function respellBody(lines: readonly Line[], record: string | undefined, fields: Set<string>): Line[] {
-  return lines.map((line) => {
-    const isField = (index: number) =>
-      line.tokens[index]?.value === record && isWord(line.tokens[index + 1], '.');
-    const tokens = line.tokens.flatMap((token, index): Token | Token[] => {
-      if (isField(index - 1) || isField(index - 2)) return [];
-      const column = line.tokens[index + 2];
-      if (!isField(index) || !column) return token;
-      fields.add(column.value);
-      return { ...column, kind: 'name', source: `${token.source}.${column.source}` };
-    });
-    return withTokens(line, tokens, respellBody(line.block, record, fields));
-  });
+  reader.beginStatement();
+  const query = acceptWrite(reader) ?? lowerQuery(reader, readQuery(reader));
+  for (; depth > 0; depth--) reader.expect(')');
+  reader.expect(isSql ? 'loop' : ':');
+  reader.expectEnd();
+  const [statement, other] = query;
+  if (!statement || other || !isTableStatement(statement))
+    reader.fail(
+      'The query of a loop can return only plain columns. Compute any formula inside the loop, and lock the rows of a subquery with `FOR UPDATE`.',
+    );
+  if (variables.length < 2) return { query, record: variables[0] };
+  if (variables.length !== statement.outputs.length)
+    reader.fail('The loop needs one variable for each column of its query.');
+  const outputs = statement.outputs.map((output, index) => ({
+    ...output,
+    name: variables[index] ?? '',
+    isVariable: true,
+  }));
+  return { query: [{ ...statement, outputs }] };
 }
 
-/** Reads `FOR r IN query LOOP … END LOOP`, `for each row in (query):`, or a query that is followed by `for each row:`. */
-export function findLoop(first: Line, second: Line | undefined): Loop | undefined {
-  const fields = new Set<string>();
-  const { tokens } = first;
-  const isBare = (line: Line) =>
-    startsWith(line, 'for') &&
-    isWord(line.tokens[1], 'each') &&
-    !line.tokens.some((token, index) => isWord(token, 'where') || (isWord(token, '(') && index > 2));
-  if (second && isBare(second)) {
-    markAsSql(second.tokens[0]);
-    const colon = findWord(second.tokens, [':']);
-    const inline = second.tokens.slice(colon + 1);
-    return {
-      query: first,
-      body: inline.length > 0 ? [withTokens(second, inline)] : second.block,
-      fields,
-      lineCount: 2,
-    };
-  }
-  const keyword = findWord(tokens, ['in']);
-  const isSql = keyword < tokens.length && isWord(tokens.at(-1), 'loop') && startsWith(second, 'end');
-  const isNotation =
-    joinTokens(tokens.slice(1, 4)).toLowerCase() === 'each row in' &&
-    isWord(tokens[4], '(') &&
-    isWord(tokens.at(-1), ':');
-  if (!startsWith(first, 'for') || !(isSql || isNotation)) return undefined;
-  markAsSql(tokens[0]);
-  const start = keyword + 1;
-  // In `FOR a, b IN query`, each column has a variable, and there is no record.
-  const into =
-    isSql && keyword > 2 ? [...createHiddenTokens('into', first), ...tokens.slice(1, keyword)] : [];
-  const margin =
-    isWord(tokens[start], '(') && findWord(tokens, [')'], start + 1) === tokens.length - 2 ? 1 : 0;
-  const [query = first] = listStatementLines([
-    withTokens(first, [...tokens.slice(start + margin, -1 - margin), ...into], []),
-  ]);
-  if (!isSql) return { query, body: first.block, fields, lineCount: 1 };
-  const body = respellBody(first.block, tokens[1]?.value, fields);
-  return { query, body, fields, lineCount: 2 };
-}
-
-export const usesName = ({ tokens, block }: Line, name: string): boolean =>
+const usesName = ({ tokens, block }: Line, name: string): boolean =>
   tokens.some(({ kind, value }) => kind === 'name' && value === name) ||
   block.some((line) => usesName(line, name));
 
-/** A loop, or the statements between loops. */
-interface Part {
-  readonly line: number;
-  readonly lines: readonly Line[];
-  readonly loop?: Loop;
+/** @throws NotationSyntaxError if one of the loops can't go through its rows in order. */
+export function assertAreSequential(loops: readonly Loop[]): void {
+  for (const loop of loops) {
+    if (loop.continues.length > 0)
+      fail(loop, 'This loop has no `CONTINUE`. Put the statements that it would skip in an `ELSE`.');
+    const clash = loop.fields.find((field) => loop.body.some((line) => usesName(line, field)));
+    if (clash)
+      fail(
+        loop,
+        `The loop's \`${clash}\` would replace \`:${clash}\`. Give the column another name with \`AS\`.`,
+      );
+  }
 }
 
-const canLeave = ({ tokens }: Line) =>
-  tokens.some((token) => isWord(token, 'if', 'return', 'begin', 'start'));
+const listReturns = (statements: readonly Statement[]) =>
+  flattenStatements(statements).filter(({ verb }) => verb === 'return');
 
 /**
  * Splits a timer at its loops, so that each part can be a timer of its own. That loses only their order within a tick.
- * The flow of a message or a change can be one loop that reaches all its rows. Any other block is one part.
+ * The flow of a message or a change can be one loop that reaches all its rows. Any other flow stays as it is.
+ *
+ * @param tables The tables that are declared above the flow.
  */
-export function splitAtLoops({ trigger, forEachRow, line }: Flow, block: readonly Line[]): Part[] {
-  if (trigger.kind === 'operation' || forEachRow) return [{ line, lines: block }];
-  const lines = listStatementLines(block);
-  const parts: Part[] = [];
-  for (let index = 0, start = 0; index <= lines.length; index++) {
-    const current = lines[index];
-    const loop = current && findLoop(current, lines[index + 1]);
-    if (current && !loop) continue;
-    const between = lines.slice(start, index);
-    if (loop && between.some(canLeave)) return [{ line, lines: block }];
-    if (between[0]) parts.push({ line: between[0].number, lines: between });
-    if (loop) parts.push({ line: loop.query.number, lines: respellContinue(loop.body), loop });
-    index += (loop?.lineCount ?? 1) - 1;
-    start = index + 1;
+export function splitAtLoops(flow: Flow, loops: readonly Loop[], tables: readonly Table[]): Flow[] {
+  const { trigger, statements } = flow;
+  const parts: { statements: Statement[]; query?: Statement; loop?: Loop }[] = [];
+  for (const [index, statement] of statements.entries()) {
+    const loop = statement.verb === 'loop' && loops.find(({ line }) => line === statement.line);
+    const last = parts.at(-1);
+    if (loop) parts.push({ statements: [...(statement.exit ?? [])], query: statements[index - 1], loop });
+    else if (statements[index + 1]?.verb === 'loop') continue;
+    else if (last && !last.loop) last.statements.push(statement);
+    else parts.push({ statements: [statement] });
   }
-  const only = parts.length === 1 ? parts[0]?.loop : undefined;
-  const isFanOut =
-    only && !mentions(only.query, 'limit') && !only.body.some((one) => mentions(one, 'return'));
-  const canSplit = trigger.kind === 'timer' ? parts.some(({ loop }) => loop) : isFanOut;
-  return canSplit
-    ? parts.map((part, index) => (index === 0 ? { ...part, line } : part))
-    : [{ line, lines: block }];
+  const lastLoop = parts.findLastIndex(({ loop }) => loop);
+  const [only, other] = parts;
+  const canSplit =
+    trigger.kind === 'timer'
+      ? parts.slice(0, lastLoop).every((part) => part.loop || listReturns(part.statements).length === 0)
+      : trigger.kind !== 'operation' &&
+        only?.query &&
+        !other &&
+        !('limit' in only.query && only.query.limit) &&
+        listReturns(only.statements).length === only.loop?.continues.length;
+  const isSplit = canSplit && lastLoop !== -1 && !flow.forEachRow;
+  assertAreSequential(loops.filter((loop) => !isSplit || !parts.some((part) => part.loop === loop)));
+  if (!isSplit) return [flow];
+  return parts.map(({ statements, query, loop }, index) => {
+    const line = index === 0 ? flow.line : ((query ?? statements[0])?.line ?? flow.line);
+    const part = { ...flow, line, statements };
+    // The limits of a timer that has a loop apply to the loop's rows.
+    return loop && query
+      ? applyLoop(part, loop, query, tables)
+      : omit(part, ['concurrency', 'maxRunsPerSecond']);
+  });
 }
 
 const matchColumn = (name: string): Condition => ({
@@ -149,25 +139,22 @@ const matchColumn = (name: string): Condition => ({
  *
  * @param tables The tables that are declared above the flow.
  */
-export function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Table[]): Flow {
+function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Table[]): Flow {
   if (
     !isTableStatement(query) ||
     query.verb === 'insert' ||
     query.exit ||
     query.outputs.some(({ aggregate }) => aggregate)
   )
-    fail(
-      loop.query,
-      'A loop goes through the rows of a `SELECT`, an `UPDATE` or a `DELETE`, without aggregates.',
-    );
+    fail(query, 'A loop goes through the rows of a `SELECT`, an `UPDATE` or a `DELETE`, without aggregates.');
   const limit = query.verb === 'delete' ? undefined : query.limit;
   const overwritten = flattenStatements(flow.statements)
     .filter(isTableStatement)
     .flatMap(({ outputs }) => outputs)
-    .find(({ name }) => loop.fields.has(name) || (name === '*' && loop.fields.size > 0));
+    .find(({ name }) => loop.fields.includes(name) || (name === '*' && loop.fields.length > 0));
   if (overwritten)
     fail(
-      loop.query,
+      query,
       `Reading \`${overwritten.name}\` inside the loop would replace a column of the loop's row. Give it another name with \`AS\` or \`INTO\`.`,
     );
   const { table, where } = query;
@@ -185,7 +172,7 @@ export function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: read
   }
 
   const key = tables.find(({ name }) => name === table)?.key ?? [];
-  if (key.length === 0) fail(loop.query, `Declare \`${table}\`, with its primary key, above this loop.`);
+  if (key.length === 0) fail(query, `Declare \`${table}\`, with its primary key, above this loop.`);
   const stop: Statement = { verb: 'return', status: 'ok', values: [], text: 'return', line: query.line };
   const claim: Statement = {
     ...query,

@@ -110,7 +110,7 @@ function resolveConflictTarget(
 
 function resolveStatement(design: FlowDesign, statement: Statement): Statement {
   const table = isTableStatement(statement) && findTable(design, statement.table);
-  if (table && statement.verb === 'update' && statement.pickedBy)
+  if (table && 'pickedBy' in statement && statement.pickedBy)
     if (
       ![table.key, ...listUniqueColumns(table)].some((key) =>
         key.every((column) => statement.pickedBy?.includes(column)),

@@ -1,5 +1,5 @@
 /** Explains the SQL that the judge has no statement for, with the learner's own line rewritten where that is mechanical. */
-import { findWord, isWord, joinTokens, splitAt, type Token } from '../tokens.ts';
+import { findWord, isWord, joinTokens, type NotationSyntaxError, splitAt, type Token } from '../tokens.ts';
 
 interface Explanation {
   readonly reason: string;
@@ -11,26 +11,22 @@ type Tokens = readonly Token[];
 
 const SEPARATE_STEPS = 'Each statement is a step of its own, so another request can run between them.';
 
-function explainSubquery(tokens: Tokens): Explanation | undefined {
+function rewriteSubquery(tokens: Tokens): string[] | undefined {
   const open = tokens.findIndex((token, index) => isWord(token, '(') && isWord(tokens[index + 1], 'select'));
-  if (open === -1) return undefined;
+  if (open === -1 || isWord(tokens[0], 'with')) return undefined;
   const close = findWord(tokens, [')'], open + 1);
   const inner = tokens.slice(open + 1, close);
   const from = findWord(inner, ['from']);
   const source = joinTokens(inner.slice(from));
   const replace = (start: number, text: string) =>
     `${joinTokens(tokens.slice(0, start))} ${text} ${joinTokens(tokens.slice(close + 1))}`.trim();
-  const reason = `There are no subqueries. ${SEPARATE_STEPS}`;
   if (isWord(tokens[open - 1], 'exists')) {
     const isNegated = isWord(tokens[open - 2], 'not');
     const test = isNegated ? replace(open - 2, ':matches = 0') : replace(open - 1, ':matches > 0');
-    return { reason, rewrite: [`SELECT count(*) AS matches ${source}`, test] };
+    return [`SELECT count(*) AS matches ${source}`, test];
   }
   const query = `${joinTokens(inner.slice(0, from))} AS result ${source}`;
-  return {
-    reason,
-    rewrite: [query, replace(open, isWord(tokens[open - 1], 'in') ? '(:result)' : ':result')],
-  };
+  return [query, replace(open, isWord(tokens[open - 1], 'in') ? '(:result)' : ':result')];
 }
 
 function explainAssignedStatement(tokens: Tokens): Explanation | undefined {
@@ -44,15 +40,14 @@ function explainAssignedStatement(tokens: Tokens): Explanation | undefined {
 }
 
 function explainReturnedQuery(tokens: Tokens): Explanation | undefined {
-  const start = isWord(tokens[1], 'query') ? 2 : 1;
-  if (!isWord(tokens[0], 'return') || !isWord(tokens[start], 'select')) return undefined;
-  const outputs = splitAt(tokens.slice(start + 1, findWord(tokens, ['from'])), ',');
+  if (!isWord(tokens[0], 'return') || !isWord(tokens[1], 'select')) return undefined;
+  const outputs = splitAt(tokens.slice(2, findWord(tokens, ['from'])), ',');
   const names = outputs.map(
     (output) => `:${(isWord(output.at(-1), ')') ? output[0] : output.at(-1))?.value}`,
   );
   return {
     reason: 'A reply is made of names that the flow knows.',
-    rewrite: [joinTokens(tokens.slice(start)), `RETURN ${names.join(', ')}`],
+    rewrite: [joinTokens(tokens.slice(1)), `RETURN ${names.join(', ')}`],
   };
 }
 
@@ -100,9 +95,13 @@ function rewriteJoin(tokens: Tokens): string[] | undefined {
   ];
 }
 
-function explainJoin(tokens: Tokens): Explanation | undefined {
-  if (!tokens.some((token) => isWord(token, 'join'))) return undefined;
+function explainJoin(tokens: Tokens, position = 0): Explanation | undefined {
+  const hasKeyword = tokens.some((token) => isWord(token, 'join'));
+  const hasTwoTables =
+    isWord(tokens[position], ',') && [2, 3, 4].some((back) => isWord(tokens[position - back], 'from'));
+  if (!hasKeyword && !hasTwoTables) return undefined;
   const isInner =
+    hasKeyword &&
     isWord(tokens[0], 'select') &&
     !tokens.some((token) => isWord(token, 'left', 'right', 'full', 'cross', 'or'));
   return {
@@ -111,121 +110,113 @@ function explainJoin(tokens: Tokens): Explanation | undefined {
   };
 }
 
-function explainInsert(tokens: Tokens): Explanation | undefined {
-  if (!isWord(tokens[0], 'insert')) return undefined;
-  const end = findWord(tokens, ['on', 'returning', 'else']);
-  const start = findWord(tokens.slice(0, end), ['values', 'select']);
-  const toInsert = (row: string) =>
-    `${joinTokens(tokens.slice(0, start))} VALUES ${row} ${joinTokens(tokens.slice(end))}`.trim();
-  if (isWord(tokens[start], 'values')) {
-    const rows = splitAt(tokens.slice(start + 1, end), ',');
-    if (rows.length === 1) return undefined;
-    return {
-      reason: 'An insert writes one row. Inside a transaction, several inserts commit together.',
-      rewrite: rows.map((row) => toInsert(joinTokens(row))),
-    };
-  }
-  if (!isWord(tokens[start], 'select')) return undefined;
-  const from = findWord(tokens, ['from'], start);
-  const items = splitAt(tokens.slice(start + 1, from), ',');
-  const columns = items.filter(
-    (item) => item.at(-1)?.kind === 'word' && (item.length === 1 || isWord(item[1], '.')),
+/**
+ * What to write instead of each construct that the judge lacks. A comma separates the constructs that share their advice,
+ * and a message names the one that was written.
+ */
+const ADVICE: Readonly<Record<string, string>> = {
+  'group by, having':
+    'Aggregate one group with `WHERE` and test the result with `IF`, or keep a row of totals for each group.',
+  'union, intersect, except': 'Run each query, and return both results, as in `return :a, :b`.',
+  offset: 'Continue from the last value of the previous page, as in `WHERE id < :cursor`.',
+  'like, ilike, similar to, ~, @@':
+    'Store what you search by in a column of its own, and compare it with `=`.',
+  'select distinct, returning distinct':
+    'Give the table a key that keeps each value once, or write `count(distinct column)`.',
+  'over, window, within group':
+    'The judge has no window functions. For a rank, count the rows that come before.',
+  filter: 'Put its condition in the `WHERE`, with one query for each aggregate.',
+  avg: 'Select `sum(column)` and `count(*)`, and divide them afterward.',
+  'nulls first, nulls last': 'Leave it out, and add `IS NOT NULL` to the `WHERE` if the column can be null.',
+  'with ties, limit all, tablesample': 'Write `LIMIT` with a number, or leave it out.',
+  'collate, at time zone': 'Leave it out. Every value has one order, and every time is in UTC.',
+  'with recursive, lateral':
+    'Run one query for each step, or store the result in a table that a flow keeps up to date.',
+  'into strict': 'Write `INTO`, and then test `IF NOT FOUND THEN`.',
+  'merge, replace, upsert': 'Write an upsert as `INSERT … ON CONFLICT (key) DO UPDATE SET …`.',
+  'default values, overriding': 'List the columns and their values, as in `INSERT INTO t (a) VALUES (:a)`.',
+  'truncate, copy': 'Write `DELETE` or `INSERT`.',
+  'raise, assert':
+    'To refuse a request, write `ROLLBACK` if a transaction is open, and `RETURN` one of the refusals that the problem lists.',
+  'savepoint, release, rollback to':
+    'To handle a failed write, use `ON CONFLICT DO NOTHING` and test `FOUND`, or end the write with `else`.',
+  'try, catch': 'A statement handles its own failure, as in `call NAME else return`.',
+  'lock table, lock':
+    'Lock a row that every such transaction shares, with `SELECT … FOR UPDATE`, or write `lease :name`.',
+  'read only, deferrable': 'Leave it out. A transaction that writes nothing takes no locks.',
+  'and chain, prepare transaction':
+    'End the transaction with a plain `COMMIT`, and start the next with `BEGIN`.',
+  'set local, set session, set constraints, reset':
+    'The judge has no settings, so leave it out. An isolation level goes in `BEGIN ISOLATION LEVEL …`.',
+  'cursor, open, fetch, close, current of':
+    'Go through the rows of a query with `FOR r IN query LOOP … END LOOP`.',
+  'execute, prepare, do': 'Write the statement itself, with `:names` for its parameters.',
+  'notify, listen': 'Write `send to QUEUE`, and `on message in QUEUE:`.',
+  'return next': 'Select the columns, and write `RETURN :column`, which replies with every row.',
+  'get stacked diagnostics, handler': 'End the write with `else on (columns)` to learn which key was taken.',
+  'exit, retry, continue, skip, pass':
+    'Write `return` to end this run, or `return retry` to have it run again.',
+  'create, alter, drop':
+    'A flow cannot change the schema. Declare its tables outside the flows, without indentation.',
+  'array, [, all, some':
+    'Keep each element in a row of its own, and write `IN (:names)` to test for several values.',
+  '->, @, #, &, ^': 'Values are opaque, so keep each part that you test or change in a column of its own.',
+  '||': 'Values are opaque, so they cannot be joined. Keep each part in a column of its own, or in a key of several parts.',
+  overlaps: 'Compare the ends of the two periods, as in `starts < :ends AND :starts < ends`.',
+  '?, $': 'Write a parameter by its name, as in `:order_id`.',
+};
+
+/** These begin a line that isn't a statement, because the notation has another place for them. */
+const MISPLACED: Readonly<Record<string, string>> = {
+  cache: 'Declare a cache with a line such as `cache c of TABLE in STORE, ttl 1 min`, and select from `c`.',
+  batch: 'A batch is a period, and goes in the trigger, as in `on message in QUEUE, batch 1 s:`.',
+  'limit, rate, throttle': 'A rate goes in the trigger, as in `on message in QUEUE, at most 3000/s:`.',
+  'set transaction':
+    '`SET TRANSACTION` must come right after `BEGIN`. You can also write `transaction serializable:`.',
+  set: '`SET` can change only a variable that has been declared, and the judge has no settings. Write `name := value`, or leave it out.',
+};
+
+/** Returns the first phrase of a table that the tokens have at one of these positions, with its entry. */
+function findPhrase(table: Readonly<Record<string, string>>, tokens: Tokens, starts: readonly number[]) {
+  const entries = Object.entries(table).flatMap(([phrases, text]) =>
+    phrases.split(', ').map((phrase) => ({ phrase, text })),
   );
-  const row = items.map((item) => (columns.includes(item) ? `:${item.at(-1)?.value}` : joinTokens(item)));
-  return {
-    reason: `An insert cannot run a query. Select the values first, or use \`for each row\` in a background flow. ${SEPARATE_STEPS}`,
-    rewrite: [
-      `SELECT ${columns.map(joinTokens).join(', ') || 1} ${joinTokens(tokens.slice(from, end))} else return`,
-      toInsert(`(${row.join(', ')})`),
-    ],
-  };
+  return starts
+    .flatMap((start) =>
+      entries.filter(({ phrase }) =>
+        phrase.split(' ').every((word, offset) => isWord(tokens[start + offset], word)),
+      ),
+    )
+    .at(0);
 }
-
-const FORMULA_REASON =
-  'A query cannot compute with its columns. Read them first, and then write `SELECT :a + :b AS total`, or use `IF`.';
-
-/** The reason for each word at which the parser can stop. */
-const REASONS = new Map(
-  Object.entries({
-    'group having':
-      'There is no `GROUP BY`. Aggregate one group with `WHERE`, or keep a row of totals for each group.',
-    'union intersect except':
-      'Queries cannot be combined. Run each, and return both results, as in `return :a, :b`.',
-    offset:
-      'There is no `OFFSET`. Continue from the last value of the previous page, as in `WHERE id < :cursor`.',
-    'like ilike':
-      'Values are opaque, so there is no `LIKE`. Store what you search by in a column of its own.',
-    'case when': FORMULA_REASON,
-    distinct: 'There is no `SELECT DISTINCT`. Give the table a key that keeps each value once.',
-    over: 'There are no window functions. For a rank, count the rows that come before.',
-    raise: 'To refuse a request, `return` one of its refusals.',
-    'savepoint exception': 'To handle a failed write, end it with `else` and the steps to take.',
-    'merge replace': 'Write an upsert as `INSERT … ON CONFLICT (key) DO UPDATE SET …`.',
-    '||': 'Values are opaque, so they cannot be joined. Keep each part in a column of its own, or in a key of several parts.',
-    avg: 'There is no `AVG`. Select `sum(column)` and `count(*)`, and divide them afterward.',
-    '::': 'Values have no types, so leave out the cast. To round a number down, use `floor`.',
-    '%': 'There is no `%`. To spread a hot row or partition, end its table with `split 16 ways`.',
-    'retry continue skip pass': 'Write `return` to end this run, or `return retry` to have it run again.',
-    cache: 'Declare a cache with a line such as `cache c of TABLE in STORE, ttl 1 min`, and select from `c`.',
-    batch: 'A batch is a period, and goes in the trigger, as in `on message in QUEUE, batch 1 s:`.',
-    'get diagnostics': 'To learn whether the last statement matched a row, write `IF FOUND THEN`.',
-    '? $': 'Write a parameter by its name, as in `:order_id`.',
-  }).flatMap(([words, reason]) => words.split(' ').map((word) => [word, reason] as const)),
-);
 
 /**
  * Explains a statement that doesn't parse, if SQL that the judge lacks is the reason.
  *
- * @param position The index of the token that the parser didn't expect, if that is known.
  * @param canParse Whether a line is a statement. A rewrite is shown only if all its lines are.
  */
 export function explainUnsupportedSql(
   tokens: Tokens,
-  position: number | undefined,
+  { kind, message, unexpected }: NotationSyntaxError,
   canParse: (line: string) => boolean,
 ): string | undefined {
   const { reason, rewrite } =
-    explainCommonTable(tokens) ??
     explainAssignedStatement(tokens) ??
     explainReturnedQuery(tokens) ??
-    explainSubquery(tokens) ??
-    explainInsert(tokens) ??
-    explainJoin(tokens) ??
-    {};
+    explainJoin(tokens, unexpected?.position) ??
+    (kind === 'subquery' ? { reason: message, rewrite: rewriteSubquery(tokens) } : {});
   if (rewrite?.every(canParse))
     return `${reason} Write ${rewrite.map((line) => `\`${line}\``).join(' and then ')}.`;
-  if (reason || position === undefined) return reason;
-  if (isWord(tokens[0], 'try', 'catch', 'except'))
-    return 'There are no exceptions. A statement handles its own failure, as in `call NAME else return`.';
-  if (isWord(tokens[0], 'limit', 'rate', 'throttle'))
-    return 'A rate goes in the trigger, as in `on message in QUEUE, at most 3000/s:`.';
-  if (
-    isWord(tokens[0], 'select') &&
-    isWord(tokens[position], '+', '-', '*', '/') &&
-    position < findWord(tokens, ['from'])
-  )
-    return FORMULA_REASON;
-  // A keyword that the grammar lacks can pass for a column, so that the token after it is the unexpected one.
-  return [tokens[position], tokens[position - 1]]
-    .map((token) => token && isWord(token, token.value) && REASONS.get(token.value))
-    .find((one) => typeof one === 'string');
-}
-
-/** Rewrites `WITH name AS (query) statement`, if the statement uses it only as `(SELECT column FROM name)`. */
-function explainCommonTable(tokens: Tokens): Explanation | undefined {
-  if (!isWord(tokens[0], 'with')) return undefined;
-  const reason = `There is no \`WITH\`. Run its query first, and use the columns as names. ${SEPARATE_STEPS}`;
-  const close = findWord(tokens, [')'], 4);
-  const main = tokens.slice(close + 1);
-  const open = main.findIndex(
-    (token, index) =>
-      isWord(token, '(') &&
-      isWord(main[index + 1], 'select') &&
-      main[index + 4]?.value === tokens[1]?.value &&
-      isWord(main[index + 5], ')'),
+  if (reason || !unexpected) return reason;
+  // A keyword that the grammar lacks can pass for a column or an alias, so that a later token is the unexpected one.
+  const { position } = unexpected;
+  const misplaced = position === 0 ? findPhrase(MISPLACED, tokens, [0]) : undefined;
+  const construct = findPhrase(
+    ADVICE,
+    tokens,
+    [position - 1, position, position + 1].filter(
+      (start) => start <= position || isWord(tokens[position], 'not'),
+    ),
   );
-  if (open === -1) return { reason };
-  const name = `:${main[open + 2]?.value}`;
-  const use = `${joinTokens(main.slice(0, open))} ${isWord(main[open - 1], 'in') ? `(${name})` : name} ${joinTokens(main.slice(open + 6))}`;
-  return { reason, rewrite: [joinTokens(tokens.slice(4, close)), use.trim()] };
+  return construct ? `There is no \`${construct.phrase.toUpperCase()}\`. ${construct.text}` : misplaced?.text;
 }

@@ -1,6 +1,6 @@
 /** SQL's spellings of values and conditions, each of which becomes one that the notation has. */
 import type { ComparisonOperator, Condition, Expression } from '../syntax.ts';
-import { markAsSql, type TokenReader } from '../tokens.ts';
+import { isWord, markAsSql, type TokenReader } from '../tokens.ts';
 
 /** In an upsert, `excluded.column` is the value that the insert proposed. `resolve.ts` puts that value in its place. */
 export const EXCLUDED_PREFIX = 'excluded.';
@@ -37,10 +37,12 @@ export function acceptInterval(reader: TokenReader): number | undefined {
 
 /** Reads a column. The statement checks the table or alias before it, which it may not have read yet. */
 export function readColumn(reader: TokenReader): string {
-  const isQualified = reader.peek()?.kind === 'word' && reader.isAt('.', 1);
-  const prefix = isQualified && reader.isAt('excluded') ? EXCLUDED_PREFIX : '';
-  if (isQualified) reader.skipSql(2);
-  return prefix + reader.readWord('a column');
+  if (reader.isAt('.', 3)) reader.acceptSql('public .');
+  const qualifier = reader.peek()?.kind === 'word' && reader.isAt('.', 1) ? reader.peek() : undefined;
+  if (qualifier) reader.skipSql(2);
+  const column = reader.readWord('a column');
+  if (qualifier) reader.qualifiedColumns.push({ qualifier, column });
+  return isWord(qualifier, 'excluded') ? EXCLUDED_PREFIX + column : column;
 }
 
 /** Reads what follows `date_trunc(`. Months and years are left out, because their lengths vary. */
@@ -138,7 +140,9 @@ export function acceptRowCountTest(reader: TokenReader): Condition | undefined {
 }
 
 /** The words that can follow a whole condition. */
-const CONDITION_ENDS = 'and or ) ; : , then else order limit for returning on do'.split(' ');
+const CONDITION_ENDS = 'and or ) ; : , then else order limit for returning on do loop into as from'.split(
+  ' ',
+);
 
 /** Reads what follows the first value of a condition, if only SQL writes it that way. */
 export function acceptSqlPredicate(

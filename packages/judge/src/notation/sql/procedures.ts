@@ -1,0 +1,124 @@
+/** The statements that only stored procedures have. */
+import { formatCondition, formatStep } from '../format.ts';
+import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
+import { findWord, isWord } from '../tokens.ts';
+import { assertOwnQualifiers } from './clauses.ts';
+import {
+  choose,
+  hoistSubquery,
+  lowerQuery,
+  ONE,
+  readQuery,
+  readValue,
+  type StatementReader,
+  toName,
+  ZERO,
+} from './queries.ts';
+
+const readVariable = (reader: StatementReader): string =>
+  reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
+
+function assign(reader: StatementReader, name: string, value: Expression): Statement {
+  reader.scope.variables.add(name);
+  return reader.finish({ verb: 'compute', results: [{ name, value, isVariable: true }] });
+}
+
+function readAssignedValue(reader: StatementReader, name: string): Statement[] {
+  const statement = assign(reader, name, readValue(reader));
+  assertOwnQualifiers(reader);
+  return [...hoistSubquery(reader), statement];
+}
+
+/** Reads `name := value`, `:name = value` or `SET name = value`, if one comes next. */
+export function acceptAssignment(reader: StatementReader): Statement[] | undefined {
+  const start = Number(reader.isAt('set'));
+  const target = reader.peek(start);
+  const isVariable = target?.kind === 'name' || reader.scope.variables.has(target?.value ?? '');
+  const isWalrus = reader.isAt(':', start + 1) && reader.isAt('=', start + 2);
+  if (!target || !(isWalrus || (isVariable && reader.isAt('=', start + 1)))) return undefined;
+  reader.skipSql(start + (isWalrus ? 3 : 2));
+  if (isWord(reader.peek(), 'select', 'insert', 'update', 'delete', 'call')) reader.failUnexpected();
+  return readAssignedValue(reader, target.value);
+}
+
+/** Reads `name [type] [:= value]`. A variable needs no statement, unless it has a first value. */
+export function readDeclaration(reader: StatementReader): Statement[] {
+  const name = readVariable(reader);
+  reader.scope.variables.add(name);
+  if (reader.isAt('cursor') || reader.isAt('handler')) reader.failUnexpected();
+  const { tokens } = reader.line;
+  if (isWord(tokens.at(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
+  const sign = findWord(tokens, ['=', 'default'], reader.position);
+  if (sign === tokens.length) return [];
+  reader.skipSql(sign + 1 - reader.position);
+  const statements = readAssignedValue(reader, name);
+  reader.expectEnd();
+  return statements;
+}
+
+/** Skips `NULL`, or a `RAISE` that only logs. */
+export function acceptSilentStatement(reader: StatementReader): boolean {
+  if (reader.acceptSql('null')) return true;
+  const isLogging =
+    reader.isAt('raise') && isWord(reader.peek(1), 'debug', 'log', 'info', 'notice', 'warning');
+  if (isLogging) reader.skipSql(reader.findClause());
+  return isLogging;
+}
+
+/**
+ * Reads what follows `GET DIAGNOSTICS`.
+ *
+ * @param earlier The statements before it in its block. If the last is a write, it is replaced by one that counts its rows.
+ */
+export function readDiagnostics(reader: StatementReader, earlier: Statement[]): Statement {
+  const name = readVariable(reader);
+  const last = earlier.at(-1);
+  const write = flattenStatements(earlier.slice(-1)).findLast(isTableStatement);
+  const isOneInsert = write?.verb === 'insert' && write.line === last?.line;
+  const isCounted = write && write.verb !== 'select' && write === last;
+  if (
+    !reader.acceptSql('= row_count', ': = row_count') ||
+    !(isCounted || isOneInsert) ||
+    (last?.verb === 'transaction' && last.statements.every(isTableStatement))
+  )
+    reader.fail(
+      '`GET DIAGNOSTICS` can read only the `ROW_COUNT` of a write on the line before it. To learn whether the last statement matched a row, write `IF FOUND THEN`.',
+    );
+  reader.expectEnd();
+  if (!isCounted) return assign(reader, name, choose(reader.getOutcome(), ONE, ZERO));
+  const count = { name: reader.createName('row_count'), aggregate: 'count' } as const;
+  earlier.splice(-1, 1, { ...write, outputs: [...write.outputs, count] });
+  return assign(reader, name, toName(count.name));
+}
+
+/** Reads what follows `RETURN QUERY`. */
+export function readReturnedQuery(reader: StatementReader, isLast: boolean): Statement[] {
+  const query = reader.readNested(readQuery);
+  reader.expectEnd();
+  if (!isLast || query.items.some(({ name }) => name === '*'))
+    reader.fail(
+      '`RETURN QUERY` must list its columns, and be the last statement or come right before `RETURN`. Otherwise, select the columns, and write `RETURN :column`.',
+    );
+  const items = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
+  const values = items.map(({ name }) => toName(name));
+  return [
+    ...lowerQuery(reader, { ...query, items }),
+    reader.finish({ verb: 'return', status: 'ok', values }),
+  ];
+}
+
+/** Returns an `if` for each `WHEN` of a returned `CASE`, since its results can be replies as well as values. */
+export function returnEachCase(value: Expression, line: number): Statement[] {
+  if (value.kind === 'case') {
+    const { condition, left, right } = value;
+    const text = `if ${formatCondition(condition)}`;
+    return [
+      { verb: 'if', condition, exit: returnEachCase(left, line), text, line },
+      ...returnEachCase(right, line),
+    ];
+  }
+  const reply =
+    value.kind === 'column' ? { status: value.name, values: [] } : { status: 'ok', values: [value] };
+  const statement = { verb: 'return', ...reply, text: '', line } as const;
+  return [{ ...statement, text: formatStep(statement) }];
+}

@@ -1,0 +1,40 @@
+/** What the statements of a flow have in common while they are read. */
+import type { Condition } from '../syntax.ts';
+import { isWord, type Line } from '../tokens.ts';
+
+/**
+ * What `FOUND` refers to. A subquery runs as a step of its own, so it replaces an outcome that SQL would have kept, which
+ * is then `lost`. If a statement became several, a condition stands for its outcome.
+ */
+export type Outcome = 'statement' | 'call' | 'lost' | Condition;
+
+/** Lists the columns that lines read as `record.column`. */
+export const listFields = (lines: readonly Line[], record: string): string[] =>
+  lines.flatMap(({ tokens, block }) => [
+    ...tokens.flatMap(({ value }, index) =>
+      tokens[index - 2]?.value === record && isWord(tokens[index - 1], '.') ? value : [],
+    ),
+    ...listFields(block, record),
+  ]);
+
+export class FlowScope {
+  readonly lines: readonly Line[];
+  outcome: Outcome = 'statement';
+  /** For each record, the prefix that turns `record.column` into a name. */
+  readonly records = new Map<string, string>();
+  /** The variables that have been declared or given a value. */
+  readonly variables = new Set<string>();
+  readonly #hiddenNames = new Set<string>();
+
+  constructor(lines: readonly Line[]) {
+    this.lines = lines;
+  }
+
+  /** Creates a name for a value that one step passes to the next, such as `result_12` on line 12. */
+  createName(stem: string, line: number): string {
+    let name = `${stem}_${line}`;
+    for (let count = 2; this.#hiddenNames.has(name); count++) name = `${stem}_${line}_${count}`;
+    this.#hiddenNames.add(name);
+    return name;
+  }
+}
