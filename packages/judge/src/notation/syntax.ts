@@ -465,7 +465,7 @@ export const locksKeys = (statement: TableStatement): boolean =>
   statement.verb === 'select'
     ? Boolean(statement.isForUpdate && !statement.allowsKeyShare)
     : statement.verb === 'delete' ||
-      (statement.verb === 'update' && Boolean(statement.skipsLocked && !statement.allowsKeyShare));
+      (statement.verb === 'update' && Boolean((statement.skipsLocked || statement.pickedBy) && !statement.allowsKeyShare));
 
 /** Returns the seconds after which the rows that a statement writes expire, if it sets that. */
 export const findTtl = (statement: Statement): number | undefined =>
