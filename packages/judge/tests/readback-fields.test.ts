@@ -9,7 +9,10 @@ import type { Cache, Component, Flow, Output, StatementOf, Table, Workflow } fro
 type Words<List> = List extends `${infer Word} ${infer Rest}` ? Word | Words<Rest> : List;
 
 /** The fields of a node that a list, separated by spaces, lacks. */
-type Unlisted<Node, List> = Exclude<keyof Node, Words<List> | Words<'line runLine text verb exit otherwise'>>;
+type Unlisted<Node, List> = Exclude<
+  keyof Node,
+  Words<List> | Words<'line runLine text verb exit otherwise needsOneRow isSubquery'>
+>;
 
 /** No text sets these. */
 type SearchFields = Words<'newest missesCache'>;
@@ -31,14 +34,14 @@ type UnlistedFields =
     >
   | Unlisted<
       StatementOf<'update'>,
-      'table values ttlSeconds where orderBy limit skipsLocked pickedBy outputs'
+      'table values ttlSeconds where orderBy limit skipsLocked pickedBy allowsKeyShare outputs'
     >
   | Unlisted<StatementOf<'delete'>, 'table where outputs'>
   | Unlisted<
       Omit<StatementOf<'select'>, SearchFields>,
-      'table outputs where orderBy limit isForUpdate skipsLocked isOnReplica'
+      'table outputs where orderBy limit isForUpdate skipsLocked isOnReplica allowsKeyShare pickedBy'
     >
-  | Unlisted<StatementOf<'transaction'>, 'statements isolation'>
+  | Unlisted<StatementOf<'transaction'>, 'statements isolation isImplicit isReadOnly'>
   | Unlisted<StatementOf<'send'>, 'queue delay command signal'>
   | Unlisted<StatementOf<'wait'>, 'signal delay'>
   | Unlisted<Workflow, 'name id uniqueSeconds cancellation'>

@@ -264,7 +264,7 @@ it.each([
   ],
   [
     'IF (SELECT n FROM t) > 1 THEN RETURN taken; END IF;',
-    'select n into result_3_6 from t\n  if :result_3_6 > 1: return taken',
+    'select n into result_3 from t\n  if :result_3 > 1: return taken',
   ],
   ["SELECT CASE :seat WHEN 1 THEN 'taken' ELSE 'ok' END", 'if :seat = 1: return taken\n  return ok'],
   ['SELECT COALESCE(MAX(n), 0) + 1 INTO next FROM t', 'select coalesce(:aggregate_3, 0) + 1 as next'],
@@ -318,9 +318,8 @@ it.each([
     inFlow('DELETE FROM t WHERE seat IN (SELECT seat FROM u WHERE fan = :fan)'),
     'Write `SELECT seat AS result FROM u WHERE fan = :fan` and then `DELETE FROM t WHERE seat IN (:result)`.',
   ],
-  [inFlow('INSERT INTO t (seat) VALUES (1), (2)'), 'and then `INSERT INTO t (seat) VALUES (2)`'],
   [inFlow('SELECT count(*) FROM t GROUP BY n'), 'There is no `GROUP BY`'],
-  [inFlow('RETURN QUERY SELECT n FROM t'), 'Write `SELECT n FROM t` and then `RETURN :n`.'],
+  [inFlow('RETURN SELECT n FROM t'), 'Write `SELECT n FROM t` and then `RETURN :n`.'],
   [inFlow('SELECT n FROM t WHERE section = :section'), 'has no column `section`'],
   [inFlow('BEGIN;', 'DELETE FROM t;'), 'This transaction has no `COMMIT`'],
   [

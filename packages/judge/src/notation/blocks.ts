@@ -52,7 +52,7 @@ function takeWhile(lines: Line[], test: (line: Line) => boolean): Line[] {
 /** Returns why a line that belongs to no branch or loop cannot start a statement. */
 function explainStrayLine(line: Line): string | undefined {
   if (startsWith(line, 'while', 'loop', 'foreach'))
-    return `There is no \`${line.tokens[0]?.value.toUpperCase()}\` loop. Go through the rows of a query with \`FOR r IN query LOOP … END LOOP\`, or write \`return retry\` to try again.`;
+    return `There is no \`${line.tokens[0]?.value.toUpperCase()}\` without a query. Go through the rows of a query with \`FOR r IN query LOOP … END LOOP\`, or write \`return retry\` to try again.`;
   if (startsWith(line, 'for') || isEnd(line, 'loop'))
     return 'A loop must be `for each row in (query):` or `FOR r IN query LOOP … END LOOP`, with its statements indented below it.';
   // A procedure commits when it returns, but a branch that returns from a transaction rolls back.
@@ -313,7 +313,11 @@ class BlockReader {
     const setting = pending[0] && new StatementReader(pending[0], this.#scope);
     if (setting?.acceptSql('set transaction')) {
       pending.shift();
-      level = { ...(!setting.isAt('isolation') && level), ...readIsolation(setting) };
+      level = {
+        ...level,
+        ...(setting.isAt('isolation') && { isolation: undefined }),
+        ...readIsolation(setting),
+      };
       setting.expectEnd();
     }
     return reader.finish({ verb: 'transaction', statements: [], ...level });

@@ -10,7 +10,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
   // This is how to spell whatever is not SQL. It is the same for every problem, so it gives away no design.
   topic(
     'Summary',
-    'Write plain SQL, one table at a time, without joins, subqueries, `WITH` or `GROUP BY`. A selected column becomes a `:name`.',
+    'Write plain SQL, one table at a time, without joins or `GROUP BY`. A selected column becomes a `:name`.',
     [
       '- **Stores:** `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`.',
       '- **Tables:** `CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, with `split 8 ways` to spread a hot key, or with `starts with (:field, column = :other)` to load existing data.',
@@ -229,7 +229,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       '- A write that violates a key, `UNIQUE`, `NOT NULL`, `CHECK` or `REFERENCES` takes its `else`. Without one, it is an error: the transaction rolls back, and the client or the queue tries again. Types are not enforced.',
       '- `SELECT *` makes every column a name, except those that are fields of the request. `INTO` names the results.',
       '- In a design that has `CREATE TABLE`, `"held"` is an identifier. In any other, it is a string.',
-      '- Also accepted: `CREATE [UNIQUE] INDEX … [WHERE …]`, `BEGIN ISOLATION LEVEL …`, aliases, `NOT`, `BETWEEN`, `CASE`, `COALESCE`, `NOW()` and `INTERVAL`. Joins, `WITH`, `GROUP BY` and most subqueries are not.',
+      '- Also accepted: `CREATE [UNIQUE] INDEX … [WHERE …]`, `BEGIN ISOLATION LEVEL …`, aliases, `NOT`, `BETWEEN`, `CASE`, `COALESCE`, `NOW()` and `INTERVAL`. Joins and `GROUP BY` are not.',
     ].join('\n'),
   ),
   topic(
@@ -250,8 +250,24 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       '- Each statement outside `BEGIN` and `COMMIT` commits by itself, so a `FOR UPDATE` there keeps no lock.',
       '- `IF … THEN`, `ELSIF` and `ELSE` are branches like any other. They can test `FOUND`, `refused` after a call, or a subquery, which runs as a step of its own. A branch that returns without `COMMIT` rolls back first.',
       '- A timer’s loop is the `for each row` option, so its rows come in any order, and `RETURN` or `CONTINUE` ends only that row’s run. So is a loop without `LIMIT` or `RETURN` that is the whole flow of a message or a change. Its query can be an `UPDATE … RETURNING`, which claims each row as its turn comes. The other statements of its timer run as a timer of their own. Any other loop takes its rows one after another.',
-      '- `WHERE id IN (SELECT id … LIMIT 10 FOR UPDATE SKIP LOCKED)` claims rows in one step.',
-      '- An operation that ends with a `SELECT` replies with its result. A variable is set with `INTO` or `:=`, and needs no colon.',
+      '- An operation that ends with a `SELECT` replies with its result. A variable or a record is set with `INTO` or `:=`, and needs no colon.',
+    ].join('\n'),
+  ),
+  topic(
+    'Subqueries and WITH',
+    'A statement can have one subquery or `WITH`, where the judge can keep its meaning in PostgreSQL. A trace shows the steps that it becomes.',
+    code(
+      'WITH due AS (SELECT id FROM jobs WHERE NOT taken LIMIT 10 FOR UPDATE SKIP LOCKED)',
+      'UPDATE jobs SET taken = true FROM due WHERE jobs.id = due.id RETURNING jobs.id;',
+    ),
+    [
+      '- An `UPDATE` or a `DELETE` can pick rows of its own table by their key, with `WITH`, `IN (SELECT …)` or `= (SELECT …)`. Without `FOR UPDATE`, two requests can pick the same row.',
+      '- An `INSERT` can have several rows, a subquery among its values, `SELECT … WHERE NOT EXISTS (…)`, or `SELECT … FROM` one row.',
+      '- A `WITH` can have a write, whose one row a write to another table uses. They commit together.',
+      '- An `IF`, a `RETURN` or an assignment can have a subquery. `FOUND` cannot be tested after it.',
+      '- A select list or `RETURNING` can compute with aggregates, or with the columns of one row.',
+      '- Also accepted: `FOR NO KEY UPDATE`, `PERFORM`, `GET DIAGNOSTICS n = ROW_COUNT`, a final `RETURN QUERY`, and `EXCEPTION WHEN unique_violation` around one `INSERT`.',
+      '- Refused by name: `FOR SHARE`, `NOWAIT`, advisory and table locks, savepoints, settings, `RAISE EXCEPTION`, `MERGE`, `UNION`, `DISTINCT`, `OFFSET`, `FILTER` and window functions, among others.',
     ].join('\n'),
   ),
   topic(

@@ -52,10 +52,13 @@ function readSelectStep(reader: StatementReader): Statement[] {
       values: query.items.map(({ value }) => value),
     });
   }
-  if (query.items.some(({ name }) => !name))
+  // `sql/resolve.ts` makes these values the reply, if nothing follows them.
+  const canBeUnnamed = reader.subquery || query.items[0]?.value.kind === 'coalesce';
+  if (!canBeUnnamed && query.items.some(({ name }) => !name))
     reader.failUnexpected([], 'Without `from`, a `select` names each value, as in `select uuid() as id`.');
   if (reader.isAt('else')) reader.fail('A `select` without `from` always succeeds, so it has no `else`.');
-  return finishStep(reader, { verb: 'compute', results: query.items });
+  const results = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
+  return finishStep(reader, { verb: 'compute', results });
 }
 
 /** `PERFORM` is a query whose results nothing reads. */
@@ -109,14 +112,16 @@ function readReturn(reader: TokenReader): StatementBody {
   };
 }
 
-export function readIsolation(reader: TokenReader): Pick<StatementOf<'transaction'>, 'isolation'> {
+export function readIsolation(
+  reader: TokenReader,
+): Pick<StatementOf<'transaction'>, 'isolation' | 'isReadOnly'> {
   const isRequired = reader.acceptSql('isolation level');
   // PostgreSQL runs read uncommitted as read committed.
   const isDefault = reader.acceptSql('read committed', 'read uncommitted');
   const isolation = isDefault ? undefined : reader.acceptOneOf(ISOLATION_LEVELS);
   if (isRequired && !isDefault && !isolation) reader.failUnexpected(['`read committed`']);
-  reader.acceptSql(', read write', 'read write');
-  return isolation ? { isolation } : {};
+  const mode = reader.acceptSql(', read write', 'read write', ', read only', 'read only');
+  return { ...(isolation && { isolation }), ...(mode?.endsWith('only') && { isReadOnly: true }) };
 }
 
 /** Each reads what follows its verb, and returns one statement without its text, or the steps that it amounts to. */

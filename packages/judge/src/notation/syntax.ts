@@ -204,6 +204,8 @@ export type Statement = StatementBody & {
   readonly runLine?: number;
   /** A later step computes with its outputs, which means what the SQL did only if it has at most one row. */
   readonly needsOneRow?: boolean;
+  /** It is a subquery of the next statement, so its results are never the reply. */
+  readonly isSubquery?: boolean;
 };
 
 export type StatementBody =
@@ -273,6 +275,7 @@ export type StatementBody =
       readonly statements: readonly Statement[];
       /** It has the steps of one SQL statement. */
       readonly isImplicit?: boolean;
+      readonly isReadOnly?: boolean;
       /** Without one, it runs at its store's default, which in PostgreSQL is read committed. */
       readonly isolation?: (typeof ISOLATION_LEVELS)[number];
     }
@@ -465,7 +468,8 @@ export const locksKeys = (statement: TableStatement): boolean =>
   statement.verb === 'select'
     ? Boolean(statement.isForUpdate && !statement.allowsKeyShare)
     : statement.verb === 'delete' ||
-      (statement.verb === 'update' && Boolean((statement.skipsLocked || statement.pickedBy) && !statement.allowsKeyShare));
+      (statement.verb === 'update' &&
+        Boolean((statement.skipsLocked || statement.pickedBy) && !statement.allowsKeyShare));
 
 /** Returns the seconds after which the rows that a statement writes expire, if it sets that. */
 export const findTtl = (statement: Statement): number | undefined =>

@@ -151,7 +151,7 @@ export const startsTransaction = ([first, second]: readonly Token[]): boolean =>
 
 /** The words that begin a later clause of a statement, and never a statement. */
 const CLAUSE_WORDS =
-  'from into where and or set values do returning order group having limit offset fetch loop using join inner left then union ( ) ,'.split(
+  'from into where and or set values do returning order group having limit offset fetch loop using join inner left then when union ( ) ,'.split(
     ' ',
   );
 

@@ -185,6 +185,13 @@ export function* checkSqlStatement(design: FlowDesign, statement: Statement): Me
       };
   if (statement.verb === 'transaction') yield* checkTransactionExits(design, statement.statements);
   const table = isTableStatement(statement) && findTable(design, statement.table);
+  if (statement.verb === 'transaction' && statement.isReadOnly)
+    if (
+      listInTransaction(statement.statements).some(
+        (one) => isTableStatement(one) && (one.verb !== 'select' || one.isForUpdate),
+      )
+    )
+      yield 'A `READ ONLY` transaction cannot write or lock a row.';
   if (statement.verb === 'transaction' && statement.isImplicit)
     if (
       flattenStatements([statement]).some((one) => isTableStatement(one) && !isInPostgres(design, one.table))

@@ -31,8 +31,13 @@ export function splitStatements(line: Line): Line[] {
     return [{ ...line, block: [] }, ...line.block].flatMap(splitStatements);
   const pieces: Token[][] = [[]];
   let opener: Token | undefined;
+  let innerIfs = 0;
   for (const [index, token] of line.tokens.entries()) {
-    if (isWord(token, 'then', 'else') && isInCase(line.tokens.slice(0, index))) {
+    const isEnd = isWord(token, 'end') && isWord(line.tokens[index + 1], 'if');
+    // An `IF` inside a branch stays in it, until the branch is split in its turn.
+    if (opener && isWord(token, 'if') && isWord(line.tokens[index - 1], 'then', ';')) innerIfs++;
+    if (innerIfs > 0 || (isWord(token, 'then', 'else') && isInCase(line.tokens.slice(0, index)))) {
+      innerIfs -= Number(isEnd);
       pieces.at(-1)?.push(token);
       continue;
     }
@@ -40,7 +45,6 @@ export function splitStatements(line: Line): Line[] {
     const isBeforeExit = isWord(line.tokens[index + 1], 'else') && isWord(line.tokens[index + 2], 'return');
     if (isWord(token, ';') && !opener && isBeforeExit && !line.tokens.some((one) => isWord(one, 'end')))
       continue;
-    const isEnd = isWord(token, 'end') && isWord(line.tokens[index + 1], 'if');
     const isSeparator = isWord(token, ';') && !opener;
     if (isSeparator || isEnd || (isWord(opener, 'then') && isWord(token, 'else', ...ELSE_IF_WORDS))) {
       markAsSql(token);

@@ -273,14 +273,16 @@ export class StatementReader extends TokenReader {
 /** Returns the `WITH` query, with the items of a query that only lists its results. */
 export function selectFromCommon(reader: StatementReader, query: Query, common: Query): Query {
   const { where, limit, isForUpdate } = query.statement as StatementOf<'select'>;
-  if (where || limit || isForUpdate || query.aggregates.length > 0) reader.failSubquery();
+  // A write can count its own rows, as it does for `ROW_COUNT`.
+  const canCount = common.statement?.verb !== 'select' && query.aggregates.every(({ column }) => !column);
+  if (where || limit || isForUpdate || (query.aggregates.length > 0 && !canCount)) reader.failSubquery();
   const items = query.items.map((item) => ({
     ...item,
     value: cloneDeepWith(item.value, (part) =>
       part?.kind === 'column' && part.name !== '*' ? findResult(reader, common, part.name) : undefined,
     ),
   }));
-  return { ...common, items };
+  return { ...common, items, aggregates: [...common.aggregates, ...query.aggregates] };
 }
 
 /** Returns the value that a `WITH` query gives to one of its columns. */
@@ -430,7 +432,11 @@ function isAtComputation(reader: StatementReader): boolean {
   const first = reader.peek();
   if (first?.kind === 'number')
     return reader.peek(1)?.kind === 'word' || isWord(reader.peek(1), ...OPERATORS, ',');
-  if (reader.isAt('now') || reader.isAt('into', reader.findClause('into')) || !isAtPlainItem(reader))
+  if (
+    isWord(first, 'now', 'null') ||
+    reader.isAt('into', reader.findClause('into')) ||
+    !isAtPlainItem(reader)
+  )
     return true;
   const isOfRows = reader.isAt(')', 3) || reader.isAt('count') || reader.peek(3) === undefined;
   return reader.isAt('(', 1) && !isOfRows;
@@ -466,6 +472,10 @@ export function readSelect(reader: StatementReader): Query {
   if (reader.isAt('from')) markAsSql(reader.peek());
   const list = reader.isAt('from') ? NO_ITEMS : readItems(reader);
   reader.expect('from');
+  if (reader.isAt('(') || reader.isAt('(', 1))
+    reader.fail(
+      '`FROM` takes a table, and not a subquery or a function. Select from the table itself, and use the results as `:names`.',
+    );
   const table = readTableName(reader);
   const where = readWhere(reader);
   const orderBy = reader.accept('order by') ? resolveOrder(reader, readOrder(reader), list.items) : undefined;
@@ -477,7 +487,9 @@ export function readSelect(reader: StatementReader): Query {
       'As in SQL, an aggregate such as `count` reads every matching row whatever the `limit`, so leave it out.',
     );
   const isOnReplica =
-    !lock.isForUpdate && (reader.accept('on replica') || !!reader.acceptSql('from replica'));
+    !lock.isForUpdate &&
+    !reader.isAt('conflict', 1) &&
+    (reader.accept('on replica') || !!reader.acceptSql('from replica'));
   const items = readInto(reader, list.items);
   assertOwnQualifiers(reader, table);
   if (reader.subquery) reader.failSubquery();
@@ -565,5 +577,5 @@ export function hoistSubquery(reader: StatementReader): Statement[] {
   if (!reader.subquery) return [];
   if (reader.usesOutcome) reader.failOutcome();
   reader.scope.outcome = 'lost';
-  return lowerQuery(reader, reader.subquery);
+  return lowerQuery(reader, reader.subquery).map((statement) => ({ ...statement, isSubquery: true }));
 }

@@ -253,7 +253,7 @@ const isGuard = (one: Statement) => one.verb === 'if' && listBranches(one).every
 const findLastStep = (statements: readonly Statement[]): Statement | undefined =>
   statements
     .flatMap((one) => (one.verb === 'transaction' ? one.statements : one))
-    .findLast((one) => !isGuard(one));
+    .findLast((one) => !isGuard(one) && !one.isSubquery);
 
 /**
  * A path through an operation that ends with a query, and has no `return`, replies with that query's result.

@@ -143,7 +143,7 @@ const ADVICE: Readonly<Record<string, string>> = {
   'try, catch': 'A statement handles its own failure, as in `call NAME else return`.',
   'lock table, lock':
     'Lock a row that every such transaction shares, with `SELECT … FOR UPDATE`, or write `lease :name`.',
-  'read only, deferrable': 'Leave it out. A transaction that writes nothing takes no locks.',
+  deferrable: 'Leave it out. The service runs an aborted transaction again.',
   'and chain, prepare transaction':
     'End the transaction with a plain `COMMIT`, and start the next with `BEGIN`.',
   'set local, set session, set constraints, reset':
@@ -197,7 +197,7 @@ function findPhrase(table: Readonly<Record<string, string>>, tokens: Tokens, sta
  */
 export function explainUnsupportedSql(
   tokens: Tokens,
-  { kind, message, unexpected }: NotationSyntaxError,
+  { kind, message, line, column, unexpected }: NotationSyntaxError,
   canParse: (line: string) => boolean,
 ): string | undefined {
   const { reason, rewrite } =
@@ -207,16 +207,16 @@ export function explainUnsupportedSql(
     (kind === 'subquery' ? { reason: message, rewrite: rewriteSubquery(tokens) } : {});
   if (rewrite?.every(canParse))
     return `${reason} Write ${rewrite.map((line) => `\`${line}\``).join(' and then ')}.`;
-  if (reason || !unexpected) return reason;
-  // A keyword that the grammar lacks can pass for a column or an alias, so that a later token is the unexpected one.
-  const { position } = unexpected;
-  const misplaced = position === 0 ? findPhrase(MISPLACED, tokens, [0]) : undefined;
-  const construct = findPhrase(
-    ADVICE,
-    tokens,
-    [position - 1, position, position + 1].filter(
-      (start) => start <= position || isWord(tokens[position], 'not'),
-    ),
-  );
-  return construct ? `There is no \`${construct.phrase.toUpperCase()}\`. ${construct.text}` : misplaced?.text;
+  if (reason) return reason;
+  const position =
+    unexpected?.position ?? tokens.findIndex((token) => token.line === line && token.column === column);
+  // A keyword that the grammar lacks can pass for a column or a function, so that parsing stops just after it.
+  const starts = unexpected
+    ? [position - 1, position, position + Number(isWord(tokens[position], 'not', ','))]
+    : isWord(tokens[position], '(')
+      ? [findWord(tokens, [')'], position + 1) + 1, position - 1]
+      : [];
+  const construct = findPhrase(ADVICE, tokens, starts);
+  if (construct) return `There is no \`${construct.phrase.toUpperCase()}\`. ${construct.text}`;
+  return unexpected?.position === 0 ? findPhrase(MISPLACED, tokens, [0])?.text : undefined;
 }

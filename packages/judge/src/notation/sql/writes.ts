@@ -395,16 +395,17 @@ function lowerInsert(reader: StatementReader, write: Write, query: Query): State
   ];
 }
 
-/** Lowers an update or a delete that runs only if the write in its `WITH` matched a row. */
+/** Lowers an update or a delete that uses the results of the write in its `WITH`. */
 function lowerSequel(reader: StatementReader, write: Write, first: Query): Statement[] {
   const [tests, others] = partition(listConjuncts(write.statement.where), (test) => isEqual(test, FOUND));
-  if (tests.length === 0 || others.some(usesFound)) reader.failSubquery();
+  if (others.some(usesFound)) reader.failSubquery();
   const statement = first.statement && {
     ...first.statement,
-    ...(first.items.length > 0 && { needsOneRow: true }),
+    ...(first.items.length > first.aggregates.length && { needsOneRow: true }),
   };
   const second = { ...write, statement: { ...write.statement, where: joinConjuncts(others) } };
-  return [...lowerQuery(reader, { ...first, statement }), guardWrite(reader, FOUND, second)];
+  const steps = tests.length > 0 ? [guardWrite(reader, FOUND, second)] : lowerQuery(reader, second);
+  return [...lowerQuery(reader, { ...first, statement }), ...steps];
 }
 
 function lowerWrite(reader: StatementReader, write: Write): Statement[] {
