@@ -57,8 +57,8 @@ it.each([
     ],
   ],
   [
-    'select n as seat from t order by n / return :seat',
-    ['RETURN QUERY SELECT n AS seat FROM t ORDER BY seat'],
+    'select n as t.seat from t order by n / return :t.seat',
+    ['RETURN QUERY SELECT n AS seat FROM t ORDER BY seat NULLS LAST'],
   ],
   [
     'select n into r_n from t where seat = 1 / return :r_n',

@@ -11,12 +11,12 @@ import {
   readDiagnostics,
   readReturnedQuery,
 } from './sql/procedures.ts';
-import { FOUND, hoistSubquery, StatementReader } from './sql/queries.ts';
+import { choose, FOUND, hoistSubquery, ONE, StatementReader } from './sql/queries.ts';
 import { explainUnsupportedSql } from './sql/rewrites.ts';
 import { FlowScope, listFields, type Outcome } from './sql/scope.ts';
 import { negate } from './sql/values.ts';
 import { FORMS, readIsolation, readStep, VERBS } from './statements.ts';
-import { isTableStatement, type Statement } from './syntax.ts';
+import { type Condition, isTableStatement, type Statement } from './syntax.ts';
 import {
   collectError,
   ELSE_IF_WORDS,
@@ -134,7 +134,11 @@ function createIf(
   otherwise: Statement[] = [],
 ): Statement[] {
   if (exit.length > 0) return [{ ...head, exit, ...(otherwise.length > 0 && { otherwise }) }];
-  const condition = negate(head.condition, true);
+  // A comparison with null is neither true nor false, and goes to the `ELSE` too.
+  const condition: Condition =
+    head.condition.kind === 'found'
+      ? negate(head.condition)
+      : { kind: 'null', value: choose(head.condition, ONE), isNegated: false };
   return otherwise.length > 0 ? [{ ...head, condition, exit: otherwise, text: `ELSE of ${head.text}` }] : [];
 }
 

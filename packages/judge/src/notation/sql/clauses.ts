@@ -121,7 +121,10 @@ export function readOrder(reader: TokenReader): Order {
       reader.fail(
         '`ORDER BY` takes the names of plain columns. To sort by a formula, store its value in a column.',
       );
-    return { column, isDescending: reader.acceptOneOf(['asc', 'desc']) === 'desc' };
+    const isDescending = reader.acceptOneOf(['asc', 'desc']) === 'desc';
+    // This only restates that null sorts after every value.
+    reader.acceptSql(isDescending ? 'nulls first' : 'nulls last');
+    return { column, isDescending };
   }
   const first = readKey();
   return reader.acceptSql(',') ? { ...first, thenBy: reader.readList(readKey) } : first;

@@ -252,7 +252,8 @@ function assertIsOneRow(resolver: ValueResolver, { outputs, orderBy }: Statement
 
 /** Whether `INTO` keeps only the first of several rows that a query can find. */
 function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
-  if (!query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate)) return false;
+  if (query.needsOneRow || !query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate))
+    return false;
   const isLookup = (condition: Condition | undefined): boolean =>
     condition?.kind === 'comparison'
       ? !condition.isIn

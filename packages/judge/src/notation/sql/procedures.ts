@@ -100,7 +100,8 @@ export function readReturnedQuery(reader: StatementReader, isLast: boolean): Sta
       '`RETURN QUERY` must list its columns, and be the last statement or come right before `RETURN`. Otherwise, select the columns, and write `RETURN :column`.',
     );
   const items = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
-  const values = items.map(({ name }) => toName(name));
+  // A bare word means the column that was selected, even if the request has a field of the same name.
+  const values = items.map(({ name }): Expression => ({ kind: 'column', name }));
   return [
     ...lowerQuery(reader, { ...query, items }),
     reader.finish({ verb: 'return', status: 'ok', values }),

@@ -2,14 +2,13 @@
  * Parses a query into a node, and turns that into the judge's statements, which read plain columns from one table.
  * Formulas are computed in a step after the read, and a subquery runs in a step before the statement that has it.
  */
-import { cloneDeepWith, isEqual, uniq } from 'es-toolkit';
+import { cloneDeepWith, isEqual, omit, uniq } from 'es-toolkit';
 import { readCondition, readCount, readExpression, readWhere } from '../expressions.ts';
 import {
   AGGREGATES,
   COMPARISON_OPERATORS,
   type Condition,
   type Expression,
-  flattenExpression,
   listReferences,
   type Order,
   type Output,
@@ -519,33 +518,19 @@ function toOutput({ name, value, isVariable }: Item, aggregates: readonly Output
   return isExact ? { ...output, ifNull: value.right.value } : undefined;
 }
 
-/**
- * Splits a query into a statement that reads the columns and aggregates of one row, and the items computed from those.
- * The notation counts a null name as 0, so an item that SQL would make null says so.
- */
+/** Splits a query into a statement that reads the columns and aggregates of one row, and the items computed from those. */
 export function splitFormulas(
   reader: StatementReader,
   statement: TableStatement,
   { items, aggregates }: Items,
-): { read: TableStatement; results: Item[] } {
+): { read: TableStatement; results: readonly Item[] } {
   const values = items.map(({ value }) => value);
   const columns = uniq(listReferences('column', values));
   if (columns.includes('*')) reader.fail('`*` cannot stand beside a formula. List the columns.');
   const operands = [...aggregates, ...columns.map((column) => ({ name: reader.createName(column), column }))];
   const findName = (column: string) =>
     operands.slice(aggregates.length).find((one) => one.column === column)?.name;
-  const results = replaceReferences(items, 'column', 'name', findName).map((item): Item => {
-    const { value } = item;
-    const used = uniq(listReferences('name', [value])).filter((name) =>
-      operands.some((one) => one.name === name),
-    );
-    const handlesNull = flattenExpression(value).some(({ kind }) =>
-      ['coalesce', 'min', 'max', 'case'].includes(kind),
-    );
-    const tests = used.map((name): Condition => ({ kind: 'null', value: toName(name), isNegated: true }));
-    const [test, other] = handlesNull || value.kind === 'name' ? [] : tests;
-    return test ? { ...item, value: choose(other ? { kind: 'and', operands: tests } : test, value) } : item;
-  });
+  const results = replaceReferences(items, 'column', 'name', findName);
   const outputs = operands.map((output) => ({ ...output, isVariable: true }));
   return { read: { ...statement, outputs, ...(aggregates.length === 0 && { needsOneRow: true }) }, results };
 }
@@ -567,7 +552,7 @@ export function lowerQuery(reader: StatementReader, query: Query): Statement[] {
   const { read, results } = splitFormulas(reader, statement, { ...query, items: named });
   if (aggregates.length > 0) return [read, { verb: 'compute', results, text, line }];
   // `INTO` takes the first row, and gives null if there is none.
-  const first = read.verb === 'select' && named[0]?.isVariable ? { ...read, limit: 1 } : read;
+  const first = read.verb === 'select' && named[0]?.isVariable ? omit(read, ['needsOneRow']) : read;
   const orNull = results.map((item) => ({ ...item, value: choose(FOUND, item.value) }));
   return [first, { verb: 'compute', results: orNull, text, line }];
 }

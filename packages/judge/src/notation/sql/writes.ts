@@ -352,13 +352,20 @@ function lowerPick(reader: StatementReader, write: Write, query: Query): Stateme
     )[0];
   const own = replaceReferences({ ...write, statement }, 'name', 'column', findColumn);
   const usesOtherColumns = query.items.some(({ value }) => !isPicked(value));
-  const { where, orderBy, limit, isForUpdate, skipsLocked, allowsKeyShare } = select;
+  const {
+    where,
+    orderBy,
+    limit = query.items[0]?.isVariable ? 1 : undefined,
+    isForUpdate,
+    skipsLocked,
+    allowsKeyShare,
+  } = select;
   if (own.statement.verb === 'update' && isForUpdate && !usesOtherColumns) {
     const claim = { where, orderBy, limit, skipsLocked, pickedBy, ...(allowsKeyShare && { allowsKeyShare }) };
     return lowerQuery(reader, { ...own, statement: { ...own.statement, ...claim } });
   }
   const isOneRow = usesOtherColumns || pickedBy.length > 1 || limit === 1;
-  const read = { ...select, pickedBy, ...(isOneRow && { needsOneRow: true }) };
+  const read = { ...select, limit, pickedBy, ...(isOneRow && { needsOneRow: true }) };
   const inList = links.map((test): Condition => {
     const [right, left] = partition(listOperands(test), ({ kind }) => kind === 'name');
     return {
