@@ -1,7 +1,8 @@
 /** Parses the lines at the top level of a design: components, tables, caches and the triggers of flows. */
 import { formatThousands, joinWithOr } from '@quorum/util';
-import { omit, partition, sortBy } from 'es-toolkit';
+import { partition, sortBy } from 'es-toolkit';
 import { COMPONENT_SIZES, SIZE_UNITS } from '../catalog/index.ts';
+import { readFlowBlock } from './blocks.ts';
 import {
   readAssignment,
   readColumns,
@@ -16,8 +17,8 @@ import { isSchemaLine, Schema } from './sql/ddl/schema.ts';
 import { type Script, splitScript } from './sql/ddl/script.ts';
 import { joinQualifiedNames, selectTables } from './sql/ddl/usage.ts';
 import { splitStatements } from './sql/lines.ts';
-import { applyLoop, splitAtLoops } from './sql/loops.ts';
-import { readStatements, VERBS } from './statements.ts';
+import { assertAreSequential, splitAtLoops } from './sql/loops.ts';
+import { VERBS } from './statements.ts';
 import {
   type Cache,
   COMPONENT_TYPES,
@@ -28,6 +29,7 @@ import {
   type Flow,
   type FlowDesign,
   type NamedSteps,
+  type Statement,
   type Table,
   type Trigger,
 } from './syntax.ts';
@@ -241,13 +243,17 @@ function readFlow(
     }
   }
   reader.expect(':');
-  return splitAtLoops(flow, reader.line.block).map(({ line, lines, loop }, _, parts) => {
-    const [query] = loop ? readStatements([loop.query], errors) : [];
-    const part = { ...flow, line, statements: readStatements(lines, errors) };
-    if (loop && query) return applyLoop(part, loop, query, tables);
-    // The limits of a timer that has a loop apply to the loop's rows.
-    return parts.length > 1 ? omit(part, ['concurrency', 'maxRunsPerSecond']) : part;
-  });
+  const errorCount = errors.length;
+  const { statements, loops } = readFlowBlock(reader.line.block, errors);
+  const whole = { ...flow, statements };
+  return errors.length > errorCount ? [whole] : splitAtLoops(whole, loops, tables);
+}
+
+/** Reads the block of a workflow or of named steps, whose loops go through their rows in order. */
+function readStatements(lines: readonly Line[], errors: NotationSyntaxError[]): Statement[] {
+  const { statements, loops } = readFlowBlock(lines, errors);
+  assertAreSequential(loops);
+  return statements;
 }
 
 function readNamedSteps(reader: TokenReader, errors: NotationSyntaxError[]): NamedSteps {
@@ -267,12 +273,14 @@ const isDeclaration = ({ tokens }: Line) => isWord(tokens[1], ':') || isWord(tok
 /**
  * Parses a text that `splitScript` has split, without checking its names.
  *
- * @returns The design, which leaves out the lines that have errors, and whether the text uses spellings that only SQL has.
+ * @returns The design, which leaves out the lines that have errors, whether the text uses spellings that only SQL has,
+ *   and its tokens.
  */
 export function parseScript({ statements, rest }: Script): {
   design: FlowDesign;
   errors: NotationSyntaxError[];
   usesSql: boolean;
+  lines: readonly Line[];
 } {
   const design = {
     components: [] as Component[],
@@ -326,6 +334,7 @@ export function parseScript({ statements, rest }: Script): {
     design: { ...design, ...selectTables(schema, design, errors) },
     errors: sortBy(errors, ['line']),
     usesSql: statements.length > 0 || lines.some(hasSqlToken),
+    lines,
   };
 }
 

@@ -1,39 +1,45 @@
 /** Turns text into a design that the tests can run, or says what is wrong with it. */
 
 import { formatThousands } from '@quorum/util';
-import { sortBy, uniqBy } from 'es-toolkit';
+import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
-import { correctFailureTests, explainSyntaxErrors, findLostLineBreaks, mergeSymptoms } from './mistakes.ts';
+import {
+  correctFailureTests,
+  explainSyntaxErrors,
+  findColumn,
+  findLostLineBreaks,
+  mergeSymptoms,
+} from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseScript } from './parse.ts';
-import { type Script, splitScript } from './sql/ddl/script.ts';
+import { splitScript } from './sql/ddl/script.ts';
 import { resolveSql } from './sql/resolve.ts';
 import {
   COMPONENT_TYPES,
   type Component,
   type ComponentType,
   type FlowDesign,
+  listOperands,
+  type Mistake,
   type NotationError,
 } from './syntax.ts';
-import { splitIntoLines } from './tokens.ts';
+import type { Line } from './tokens.ts';
 
-/** It doesn't count the statements of a schema, or their comments. */
+/** The judge doesn't count the statements of a schema, or their comments. */
 export const MAX_DESIGN_LENGTH = 20_000;
 /** The most characters of a design together with its schema. */
-export const MAX_SCRIPT_LENGTH = 500_000;
-const MAX_SCHEMA_PARTS = 1000;
+const MAX_SCRIPT_LENGTH = 500_000;
+const MAX_SCHEMA_PARTS = 3000;
 const MAX_STATEMENTS = 100;
 const MAX_DECLARATIONS = 40;
 
 const EMPTY_DESIGN: FlowDesign = { components: [], tables: [], caches: [], flows: [], namedSteps: [] };
 
-function findArrow(text: string): NotationError | undefined {
-  const arrow = splitIntoLines(text).find(({ tokens }) =>
-    tokens.some(({ value }) => ['->', '→', '~'].includes(value)),
-  );
+function findArrow(lines: readonly Line[]): NotationError | undefined {
+  const arrow = lines.find(({ tokens }) => tokens.some(({ value }) => ['->', '→', '~'].includes(value)));
   return (
     arrow && {
       line: arrow.number,
@@ -70,15 +76,6 @@ function findSizeError(design: FlowDesign): NotationError | undefined {
   const statements = listStatements(design);
   const { components, tables, caches, flows, namedSteps } = design;
   const declarations = sortBy([components, tables, caches, flows, namedSteps].flat(), ['line']);
-  const parts = tables.flatMap(({ columns = [], checks = [], uniqueKeys, indexes, line }) =>
-    [...columns, ...checks, ...uniqueKeys, ...indexes].map(() => line),
-  );
-  const partLine = parts[MAX_SCHEMA_PARTS];
-  if (partLine)
-    return {
-      line: partLine,
-      message: `The tables that the flows use can have at most ${formatThousands(MAX_SCHEMA_PARTS)} columns, constraints and indexes in all.`,
-    };
   const [statement, declaration] = [statements[MAX_STATEMENTS], declarations[MAX_DECLARATIONS]];
   if (statement)
     return {
@@ -93,10 +90,61 @@ function findSizeError(design: FlowDesign): NotationError | undefined {
   );
 }
 
-/** Returns undefined for a text that is too long to be parsed. */
-export function splitIfShort(text: string): Script | undefined {
-  const script = text.length <= MAX_SCRIPT_LENGTH ? splitScript(text) : undefined;
-  return script && script.restLength <= MAX_DESIGN_LENGTH ? script : undefined;
+function findSchemaSizeError({ tables }: FlowDesign): NotationError | undefined {
+  let parts = 0;
+  for (const { columns = [], checks = [], uniqueKeys, indexes, line } of tables) {
+    parts += columns.length + uniqueKeys.length + indexes.length;
+    parts += sumBy(checks, (check) => listOperands(check).length);
+    if (parts > MAX_SCHEMA_PARTS)
+      return {
+        line,
+        message: `The tables that the flows use can have at most ${formatThousands(MAX_SCHEMA_PARTS)} columns, indexes and checked values in all.`,
+      };
+  }
+  return undefined;
+}
+
+function read(
+  brief: Brief,
+  text: string,
+): { design: FlowDesign; mistakes: Mistake[]; lines: readonly Line[]; usesSql?: boolean } {
+  const script = text.length <= MAX_SCRIPT_LENGTH && splitScript(text);
+  if (!script || script.restLength > MAX_DESIGN_LENGTH) {
+    const message = `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters, or ${formatThousands(MAX_SCRIPT_LENGTH)} with the SQL of its schema.`;
+    return { design: EMPTY_DESIGN, mistakes: [{ line: 1, message }], lines: [] };
+  }
+  const parsed = parseScript(script);
+  const { usesSql } = parsed;
+  // A schema's strings can have any characters, so those are not to blame for a mistake.
+  const lines = [
+    ...parsed.lines,
+    ...script.statements.map((line) => ({
+      ...line,
+      block: [],
+      tokens: line.tokens.filter(({ kind }) => kind !== 'string'),
+    })),
+  ];
+  const fatal =
+    findLostLineBreaks(brief, text) ??
+    findArrow(parsed.lines) ??
+    findSizeError(parsed.design) ??
+    findSchemaSizeError(parsed.design);
+  if (fatal) return { design: EMPTY_DESIGN, mistakes: [fatal], lines };
+  const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
+  const resolved = resolveSql(brief, expanded.design, usesSql);
+  const design = addImpliedComponents(resolved.design);
+  // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
+  const found =
+    [
+      explainHiddenCharacters(lines, explainSyntaxErrors(brief, parsed)),
+      expanded.errors,
+      resolved.errors.map(({ line, message }) => ({ line, message })),
+    ].find((stage) => stage.length > 0) ?? checkReferences(brief, design);
+  const distinct = uniqBy(
+    correctFailureTests(parsed.lines, found),
+    ({ line, message }) => `${line} ${message}`,
+  );
+  return { design, mistakes: mergeSymptoms(sortBy(distinct, ['line'])), lines, usesSql };
 }
 
 /**
@@ -109,37 +157,16 @@ export function readFlowDesign(
   brief: Brief,
   text: string,
 ): { design: FlowDesign; errors: NotationError[]; usesSql?: boolean } {
-  const refuse = (error: NotationError) => ({ design: EMPTY_DESIGN, errors: [error] });
-  const script = splitIfShort(text);
-  if (!script)
-    return refuse({
-      line: 1,
-      message: `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters, or ${formatThousands(MAX_SCRIPT_LENGTH)} with the SQL of its schema.`,
-    });
-  const parsed = parseScript(script);
-  const { rest } = script;
-  const fatalError = findLostLineBreaks(brief, text) ?? findArrow(rest) ?? findSizeError(parsed.design);
-  if (fatalError) return refuse(fatalError);
-  const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
-  const resolved = resolveSql(brief, expanded.design, parsed.usesSql);
-  const design = addImpliedComponents(resolved.design);
-  // A line that could not be parsed may define a name, so unknown names are reported only once everything parses.
-  const errors =
-    [
-      explainHiddenCharacters(text, explainSyntaxErrors(brief, rest, parsed.errors)),
-      expanded.errors,
-      resolved.errors,
-    ]
-      .find((stageErrors) => stageErrors.length > 0)
-      ?.map(({ line, message }) => ({ line, message })) ?? checkReferences(brief, design);
-  return {
-    design,
-    usesSql: parsed.usesSql,
-    errors: mergeSymptoms(
-      sortBy(
-        uniqBy(correctFailureTests(rest, errors), ({ line, message }) => `${line} ${message}`),
-        ['line'],
-      ),
-    ),
-  };
+  const { design, mistakes, usesSql } = read(brief, text);
+  return { design, usesSql, errors: mistakes.map(({ line, message }) => ({ line, message })) };
+}
+
+/**
+ * Lists the errors of `readFlowDesign` for tools that want `file:line:column`.
+ *
+ * @returns Each with a column, starting at 1. If no token is to blame, it is where the line's text starts.
+ */
+export function locateErrors(brief: Brief, text: string): (NotationError & { readonly column: number })[] {
+  const { mistakes, lines } = read(brief, text);
+  return mistakes.map((one) => ({ line: one.line, column: findColumn(lines, one), message: one.message }));
 }

@@ -117,7 +117,7 @@ function resolveConflictTarget(
 
 function resolveStatement(design: FlowDesign, statement: Statement): Statement {
   const table = isTableStatement(statement) && findTable(design, statement.table);
-  if (table && statement.verb === 'update' && statement.pickedBy)
+  if (table && 'pickedBy' in statement && statement.pickedBy)
     if (
       ![table.key, ...listUniqueColumns(table)].some((key) =>
         key.every((column) => statement.pickedBy?.includes(column)),
@@ -288,7 +288,7 @@ const isGuard = (one: Statement) => one.verb === 'if' && listBranches(one).every
 const findLastStep = (statements: readonly Statement[]): Statement | undefined =>
   statements
     .flatMap((one) => (one.verb === 'transaction' ? one.statements : one))
-    .findLast((one) => !isGuard(one));
+    .findLast((one) => !isGuard(one) && !one.isSubquery);
 
 /**
  * A path through an operation that ends with a query, and has no `return`, replies with that query's result.

@@ -68,7 +68,10 @@ export function addConstraint(
     reader.fail(
       `\`${table.name}\` already has a primary key. For several columns, write \`PRIMARY KEY (a, b)\`.`,
     );
-  if (constraint.kind !== 'check' && constraint.columns.length + (constraint.parentColumns?.length ?? 0) > MAX_KEY_COLUMNS)
+  if (
+    constraint.kind !== 'check' &&
+    constraint.columns.length + (constraint.parentColumns?.length ?? 0) > MAX_KEY_COLUMNS
+  )
     reader.fail('This key has too many columns.');
   if (constraint.name && (isIndex(constraint) ? findIndex : findConstraint)(relation, constraint.name))
     reader.fail(`\`${constraint.name}\` is already declared.`);

@@ -530,7 +530,8 @@ export class Schema implements Context {
       if (!has(statement, ...CHANGING_WORDS)) return;
       const text = tokens.map(({ value }) => value).join(' ');
       // A statement that is put together at run time can name any table.
-      const isDynamic = isWord(tokens[0], 'execute') && /%I|\|\|/.test(text) && /create|alter|drop|insert/i.test(text);
+      const isDynamic =
+        isWord(tokens[0], 'execute') && /%I|\|\|/.test(text) && /create|alter|drop|insert/i.test(text);
       if (!isDynamic) this.#limitNamed(statement, message, isTouched);
       else {
         this.addWork();

@@ -53,7 +53,21 @@ interface Lexeme {
 }
 
 function toToken({ groups = {} }: RegExpExecArray): Pick<Token, 'kind' | 'value'> | undefined {
-  const { body, atomic, escaped, text, curly, quoted, call, identifier, word, name, number, operator, symbol } = groups;
+  const {
+    body,
+    atomic,
+    escaped,
+    text,
+    curly,
+    quoted,
+    call,
+    identifier,
+    word,
+    name,
+    number,
+    operator,
+    symbol,
+  } = groups;
   const literal = body ?? atomic ?? escaped ?? text?.replaceAll("''", "'") ?? curly;
   if (literal !== undefined) return { kind: 'string', value: literal };
   const value = (quoted ?? call ?? identifier ?? word ?? name ?? number ?? operator ?? symbol)?.toLowerCase();
@@ -141,7 +155,7 @@ export function splitScript(source: string): Script {
     const { token, start, startsLine } = lexemes[index] as Lexeme;
     if (!token && startsLine && text[start] === '\\') remove(index, index);
     if (!token || !(startsLine || index === previousEnd + 1)) continue;
-    if ((token.column ?? 1) > (flowColumn ?? Infinity)) continue;
+    if (token.column > (flowColumn ?? Infinity)) continue;
     if (matchAt(FLOW_START, text, start)) flowColumn = token.column;
     const isBelowFlow = flowColumn !== undefined;
     const isStatement = isWord(token, ...DEFINITION_WORDS, ...(isBelowFlow ? [] : DATA_WORDS));

@@ -24,7 +24,15 @@ import {
 import { isWord, type Line, NotationSyntaxError } from '../../tokens.ts';
 import { DEFAULT_VALUE, UNNAMED_COLUMN } from '../clauses.ts';
 import { toSchemaString } from '../values.ts';
-import { type Constraint, type Enum, findKey, isFilled, isWritten, type Relation, type Usage } from './relation.ts';
+import {
+  type Constraint,
+  type Enum,
+  findKey,
+  isFilled,
+  isWritten,
+  type Relation,
+  type Usage,
+} from './relation.ts';
 import type { Schema } from './schema.ts';
 import { isFull } from './tables.ts';
 
