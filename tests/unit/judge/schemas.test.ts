@@ -9,7 +9,9 @@ const { specification } = parseProblem(`problem "Handles"
 data teams (team): identified by team
 operation join (member, handle, team): identified by member, can refuse with taken
 always "A handle has one owner."
-  for each join: not exists (other join with the same handle)`).problem!;
+  for each join: not exists (other join with the same handle)
+when nothing fails "A free handle can be taken."
+  for each refused join: exists (join with the same handle)`).problem!;
 const brief = createBrief(specification);
 
 const withFlow = (schema: string, ...statements: string[]) =>
@@ -54,7 +56,11 @@ describe('a dump', () => {
     const judge = (migration: string) =>
       judgeDesign(
         specification,
-        withFlow(`db: postgres, standby\n${DUMP}${migration}`, insert, 'SELECT 1 FROM members WHERE id = :member else return taken'),
+        withFlow(
+          `db: postgres, standby\n${DUMP}${migration}`,
+          insert,
+          'SELECT 1 FROM members WHERE id = :member else return taken',
+        ),
       ).verdict;
     expect(judge('')).toBe('accepted');
     expect(judge('ALTER TABLE members DROP CONSTRAINT members_handle_key;')).toBe('rejected');

@@ -46,6 +46,7 @@ import {
 } from './tables.ts';
 
 const MAX_RELATIONS = 1000;
+export const MAX_ERRORS = 50;
 
 /** A statement such as `DROP INDEX` searches the whole schema, and a domain is read for each column, so this bounds the tokens visited. */
 const MAX_WORK = 1e8;
@@ -134,7 +135,7 @@ export class Schema implements Context {
   run(lines: readonly Line[], errors: NotationSyntaxError[]): void {
     const runAll = (some: readonly Line[], found: NotationSyntaxError[]) => {
       for (const line of some) {
-        if (this.#work > MAX_WORK) return;
+        if (this.#work > MAX_WORK || found.length >= MAX_ERRORS) return;
         collectError(found, () => this.#runStatement(line));
         if (this.#work > MAX_WORK) errors.push(new NotationSyntaxError(TOO_LARGE_MESSAGE, line.number));
       }

@@ -31,9 +31,10 @@ import {
   isFilled,
   isWritten,
   type Relation,
+  UNREAD_VALUE,
   type Usage,
 } from './relation.ts';
-import type { Schema } from './schema.ts';
+import { MAX_ERRORS, type Schema } from './schema.ts';
 import { isFull } from './tables.ts';
 
 /** The key of a table that declares none. Its rows may then repeat, as they can in SQL. */
@@ -204,15 +205,20 @@ function listLabels(type: Enum): Expression[] {
   return labels;
 }
 
-function toTable(relation: Relation, foreignKeys: readonly Constraint[], schema: Schema): Table {
+function toTable(
+  relation: Relation,
+  usage: Usage,
+  foreignKeys: readonly Constraint[],
+  schema: Schema,
+): Table {
   const { table, constraints } = relation;
   const keys = constraints.filter((one) => isKey(one) && !one.isPartlyRead);
-  const columns = relation.columns.map(({ name, type, isRequired, defaultValue }) => ({
-    name,
-    type,
-    ...(isRequired && { isRequired }),
-    ...(defaultValue && { defaultValue }),
-  }));
+  const columns = relation.columns.map(({ name, type, isRequired, defaultValue }) =>
+    // A column that nothing uses stays null, so that no trace shows a value that was made up.
+    defaultValue === UNREAD_VALUE && !usage.given.has(name) && !usage.read.has(name)
+      ? { name, type }
+      : { name, type, ...(isRequired && { isRequired }), ...(defaultValue && { defaultValue }) },
+  );
   const checks = [
     ...constraints.flatMap(({ kind, where }) => (kind === 'check' && where) || []),
     ...relation.columns.flatMap(({ name, enum: type }): Condition | [] => {
@@ -300,6 +306,7 @@ export function selectTables(
   const tables = sortBy([...kept], [({ table }) => table.line]).map((relation) =>
     toTable(
       relation,
+      getUsage(relation),
       relation.constraints.filter((key) => foreignKeys.has(key)),
       schema,
     ),
@@ -313,7 +320,10 @@ export function selectTables(
     (term) => (term.kind === 'nextval' && schema.sequenceErrors.get(term.sequence ?? '')) || [],
   );
   errors.push(
-    ...uniq([...[...kept].flatMap((one) => listErrors(one, getUsage(one), schema)), ...sequenceErrors]),
+    ...uniq([...[...kept].flatMap((one) => listErrors(one, getUsage(one), schema)), ...sequenceErrors]).slice(
+      0,
+      MAX_ERRORS,
+    ),
   );
   const unusedTables = schema.relations.filter((one) => !kept.has(one)).map((one) => schema.getName(one));
   return { tables, ...(unusedTables.length > 0 && { unusedTables }) };
