@@ -76,6 +76,16 @@ it.each([
   for (const spelling of spellings) expect(format(spelling), spelling).toBe(meaning);
 });
 
+it('replies with a final query, whatever its letter case', () => {
+  const [upper, lower] = ['SELECT', 'select'].map((verb) =>
+    formatFlowDesign(
+      readFlowDesign(brief, `table t in postgres, key (seat)\non hold:\n  ${verb} seat from t`).design,
+    ),
+  );
+  expect(lower).toBe(upper);
+  expect(lower).toContain('return :seat');
+});
+
 it.each([
   ['SELECT count(*) FILTER (WHERE n > 0) FROM t', '`FILTER`'],
   ['SELECT row_number() OVER (ORDER BY n) FROM t', '`OVER`'],

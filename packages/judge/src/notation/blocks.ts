@@ -13,7 +13,7 @@ import {
 } from './sql/procedures.ts';
 import { choose, FOUND, hoistSubquery, ONE, StatementReader } from './sql/queries.ts';
 import { explainUnsupportedSql } from './sql/rewrites.ts';
-import { FlowScope, listFields, type Outcome } from './sql/scope.ts';
+import { FlowScope, findFields, type Outcome } from './sql/scope.ts';
 import { negate } from './sql/values.ts';
 import { FORMS, readIsolation, readStep, VERBS } from './statements.ts';
 import { type Condition, isTableStatement, type Statement } from './syntax.ts';
@@ -293,7 +293,7 @@ class BlockReader {
     const outer = this.#loop;
     const loop = {
       continues: [],
-      fields: record ? listFields(body, record) : [],
+      fields: findFields(body).get(record ?? '') ?? [],
       body,
       line: heading.number,
     };

@@ -264,9 +264,8 @@ function readNamedSteps(reader: TokenReader, errors: NotationSyntaxError[]): Nam
   return { name, statements: readStatements(reader.line.block, errors), line: reader.line.number };
 }
 
-/** A plain query is the same in both spellings, so its capitals are all that show that it is meant to be the reply. */
 const hasSqlToken = ({ tokens, block }: Line): boolean =>
-  tokens[0]?.source.trim() === 'SELECT' || tokens.some(({ isSql }) => isSql) || block.some(hasSqlToken);
+  tokens.some(({ isSql }) => isSql) || block.some(hasSqlToken);
 
 /**
  * Parses the text without checking its names.

@@ -37,7 +37,7 @@ import {
   readOrder,
   readTableName,
 } from './clauses.ts';
-import { type FlowScope, listFields } from './scope.ts';
+import type { FlowScope } from './scope.ts';
 import { acceptRowCountTest, negate, readColumn } from './values.ts';
 
 /** An entry of a select list. Its name is empty if it has none. */
@@ -402,7 +402,7 @@ function readInto(reader: StatementReader, items: readonly Item[]): readonly Ite
   const { scope } = reader;
   const names = reader.readList(() => reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name'));
   const [record = ''] = names;
-  const fields = names.length === 1 ? uniq(listFields(scope.lines, record)) : [];
+  const fields = (names.length === 1 && scope.fields.get(record)) || [];
   const hasStar = items.some(({ name }) => name === '*');
   if (fields.length > 0 && (hasStar || items.length > 1 || scope.records.has(record))) {
     scope.records.set(record, `${record}_`);

@@ -291,6 +291,13 @@ function addReplies(statements: readonly Statement[], previous?: Statement): rea
   return values.length > 0 ? [...statements, reply] : statements;
 }
 
+const addAllReplies = (design: FlowDesign): FlowDesign => ({
+  ...design,
+  flows: design.flows.map((flow) =>
+    flow.trigger.kind === 'operation' ? { ...flow, statements: addReplies(flow.statements) } : flow,
+  ),
+});
+
 function resolveClock(design: FlowDesign): FlowDesign {
   const isColumn = design.tables.some(({ name }) => listColumns(design, name).includes(CURRENT_TIMESTAMP));
   return isColumn
@@ -300,7 +307,7 @@ function resolveClock(design: FlowDesign): FlowDesign {
 
 /**
  * @param parsed A design whose named steps have been expanded.
- * @param usesSql Without it, only the stores of tables and the TTLs of inserts can be missing.
+ * @param usesSql Without it, only the stores of tables, the TTLs of inserts and replies can be missing.
  * @returns The design, in which whatever has an error is left as it was.
  */
 export function resolveSql(
@@ -314,15 +321,12 @@ export function resolveSql(
   );
   const withTables = { ...parsed, tables };
   const hasTtl = tables.some(({ ttlSeconds }) => ttlSeconds !== undefined);
-  if (!(usesSql || hasTtl)) return { design: withTables, errors };
+  if (!(usesSql || hasTtl)) return { design: addAllReplies(withTables), errors };
   const design = mapStatements(
     withTables,
     (one) => collectError(errors, () => resolveStatement(withTables, one)) ?? one,
   );
-  if (!usesSql) return { design, errors };
-  const expanded = resolveOutputs(brief, resolveClock(design));
-  const flows = expanded.flows.map((flow) =>
-    flow.trigger.kind === 'operation' ? { ...flow, statements: addReplies(flow.statements) } : flow,
-  );
-  return { design: applySqlMeaning(resolveBareWords(brief, { ...expanded, flows }), errors), errors };
+  if (!usesSql) return { design: addAllReplies(design), errors };
+  const expanded = addAllReplies(resolveOutputs(brief, resolveClock(design)));
+  return { design: applySqlMeaning(resolveBareWords(brief, expanded), errors), errors };
 }

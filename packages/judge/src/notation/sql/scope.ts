@@ -1,4 +1,5 @@
 /** What the statements of a flow have in common while they are read. */
+import { union } from 'es-toolkit';
 import type { Condition } from '../syntax.ts';
 import { isWord, type Line } from '../tokens.ts';
 
@@ -8,17 +9,24 @@ import { isWord, type Line } from '../tokens.ts';
  */
 export type Outcome = 'statement' | 'call' | 'lost' | Condition;
 
-/** Lists the columns that lines read as `record.column`. */
-export const listFields = (lines: readonly Line[], record: string): string[] =>
-  lines.flatMap(({ tokens, block }) => [
-    ...tokens.flatMap(({ value }, index) =>
-      tokens[index - 2]?.value === record && isWord(tokens[index - 1], '.') ? value : [],
-    ),
-    ...listFields(block, record),
-  ]);
+/** Finds the columns that lines read as `record.column`, and adds them to `fields` by record. */
+export function findFields(
+  lines: readonly Line[],
+  fields = new Map<string, string[]>(),
+): Map<string, string[]> {
+  for (const { tokens, block } of lines) {
+    for (const [index, { value }] of tokens.entries()) {
+      const column = isWord(tokens[index + 1], '.') && tokens[index + 2]?.value;
+      if (column) fields.set(value, union(fields.get(value) ?? [], [column]));
+    }
+    findFields(block, fields);
+  }
+  return fields;
+}
 
 export class FlowScope {
-  readonly lines: readonly Line[];
+  /** The columns that the flow reads from each record, above or below the statement in progress. */
+  readonly fields: ReadonlyMap<string, readonly string[]>;
   outcome: Outcome = 'statement';
   /** For each record, the prefix that turns `record.column` into a name. */
   readonly records = new Map<string, string>();
@@ -27,7 +35,7 @@ export class FlowScope {
   readonly #hiddenNames = new Set<string>();
 
   constructor(lines: readonly Line[]) {
-    this.lines = lines;
+    this.fields = findFields(lines);
   }
 
   /** Creates a name for a value that one step passes to the next, such as `result_12` on line 12. */
