@@ -229,6 +229,14 @@ it.each([
   expect(listMessages(withFlow(schema, ELSEWHERE))).toEqual([expect.stringContaining(message)]);
 });
 
+it('leaves a flow its statements, whatever is above it', () => {
+  const text =
+    'CREATE TABLE t (id TEXT PRIMARY KEY)\nevery 1 s,\n  in worker:\n  DELETE FROM t;\n  DELETE FROM t;';
+  const { design, errors } = readFlowDesign(brief, text);
+  expect([errors, design.flows[0]?.statements.length]).toEqual([[], 2]);
+  expect(listMessages(`${text}\nSET n = 1;`)).toHaveLength(1);
+});
+
 it('gives a column the default and the constraints of its domain', () => {
   const schema = `CREATE DOMAIN units AS INT NOT NULL DEFAULT '1' CHECK (VALUE > 0);\n${table('a units')}`;
   expect(describeTables(withFlow(schema, INSERT_KEY))[0]).toMatch(

@@ -20,20 +20,23 @@ const SQL_TOKEN = new RegExp(
   'giu',
 );
 
-const DEFINITION_WORDS = 'create alter drop comment grant revoke do set reset copy refresh'.split(' ');
+const DEFINITION_WORDS = 'create alter drop comment grant revoke do reset copy refresh'.split(' ');
 
 /** Directly below a flow, these start one of its statements that has lost its indentation. */
 const DATA_WORDS =
-  'select insert update delete with call truncate lock begin start commit end analyze vacuum'.split(' ');
+  'select insert update delete with set call truncate lock begin start commit end analyze vacuum'.split(' ');
 
-const FLOW_START = /(?:on|every|workflow|steps) .*[^:\n]:(?:\s|$)/iy;
+const FLOW_WORDS = ['on', 'every', 'workflow', 'steps'];
+
+/** A flow also has `SET`, so below one, only these start a dump. */
+const SETTING = /set (?:\w+_timeout|client_\w+|search_path|check_function_bodies)\b/iy;
 
 const STATEMENT_START =
   /create |insert into |do \$|(?:alter|drop) (?:table|index|type|view|trigger|sequence|policy) (?!\w+ (?:set|drop) (?:not|default))/iy;
 
 /** Matches the start of a line that cannot continue a statement. */
 const DECLARATION_START = new RegExp(
-  String.raw`${FLOW_START.source}|[\w-]+ *:(?!:)|table [\w-]+(?: in |,)|cache [\w-]+ of |${STATEMENT_START.source}`,
+  String.raw`[\w-]+ *:(?!:)|table [\w-]+(?: in |,)|cache [\w-]+ of |${STATEMENT_START.source}`,
   'iy',
 );
 
@@ -116,9 +119,13 @@ function toLine(tokens: Token[], isNested = false): Line {
 /** Returns the index of the semicolon that ends a statement, or else of whatever shows that it has none. */
 function findEnd(text: string, lexemes: readonly Lexeme[], first: number): number {
   let depth = 0;
+  let trigger: number | undefined;
   for (let index = first + 1; index < lexemes.length; index++) {
     const { token, start, startsLine } = lexemes[index] as Lexeme;
     if (token && startsLine && matchAt(DECLARATION_START, text, start)) return index;
+    if (startsLine && isWord(token, ...FLOW_WORDS)) trigger = index;
+    // A clause of SQL can start with `ON` too, but it has no colon.
+    if (trigger && isWord(token, ':') && lexemes[index + 1]?.token?.kind !== 'number') return trigger;
     depth += Number(isWord(token, '(')) - Number(isWord(token, ')'));
     if (depth <= 0 && isWord(token, ';')) return index;
   }
@@ -156,9 +163,10 @@ export function splitScript(source: string): Script {
     if (!token && startsLine && text[start] === '\\') remove(index, index);
     if (!token || !(startsLine || index === previousEnd + 1)) continue;
     if (token.column > (flowColumn ?? Infinity)) continue;
-    if (matchAt(FLOW_START, text, start)) flowColumn = token.column;
+    if (isWord(token, ...FLOW_WORDS)) flowColumn = token.column;
     const isBelowFlow = flowColumn !== undefined;
-    const isStatement = isWord(token, ...DEFINITION_WORDS, ...(isBelowFlow ? [] : DATA_WORDS));
+    const isStatement =
+      isWord(token, ...DEFINITION_WORDS, ...(isBelowFlow ? [] : DATA_WORDS)) || matchAt(SETTING, text, start);
     if (!isStatement || isWord(lexemes[index + 1]?.token, ':')) continue;
     const end = findEnd(text, lexemes, index);
     const hasSemicolon = isWord(lexemes[end]?.token, ';');
