@@ -76,6 +76,13 @@ it.each([
   for (const spelling of spellings) expect(format(spelling), spelling).toBe(meaning);
 });
 
+it('gives a variable the type that it is declared with', () => {
+  const divide = (type: string) =>
+    read(`DECLARE x ${type} := 1;\nRETURN x / 2;`).design.flows[0]?.statements[1];
+  expect(divide('INT')).toHaveProperty('values.0.isInteger');
+  expect(divide('NUMERIC')).not.toHaveProperty('values.0.isInteger');
+});
+
 it('replies with a final query, whatever its letter case', () => {
   const [upper, lower] = ['SELECT', 'select'].map((verb) =>
     formatFlowDesign(

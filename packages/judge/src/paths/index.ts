@@ -376,7 +376,7 @@ function findUnsupportedAccess(
     verb !== 'select' &&
     verb !== 'delete' &&
     table.pieces &&
-    statement.outputs.length > 0 &&
+    statement.outputs.some(({ column }) => column) &&
     hasCounter(design, table.name)
   )
     return {

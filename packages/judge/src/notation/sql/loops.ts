@@ -147,6 +147,14 @@ function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Ta
     query.outputs.some(({ aggregate }) => aggregate)
   )
     fail(query, 'A loop goes through the rows of a `SELECT`, an `UPDATE` or a `DELETE`, without aggregates.');
+  if (
+    (query.verb === 'select' && query.isOnReplica) ||
+    query.outputs.some(({ ifNull }) => ifNull !== undefined)
+  )
+    fail(
+      query,
+      'The query of a background loop cannot have `on replica` or `COALESCE`. Move that into the loop.',
+    );
   const limit = query.verb === 'delete' ? undefined : query.limit;
   const overwritten = flattenStatements(flow.statements)
     .filter(isTableStatement)

@@ -47,7 +47,7 @@ const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'fra
 export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 
 /** Returns the decimal places that a type keeps, if it rounds. */
-function findScale(type = ''): number | undefined {
+export function findScale(type = ''): number | undefined {
   const sizes = /^(?:numeric|decimal) ?\( ?\d+ ?(?:, ?(\d+))?/.exec(type);
   return findSort(type) === 'integer' ? 0 : sizes ? Number(sizes[1] ?? 0) : undefined;
 }

@@ -1,8 +1,15 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
-import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
+import {
+  type Expression,
+  flattenStatements,
+  isTableStatement,
+  listNonlinearParts,
+  type Statement,
+} from '../syntax.ts';
 import { findWord, isWord } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
+import { findScale, isNumberType } from './meaning.ts';
 import {
   choose,
   hoistSubquery,
@@ -14,12 +21,18 @@ import {
   toName,
   ZERO,
 } from './queries.ts';
+import { addCast, readTypeName } from './values.ts';
 
 const readVariable = (reader: StatementReader): string =>
   reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
 
-function assign(reader: StatementReader, name: string, value: Expression): Statement {
-  reader.scope.variables.add(name);
+function assign(reader: StatementReader, name: string, written: Expression): Statement {
+  const type = reader.scope.variables.get(name) ?? '';
+  reader.scope.variables.set(name, type);
+  // A sum is taken to fit its variable, because rounding it would hide that it only adds.
+  const isSum =
+    findScale(type) !== undefined && 'left' in written && listNonlinearParts(written).length === 0;
+  const value = isNumberType(type) && !isSum ? addCast(written, type) : written;
   return reader.finish({ verb: 'compute', results: [{ name, value, isVariable: true }] });
 }
 
@@ -44,8 +57,10 @@ export function acceptAssignment(reader: StatementReader): Statement[] | undefin
 /** Reads `name [type] [:= value]`. A variable needs no statement, unless it has a first value. */
 export function readDeclaration(reader: StatementReader): Statement[] {
   const name = readVariable(reader);
-  reader.scope.variables.add(name);
   if (reader.isAt('cursor') || reader.isAt('handler')) reader.failUnexpected();
+  reader.acceptSql('constant');
+  const hasType = reader.peek()?.kind === 'word' && !reader.isAt('default');
+  reader.scope.variables.set(name, hasType ? readTypeName(reader) : '');
   const { tokens } = reader.line;
   if (isWord(tokens.at(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
   const sign = findWord(tokens, ['=', 'default'], reader.position);

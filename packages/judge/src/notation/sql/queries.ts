@@ -411,7 +411,7 @@ function readInto(reader: StatementReader, items: readonly Item[]): readonly Ite
   }
   if (names.length !== items.length || hasStar)
     reader.fail('`INTO` needs one name for each column that is listed before it.');
-  for (const name of names) scope.variables.add(name);
+  for (const name of names) scope.variables.set(name, scope.variables.get(name) ?? '');
   return items.map(({ value }, index) => ({ name: names[index] ?? '', value, isVariable: true }));
 }
 

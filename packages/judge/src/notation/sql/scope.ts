@@ -30,8 +30,8 @@ export class FlowScope {
   outcome: Outcome = 'statement';
   /** For each record, the prefix that turns `record.column` into a name. */
   readonly records = new Map<string, string>();
-  /** The variables that have been declared or given a value. */
-  readonly variables = new Set<string>();
+  /** The variables that have been declared or given a value, each with its type or an empty string. */
+  readonly variables = new Map<string, string>();
   readonly #hiddenNames = new Set<string>();
 
   constructor(lines: readonly Line[]) {
