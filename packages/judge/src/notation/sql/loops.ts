@@ -156,6 +156,14 @@ function applyLoop(
     query.outputs.some(({ aggregate }) => aggregate)
   )
     fail(query, 'A loop goes through the rows of a `SELECT`, an `UPDATE` or a `DELETE`, without aggregates.');
+  if (
+    (query.verb === 'select' && query.isOnReplica) ||
+    query.outputs.some(({ ifNull }) => ifNull !== undefined)
+  )
+    fail(
+      query,
+      'The query of a background loop cannot have `on replica` or `COALESCE`. Move that into the loop.',
+    );
   const limit = query.verb === 'delete' ? undefined : query.limit;
   const overwritten = flattenStatements(flow.statements)
     .filter(isTableStatement)

@@ -49,7 +49,7 @@ export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 export const isTimeType = (type: string): boolean => findSort(type) === 'time';
 
 /** Returns the decimal places that a type keeps, if it rounds. */
-function findScale(type = ''): number | undefined {
+export function findScale(type = ''): number | undefined {
   const sizes = /^(?:numeric|decimal) ?\( ?\d+ ?(?:, ?(\d+))?/.exec(type);
   return findSort(type) === 'integer' ? 0 : sizes ? Number(sizes[1] ?? 0) : undefined;
 }
