@@ -220,7 +220,9 @@ it('takes the values that requests are tested with from the rows of its data', (
 data doctors (ward, doctor): identified by ward and doctor, tested with ('east', 'ann'), ('east', 'bob')
 operation leave (ward, doctor): identified by ward and doctor, can refuse with needed
 always "A ward keeps a doctor."
-  for each leave: (select count(*) from leave with the same ward) <= 1`);
+  for each leave: (select count(*) from leave with the same ward) <= 1
+when nothing fails "Only the last doctor must stay."
+  for each refused leave: exists (leave with the same ward)`);
   const judge = (level: string) =>
     judgeDesign(
       problem,

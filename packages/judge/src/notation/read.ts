@@ -33,6 +33,8 @@ export const MAX_DESIGN_LENGTH = 20_000;
 /** The most characters of a design together with its schema. */
 const MAX_SCRIPT_LENGTH = 500_000;
 const MAX_SCHEMA_PARTS = 3000;
+/** Each mistake searches the tokens of its line, which in a schema can be very long. */
+const MAX_BLAMED_COLUMN = 1000;
 const MAX_STATEMENTS = 100;
 const MAX_DECLARATIONS = 40;
 
@@ -116,14 +118,10 @@ function read(
   const parsed = parseScript(script);
   const { usesSql } = parsed;
   // A schema's strings can have any characters, so those are not to blame for a mistake.
-  const lines = [
-    ...parsed.lines,
-    ...script.statements.map((line) => ({
-      ...line,
-      block: [],
-      tokens: line.tokens.filter(({ kind }) => kind !== 'string'),
-    })),
-  ];
+  const tokens = script.statements
+    .flatMap((line) => line.tokens)
+    .filter(({ kind, column }) => kind !== 'string' && column <= MAX_BLAMED_COLUMN);
+  const lines = [...parsed.lines, { number: 1, indent: 0, tokens, block: [] }];
   const fatal =
     findLostLineBreaks(brief, text) ??
     findArrow(parsed.lines) ??

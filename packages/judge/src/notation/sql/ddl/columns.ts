@@ -165,7 +165,7 @@ function readDefault(reader: TokenReader, column: Column): void {
     for (const term of listTerms([value]))
       if ('name' in term && term.name !== CURRENT_TIMESTAMP)
         reader.fail(
-          `It has no \`${term.name}\`. Give the column a value in the insert, or write a string such as \`'new'\`.`,
+          `It doesn’t support \`${term.name}\` there. Give the column a value in the insert, or write a string such as \`'new'\`.`,
         );
     if (value.kind === 'literal' && typeof value.value === 'string' && isTimeType(column.type))
       reader.fail('It has no calendar, so write a time as `now()` plus or minus an `INTERVAL`.');

@@ -10,7 +10,6 @@ import {
   findItemEnd,
   isChanged,
   isFilled,
-  isOrdered,
   isWritten,
   type Limitation,
   type Relation,
@@ -100,7 +99,7 @@ export function tryFormula(
   reader.position = end;
   const token = cause?.unexpected?.token;
   const reason = token
-    ? `It has no ${formatTruncatedInlineCode(token.source.trim())} there. Leave it out, or test it in the flow.`
+    ? `It doesn’t support ${formatTruncatedInlineCode(token.source.trim())} there. Leave that out, and do the same in the flow.`
     : cause?.message;
   return (
     cause && {
@@ -199,7 +198,7 @@ export function readIndexColumns(reader: TokenReader, index: Constraint): void {
       index.limitation ??= createLimitation(
         reader,
         'An index with this `NULLS FIRST` or `NULLS LAST` cannot serve a plain `ORDER BY`, even on a `NOT NULL` column. Leave it out.',
-        isOrdered,
+        ({ sorted }, names) => names.some((name) => sorted.has(name)),
         [tokens[0]?.value ?? ''],
       );
     skipItem(reader);

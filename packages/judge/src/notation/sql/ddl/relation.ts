@@ -12,6 +12,8 @@ export interface Usage {
   readonly omitted: ReadonlySet<string>;
   /** The columns that each statement tests. */
   readonly filters: readonly (readonly string[])[];
+  /** The columns of its statements' `ORDER BY`. */
+  readonly sorted: ReadonlySet<string>;
   /** The columns whose values a flow reads, and those that it sorts or compares with an operator such as `<`. */
   readonly read: ReadonlySet<string>;
   readonly ordered: ReadonlySet<string>;

@@ -87,6 +87,11 @@ function listAccesses(
 const listIdentifiers = (expressions: readonly Expression[]): string[] =>
   listTerms(expressions).flatMap((term) => ('name' in term ? term.name.replace(/.*\./, '') : []));
 
+const listSortColumns = (statements: readonly Statement[]): string[] =>
+  statements
+    .flatMap((one) => ('orderBy' in one ? listSortKeys(one.orderBy) : []))
+    .map(({ column }) => column);
+
 function listOrderedOperands(condition: Condition | undefined): Expression[] {
   if (condition && 'operands' in condition) return condition.operands.flatMap(listOrderedOperands);
   return condition?.kind === 'comparison' && /[<>]/.test(condition.operator) ? listOperands(condition) : [];
@@ -96,9 +101,8 @@ function listOrderedOperands(condition: Condition | undefined): Expression[] {
 function findValueUses(statements: readonly Statement[]): Pick<Usage, 'read' | 'ordered'> {
   const outputs = statements.filter(isTableStatement).flatMap((one) => one.outputs);
   const expressions = statements.flatMap(listExpressions);
-  const sortKeys = statements.flatMap((one) => ('orderBy' in one ? listSortKeys(one.orderBy) : []));
   const ordered = new Set([
-    ...sortKeys.map(({ column }) => column),
+    ...listSortColumns(statements),
     ...outputs.flatMap(
       ({ aggregate, column }) => ((aggregate === 'min' || aggregate === 'max') && column) || [],
     ),
@@ -134,6 +138,7 @@ function findUsage(
     verbs: new Set([...own.map(({ verb }) => verb), ...(isUpsert ? ['update'] : [])]),
     given: new Set(own.flatMap((one) => listGiven(listAssignments(one)))),
     omitted: new Set(rows.flatMap(({ values }) => difference(names, listGiven(values)))),
+    sorted: new Set(listSortColumns(own)),
     filters: own.map(({ where }) => listTestedColumns(where)),
     read: new Set([
       ...read,
