@@ -2,7 +2,8 @@
 
 import { DAY_MS } from '@quorum/util';
 import { findContract } from '../catalog/contracts.ts';
-import { listAges, type Program } from '../interpreter/program.ts';
+import { listAges } from '../interpreter/moments.ts';
+import type { Program } from '../interpreter/program.ts';
 import { getTableName } from '../interpreter/storage.ts';
 import { listLookupColumns } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';

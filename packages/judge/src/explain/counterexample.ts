@@ -668,11 +668,18 @@ const hasLateBatch = ({ machine, scenario }: Violation, { statements }: Relevanc
 /** A tick that never came is not in the trace, although it may be all that went wrong. */
 function describeLateTimers({ machine, before, moves }: Violation): CounterexampleStep[] {
   const { world } = getLastState(machine.initialState, [...before, ...moves]);
-  return machine.listLateTimers(world).map(({ text, line }) => ({
-    text: `\`${text}\` has a row to pick up, but its next tick can be a whole period away, which is after this check.`,
+  const missed = machine.program.design.flows.filter((_, index) =>
+    moves.some(({ events }) => events.some((event) => event.kind === 'time' && event.missedTimer === index)),
+  );
+  const describe = ({ text, line }: Flow, consequence: string) => ({
+    text: `\`${text}\` has a row to pick up, but its next tick can be a whole period away, ${consequence}.`,
     line,
     isDecisive: true,
-  }));
+  });
+  return [
+    ...missed.map((flow) => describe(flow, 'and by then the row no longer matches')),
+    ...machine.listLateTimers(world).map((flow) => describe(flow, 'which is after this check')),
+  ];
 }
 
 function describeEndlessWork(

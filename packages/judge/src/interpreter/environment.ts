@@ -14,6 +14,7 @@ import {
   type Specification,
   type Value,
 } from '../problem/specification.ts';
+import { getClientFields } from '../problem/values.ts';
 import type { Run } from './run.ts';
 
 /** Counting further would let a loop of calls make new states forever, and no rule needs more. */
@@ -46,7 +47,9 @@ export class Environment {
     this.situation = situation;
     const { rules = [] }: Partial<Scenario> = situation;
     this.firstPromiseEnd = Math.min(...rules.map((rule) => getPromiseEnd(specification, rule)));
-    this.#fields = new Map(CLIENTS.map((client) => [client, this.#createFields(client)]));
+    this.#fields = new Map(
+      CLIENTS.map((client) => [client, getClientFields(specification, situation, client)]),
+    );
     const requests = [...(situation.before ?? []), ...situation.clients].flatMap(([client, ...script]) =>
       script.map((request) => this.#identifyRequest(client, request)),
     );
@@ -63,18 +66,6 @@ export class Environment {
       operation,
       this.specification.operations[operation]?.fields.map((name) => values[name]),
     ]);
-  }
-
-  #createFields(client: Client): Fields {
-    const { shared = [], fields, clientFields } = this.situation;
-    const createValue = (name: string): Value =>
-      this.specification.fields[name]?.value ??
-      `${name.replace(/_id$/, '')}-${shared.includes(name) ? 1 : client}`;
-    const defaults = Object.entries(this.specification.fields).map(([name, { list, value }]) => [
-      name,
-      list && value === undefined ? [createValue(list.of)] : createValue(name),
-    ]);
-    return { ...Object.fromEntries(defaults), ...fields, ...clientFields?.[client] };
   }
 
   /** The reader has no values but those of its request. */

@@ -19,6 +19,8 @@ export type Event =
   | {
       readonly kind: 'time';
       readonly seconds: number;
+      /** The timer, by its flow's index, that had work to do at the start, but whose next tick came too late for it. */
+      readonly missedTimer?: number;
       /** Why work was held up meanwhile, and whether that work was a flow's, replication or both. */
       readonly delay?: {
         readonly cause: DelayCause;

@@ -1,7 +1,6 @@
 /** Compiles flows to flat instructions, each of which is one atomic step for the search. */
 
 import { getElementOrThrow } from '@quorum/util';
-import { range, uniq } from 'es-toolkit';
 import {
   canLag,
   findContract,
@@ -37,14 +36,11 @@ import {
 } from '../notation/names.ts';
 import {
   type Component,
-  type Condition,
-  type Expression,
   type Flow,
   type FlowDesign,
   findLease,
   findRefusingKey,
   findWorkflow,
-  flattenExpression,
   flattenStatements,
   type IdExpression,
   isTableStatement,
@@ -62,13 +58,14 @@ import {
   toRowQuery,
   usesFound,
 } from '../notation/syntax.ts';
-import { type Specification, START_TIME } from '../problem/specification.ts';
+import type { Specification } from '../problem/specification.ts';
 import { linkWorkflow } from './compensations.ts';
 import { canCollide } from './ids.ts';
 import { findPlacement, listHosts } from './instances.ts';
 import { type CompiledFlow, END, type Host, type Instruction } from './instruction.ts';
+import { findTimeOffsets, listBucketEnds, measuresTime } from './moments.ts';
 import { countDeadlines, findStepBounds, listExpiringTables, type StepBound } from './step-bounds.ts';
-import { FOUND, OPERATIONS } from './values.ts';
+import { FOUND } from './values.ts';
 
 interface Failover {
   readonly store: Component;
@@ -89,8 +86,10 @@ export interface Program {
   readonly laggingTables: ReadonlySet<string>;
   /** The stores in use that can lose writes in a failover. */
   readonly failovers: readonly Failover[];
-  /** The durations that conditions add to a stored time or subtract from `now`, in seconds, including 0. */
+  /** The seconds after a stored time at which some condition can change, including 0. A look ahead makes one negative. */
   readonly timeOffsets: readonly number[];
+  /** The periods in seconds, by the flow's index, of the timers whose conditions may hold only between two moments. */
+  readonly windowedTimers: ReadonlyMap<number, number>;
   /** The first few times at which a bucket such as `floor(now / 1 h)` ends, in seconds. */
   readonly bucketEnds: readonly number[];
   /** The design can scale the time that has passed, as a token bucket does, so it can tell any two moments apart. */
@@ -387,88 +386,6 @@ function findLiveNames(program: Program): void {
   }
 }
 
-/** A scenario is too small for a count, such as the attempts in a backoff, to go further. */
-const LIKELY_FACTORS = [1, 2, 3];
-const MAX_OFFSETS = 8;
-
-/** Lists the amounts that an expression can add to the time in it. A name or a column adds 0, or multiplies by a small count. */
-function listOffsets(expression: Expression, ifUnknown: readonly number[] = [0]): readonly number[] {
-  if (expression.kind === 'literal') return [typeof expression.value === 'number' ? expression.value : 0];
-  if (!('left' in expression)) return ifUnknown;
-  const { kind, left, right } = expression;
-  if (kind === 'case')
-    return [left, right].flatMap((part) => listOffsets(part, ifUnknown)).slice(0, MAX_OFFSETS);
-  const hasNow = (part: Expression) => listTerms([part]).some((term) => term.kind === 'now');
-  const isScaling = kind === '*' || kind === '/' || kind === 'floor';
-  const [lefts = [], rights = []] = [left, right].map((part) =>
-    listOffsets(part, hasNow(part) ? [0] : isScaling ? LIKELY_FACTORS : ifUnknown),
-  );
-  const offsets = lefts.flatMap((one) => rights.map((other) => OPERATIONS[kind](one, other)));
-  return uniq(offsets.filter(Number.isFinite)).slice(0, MAX_OFFSETS);
-}
-
-/** Lists the seconds by which each comparison of times sets them apart, however it is written. */
-export function listAges(condition: Condition | undefined): number[] {
-  if (condition && 'operands' in condition) return condition.operands.flatMap(listAges);
-  if (condition?.kind !== 'comparison') return [];
-  const isAboutTime = listTerms(listOperands(condition)).some(
-    (term) => term.kind === 'now' || (term.kind === 'literal' && term.isDuration),
-  );
-  if (!isAboutTime) return [];
-  return condition.right.flatMap((right) =>
-    listOffsets({ kind: '-', left: condition.left, right }).map(Math.abs),
-  );
-}
-
-function listTimeOffsets(design: FlowDesign): number[] {
-  const conditions = design.flows.flatMap(({ forEachRow, statements }) => [
-    forEachRow?.where,
-    ...flattenStatements(statements).flatMap(listStatementConditions),
-  ]);
-  // A condition can use a time that has a name, such as a cutoff, in this flow or in one that gets its message.
-  const namedAges = listStatements(design).flatMap((one) =>
-    one.verb === 'compute'
-      ? listAges({
-          kind: 'comparison',
-          left: { kind: 'literal', value: 0 },
-          operator: '<',
-          right: listExpressions(one),
-        })
-      : [],
-  );
-  return [...new Set([0, ...conditions.flatMap(listAges), ...namedAges])];
-}
-
-/** After this many, a row has left both the current bucket and the one before, which is as far as designs look back. */
-const BUCKETS_FOLLOWED = 3;
-
-function listBucketEnds(design: FlowDesign): number[] {
-  const expressions = [
-    ...listStatements(design).flatMap(listExpressions),
-    ...design.flows.flatMap(({ forEachRow }) => listOperands(forEachRow?.where)),
-  ];
-  const lengths = expressions
-    .flatMap(flattenExpression)
-    .flatMap((part) =>
-      part.kind === 'floor' && listTerms([part.left]).some(({ kind }) => kind === 'now')
-        ? listOffsets(part.right)
-        : [],
-    );
-  return uniq(lengths)
-    .filter((seconds) => seconds > 0)
-    .flatMap((seconds) =>
-      range(1, BUCKETS_FOLLOWED + 1).map((count) => (Math.floor(START_TIME / seconds) + count) * seconds),
-    );
-}
-
-function measuresTime(design: FlowDesign): boolean {
-  const kinds = listStatements(design)
-    .flatMap(listExpressions)
-    .flatMap(flattenExpression)
-    .map(({ kind }) => kind);
-  return kinds.includes('now') && (kinds.includes('*') || kinds.includes('/'));
-}
-
 function hasTimeInKey(design: FlowDesign, statement: Statement): boolean {
   const parts =
     statement.verb === 'insert'
@@ -529,7 +446,7 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     ...compileFlow(design, flow),
     placement: findPlacement(design, hosts, flow),
   }));
-  const timeOffsets = listTimeOffsets(design);
+  const { timeOffsets, windowedTimers } = findTimeOffsets(design);
   const bucketEnds = listBucketEnds(design);
   const timestampedTables = new Set(
     design.tables
@@ -553,6 +470,7 @@ export function compileProgram(specification: Specification, design: FlowDesign)
     ),
     failovers: listFailovers(specification, design),
     timeOffsets,
+    windowedTimers,
     bucketEnds,
     measuresTime: measuresTime(design),
     hasTimeInKey: listStatements(design).some((statement) => hasTimeInKey(design, statement)),

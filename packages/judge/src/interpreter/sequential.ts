@@ -84,12 +84,42 @@ function findFirstStep(machine: Machine, state: State): Move | undefined {
 /** Runs the work that is ready to its end, without timers. */
 export const finishRuns = (machine: Machine, state: State): Move[] => runUntilStuck(machine, state);
 
-/** Finds a tick that would change something. A timer that only polls, or copies the same rows again, has none. */
+/** A timer that only polls, or copies the same rows again, changes nothing. */
+function isUseful(machine: Machine, state: State, tick: Move): boolean {
+  const { world, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
+  return world !== state.world || runs.length !== state.runs.length;
+}
+
 export const findUsefulTick = (machine: Machine, state: State): Move | undefined =>
-  machine.listTicks(state).find((tick) => {
-    const { world, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
-    return world !== state.world || runs.length !== state.runs.length;
-  });
+  machine.listTicks(state).find((tick) => isUseful(machine, state, tick));
+
+/** A window that is exactly as long as the period has a tick in it. */
+const PERIOD_MARGIN_SECONDS = 0.001;
+
+/**
+ * A timer's next tick can be a whole period away, so it can miss a window that closes sooner. Returns the wait in which
+ * that happens, if every useful tick can be missed. This is for a state in which only timers have anything to do.
+ */
+export function findMissedWindow(machine: Machine, state: State): Move | undefined {
+  const { program, clock, layout } = machine;
+  if (program.windowedTimers.size === 0) return undefined;
+  const getRun = (tick: Move) => tick.state.runs.at(-1)?.value;
+  let missedTimer: number | undefined;
+  for (const tick of machine.listTicks(state)) {
+    if (!isUseful(machine, state, tick)) continue;
+    missedTimer = getRun(tick)?.flow;
+    const periodSeconds = program.windowedTimers.get(missedTimer ?? -1) ?? 0;
+    const wait = clock.waitUntil(state, layout.getTime(state.world) + periodSeconds - PERIOD_MARGIN_SECONDS);
+    if (!wait) return undefined;
+    const later = { world: wait.state.world, runs: [] };
+    const isCertain = machine
+      .listTicks(later)
+      .some((one) => getRun(one)?.tick === getRun(tick)?.tick && isUseful(machine, later, one));
+    if (isCertain) return undefined;
+  }
+  const wait = clock.waitForDeadline(state, getEndTime(machine));
+  return wait && { ...wait, events: wait.events.map((event) => ({ ...event, missedTimer })) };
+}
 
 /**
  * Runs until nothing is left to do by `endTime`.

@@ -1,6 +1,7 @@
 /** Follows each of the problem's fields through names, columns and messages, to see where its values can end up. */
-import { union } from 'es-toolkit';
+import { intersection, union } from 'es-toolkit';
 import type { Specification } from '../problem/specification.ts';
+import { listFieldsOfSameKind } from '../problem/values.ts';
 import { isId } from './ids.ts';
 import { COPY_NUMBER_COLUMN, findTable, listColumns } from './names.ts';
 import {
@@ -37,6 +38,11 @@ export interface Lineage {
   /** These two leave out what has only been hashed, which decides where a row goes but is not stored in it. */
   listColumnContents(table: string, column: string): string[];
   listContents(flow: Flow, expression: Expression): string[];
+  /**
+   * Lists the origins by which a flow's replies can have a field's values: the field itself, or else the stored fields
+   * of the same kind. One user's `target` is another's `user`, for example.
+   */
+  listReplyOrigins(flow: Flow, field: string): string[];
   /** Lists the `now`s and the ID functions whose values an expression can have, other than as the inputs of a hash. */
   listGenerators(expression: Expression, flow: Flow, table: string): Expression[];
   /** Lists the tables in which some column can hold a field's values. */
@@ -163,6 +169,12 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
   }
   const listReachableOrigins = (start: readonly string[], stopsAtHashes = false) =>
     [...findReachableNodes(start, stopsAtHashes)].filter((node) => !node.includes('/'));
+  const listColumnsAmong = (nodes: ReadonlySet<string>) =>
+    design.tables.flatMap(({ name }) =>
+      listColumns(design, name)
+        .filter((column) => nodes.has(getColumnNode(name, column)))
+        .map((column) => ({ table: name, column })),
+    );
   const listFlowNodes = (flow: Flow, expression: Expression, table?: string) =>
     listNodes(expression, (name) => getNameNode(flow, name), table);
 
@@ -182,6 +194,18 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
   return {
     listColumnContents: (table, column) => listReachableOrigins([getColumnNode(table, column)], true),
     listContents: (flow, expression) => listReachableOrigins(listFlowNodes(flow, expression), true),
+    listReplyOrigins(flow, field) {
+      const replies = flattenStatements(flow.statements)
+        .flatMap((one) => (one.verb === 'return' ? one.values : []))
+        .flatMap((value) => listFlowNodes(flow, value));
+      if (listReachableOrigins(replies, true).includes(field)) return [field];
+      const columns = listColumnsAmong(findReachableNodes(replies, true));
+      const stored = listReachableOrigins(
+        columns.map(({ table, column }) => getColumnNode(table, column)),
+        true,
+      );
+      return intersection(stored, listFieldsOfSameKind(specification, field));
+    },
     listGenerators: (expression, flow, table) =>
       [...findReachableNodes(listFlowNodes(flow, expression, table), true)]
         .flatMap((node) => formulas.get(node) ?? [])
@@ -214,11 +238,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
       const reached = findReachableNodes(start);
       return {
         origins: listReachableOrigins(start),
-        columns: design.tables.flatMap(({ name }) =>
-          listColumns(design, name)
-            .filter((column) => reached.has(getColumnNode(name, column)))
-            .map((column) => ({ table: name, column })),
-        ),
+        columns: listColumnsAmong(reached),
         counts: counts.filter(([node]) => reached.has(node)).map(([, query]) => query),
       };
     },

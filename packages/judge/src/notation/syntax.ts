@@ -450,6 +450,15 @@ export const usesFound = (condition: Condition | undefined): boolean =>
 export const listConjuncts = (condition: Condition | undefined): Condition[] =>
   condition?.kind === 'and' ? condition.operands.flatMap(listConjuncts) : condition ? [condition] : [];
 
+export type Comparison = Extract<Condition, { kind: 'comparison' }>;
+
+export const listComparisons = (condition: Condition | undefined): Comparison[] =>
+  condition && 'operands' in condition
+    ? condition.operands.flatMap(listComparisons)
+    : condition?.kind === 'comparison'
+      ? [condition]
+      : [];
+
 /** Lists a flow's conditions, each with the table whose columns it names. */
 export const listFlowConditions = ({ trigger, forEachRow, statements, line }: Flow) => [
   ...(trigger.kind === 'change' ? [{ ...trigger, line }] : []),

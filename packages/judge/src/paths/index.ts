@@ -123,11 +123,7 @@ function* findMissingWork(
 
   for (const { name, flow, returns = [], pageSize = 0 } of operations) {
     if (!flow) continue;
-    const own = flattenStatements(flow.statements);
-    const origins = own.flatMap((one) =>
-      one.verb === 'return' ? one.values.flatMap((value) => lineage.listContents(flow, value)) : [],
-    );
-    for (const field of returns.filter((one) => !origins.includes(one))) {
+    for (const field of returns.filter((one) => lineage.listReplyOrigins(flow, one).length === 0)) {
       const columns = lineage.listTablesWith(field).map((table) => `\`${table.name}\``);
       const storage =
         columns.length > 0

@@ -182,8 +182,9 @@ export function listPageQueries(
   { flow, returns = [] }: Pick<OperationSpecification, 'returns'> & { readonly flow: Flow },
 ): Query[] {
   const tracer = new PageTracer(specification, design, flow);
+  const origins = returns.flatMap((field) => lineage.listReplyOrigins(flow, field));
   const isListed = (value: Expression) =>
-    returns.length === 0 || lineage.listOrigins(flow, value).some((origin) => returns.includes(origin));
+    returns.length === 0 || lineage.listOrigins(flow, value).some((origin) => origins.includes(origin));
   for (const reply of flattenStatements(flow.statements).filter((one) => one.verb === 'return')) {
     tracer.traceRows(reply, reply.values.filter(isListed));
     tracer.traceOtherValues(

@@ -41,6 +41,11 @@ export interface Specification {
   readonly scenarios: readonly Scenario[];
   /** The rules as a problem's text states them. A generated scenario may check one under fewer disturbances. */
   readonly requirements?: readonly Requirement[];
+  /**
+   * The numbers that the rules compare with a field or its sum, or without a `field`, with a count. A design needs the
+   * same number for the same quantity, so the search doesn't scale it down.
+   */
+  readonly limits?: readonly { readonly value: number; readonly field?: string }[];
   /** Lists the larger situations that Deep check explores, each with three clients and no faults, or with `maxFaults: 2`. */
   readonly listDeepScenarios?: () => readonly Scenario[];
   /**

@@ -4,7 +4,13 @@ import type { DelayLimits } from '../interpreter/clock.ts';
 import type { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import { type InternedRun, isAsleep } from '../interpreter/run.ts';
-import { findUsefulTick, getEndTime, getLastState, runScripts } from '../interpreter/sequential.ts';
+import {
+  findMissedWindow,
+  findUsefulTick,
+  getEndTime,
+  getLastState,
+  runScripts,
+} from '../interpreter/sequential.ts';
 import type { Rule, Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 
@@ -62,7 +68,11 @@ export function listMoves(
     const wait = machine.clock.waitForDeadline(state, getEndTime(machine));
     if (!wait) return undefined;
     moves.push(wait);
-  } else if (!independent) moves.push(...machine.listTicks(state));
+  } else if (!independent) {
+    moves.push(...machine.listTicks(state));
+    const miss = isIdle && findMissedWindow(machine, state);
+    if (miss) moves.push(miss);
+  }
   if (independent || disturbances === 0) return moves;
   const cause = disturbances & PAUSE ? 'pause' : disturbances & JITTER ? 'slow work' : undefined;
   moves.push(...machine.clock.listLongerDelays(state, cause, ready, getDelayLimits(machine, disturbances)));

@@ -15,7 +15,14 @@ import { isTrueOfCall } from './checker.ts';
 import type { Operation, ProblemModel } from './model.ts';
 import { DEFAULT_DISTINCT_VALUES } from './parse.ts';
 import { listDeepScenarios, listRequirements, listScenarios } from './scenarios.ts';
-import type { Declaration, Expression, RequestText } from './syntax.ts';
+import {
+  type Declaration,
+  type Expression,
+  isComparison,
+  isCount,
+  listOperands,
+  type RequestText,
+} from './syntax.ts';
 
 const SOURCE_KEYS = ['kind', 'at', 'references'] as const;
 
@@ -99,6 +106,26 @@ function compileLoad(model: ProblemModel, load: Declaration<'load'>): Traffic {
   };
 }
 
+/** Lists a value and the parts that it is computed from, but not the conditions that select its rows. */
+const listParts = (value: Expression): Expression[] => [
+  value,
+  ...(value.kind === 'select' ? [value.output] : listOperands(value)).flatMap(listParts),
+];
+
+function listLimits({ nodes, fieldNames }: ProblemModel): Specification['limits'] {
+  return nodes.flatMap((node) => {
+    if (!('kind' in node)) return node.limit ? { value: node.limit } : [];
+    const parts = isComparison(node) ? listParts(node) : [];
+    const fields = parts.flatMap((part) =>
+      part.kind === 'column' && fieldNames.includes(part.name) ? { field: part.name } : [],
+    );
+    const quantities = fields.length === 0 || parts.some(isCount) ? [...fields, {}] : fields;
+    return parts
+      .flatMap((part) => (part.kind === 'literal' && typeof part.value === 'number' ? part.value : []))
+      .flatMap((value) => quantities.map((quantity) => ({ ...quantity, value })));
+  });
+}
+
 /** Without notes, nothing else would tell a designer how much data there is. */
 function describeSizes(fields: Specification['fields']): string {
   const sizes = Object.entries(fields).map(
@@ -135,6 +162,7 @@ export function compileProblem(model: ProblemModel): Specification {
       description: description ?? `One row for each ${quoteFields(identifier)}.`,
     })),
     traffic,
+    limits: listLimits(model),
     steadyReads: model.reads.map(({ name }) => name),
     requirements: listRequirements(model).map((one) => omit(one, ['obligations'])),
     // A server loads every problem to show its brief, and only a worker needs the scenarios.

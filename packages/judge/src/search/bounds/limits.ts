@@ -105,7 +105,10 @@ class BoundFinder {
       const itemOrigins = [...returned, ...keys].filter(
         (origin) => origin === GENERATED || (origin in fields && !operation.fields.includes(origin)),
       );
-      return { size: operation.pageSize, statements, itemOrigins };
+      const listed = (operation.returns ?? []).flatMap((field) =>
+        this.#lineage.listReplyOrigins(flow, field),
+      );
+      return { size: operation.pageSize, statements, itemOrigins: [...itemOrigins, ...listed] };
     });
   }
 

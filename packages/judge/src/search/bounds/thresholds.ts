@@ -3,7 +3,7 @@
  * down so that a scenario passes it too. The second attempt then stands for the sixth.
  *
  * All the numbers that go with one quantity move by the same amount, so `n <= 99` and `n >= 100` still fit together.
- * The rules are not scaled, so a number stays as it is if the problem states it, or if it may only cut a page.
+ * The rules are not scaled, so a number stays as it is if it is one of the problem's `limits`, or if it may only cut a page.
  */
 
 import { cloneDeepWith, sumBy, uniq } from 'es-toolkit';
@@ -11,7 +11,6 @@ import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
 import {
-  type Condition,
   type Expression,
   type Flow,
   type FlowDesign,
@@ -19,13 +18,13 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listComparisons,
   listFlowConditions,
   listNonlinearParts,
   listReferences,
   listTerms,
   receivesFrom,
 } from '../../notation/syntax.ts';
-import { createBrief } from '../../problem/brief.ts';
 import { type Scenario, type Specification, START_TIME } from '../../problem/specification.ts';
 import { countMostRows } from './limits.ts';
 
@@ -87,13 +86,6 @@ const isTime = (term: Expression): boolean =>
   term.kind === 'now' ||
   (term.kind === 'literal' && (term.isDuration === true || Number(term.value) > START_TIME / 2));
 
-const listComparisons = (condition?: Condition): Extract<Condition, { kind: 'comparison' }>[] =>
-  condition && 'operands' in condition
-    ? condition.operands.flatMap(listComparisons)
-    : condition?.kind === 'comparison'
-      ? [condition]
-      : [];
-
 const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
   ...tables.flatMap(({ name, initialRows, line }) =>
     (initialRows?.values ?? []).map(({ column, value }) => ({
@@ -117,23 +109,6 @@ const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
 
 const isIncrement = ({ expression, column }: Write): boolean =>
   isArithmetic(expression) && listReferences('column', [expression]).includes(column);
-
-/** These begin at three, because nearly every brief speaks of one or two of something. */
-const NUMBER_WORDS = 'three four five six seven eight nine ten'.split(' ');
-const STATED_NUMBER = new RegExp(
-  `\\b(\\d+(?:,\\d{3})*|${NUMBER_WORDS.join('|')})\\b(?!%| (?:ms|s|h|min|second|minute|hour|day|month|year|byte|[kmgt]b|[mb]illion)s?\\b)`,
-  'gi',
-);
-
-/** Lists the numbers in the requirements and in the descriptions, other than times, sizes and shares. */
-function listStatedNumbers(specification: Specification): number[] {
-  const { simplifications, operations, calls, always, withoutFaults, normally } = createBrief(specification);
-  const descriptions = Object.values({ ...operations, ...calls }).map(({ description }) => description);
-  const text = [simplifications, descriptions, always, withoutFaults, normally].flat().join(' ');
-  return [...text.matchAll(STATED_NUMBER)].map(([number]) =>
-    /\d/.test(number) ? Number(number.replaceAll(',', '')) : 3 + NUMBER_WORDS.indexOf(number.toLowerCase()),
-  );
-}
 
 /** Returns the same scenarios with the rules that must survive a fault weakened, so that the search injects none. */
 export const withoutFaults = (scenarios: readonly Scenario[]): Scenario[] =>
@@ -278,21 +253,26 @@ class ThresholdFinder {
 
   /** Returns the threshold that these numbers make up, unless scaling them could change what the design means. */
   createThreshold(uses: readonly NumberUse[]): Threshold | undefined {
-    const { scenarios, operations } = this.#specification;
+    const { scenarios, operations, limits = [] } = this.#specification;
     const [first] = uses.filter(isReachableBound).toSorted((a, b) => a.lastBefore - b.lastBefore);
     if (!first) return undefined;
     const { value, line, lastBefore, quantity } = first;
     const distances = uses.filter(({ role }) => role === 'distance');
     const moved = uses.filter((use) => use.role === 'distance' || canBePassed(use));
     const outageSeconds = this.#getOutageSeconds(quantity.countingFlows);
-    // A brief never says how often to try a call, so a match with such a number is a coincidence.
-    const isStated =
+    // No rule says how often to try a call, so a match with such a number is a coincidence.
+    const isRequired =
       outageSeconds === 0 &&
-      listStatedNumbers(this.#specification).some((stated) => stated === value || stated === lastBefore);
+      limits.some(
+        (limit) =>
+          [value, lastBefore].includes(limit.value) &&
+          (limit.field ? quantity.sources.includes(limit.field) : quantity.isCount),
+      );
     const canCutPage =
       (quantity.isCount || distances.length > 0) &&
       Object.values(operations).some(({ pageSize = Infinity }) => pageSize <= value);
-    if (isStated || canCutPage || distances.some((use) => Math.abs(use.value - value) > 1)) return undefined;
+    if (isRequired || canCutPage || distances.some((use) => Math.abs(use.value - value) > 1))
+      return undefined;
 
     const retrySeconds = Math.max(
       RETRY_DELAY_SECONDS,
