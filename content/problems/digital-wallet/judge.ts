@@ -345,6 +345,7 @@ export default {
         ...digitalWallet.operations,
         transfer: { ...digitalWallet.operations.transfer, refusals: ['insufficient', 'over_limit'] },
       },
+      limits: [{ value: MAX_BALANCE, field: 'amount' }],
       scenarios: [
         ...digitalWallet.scenarios,
         {

@@ -340,6 +340,7 @@ export default {
     {
       name: 'two-orders',
       change: 'A courier can now carry two orders at once.',
+      limits: [{ value: 2 }],
       scenarios: listScenarios(2),
       hints: [
         {

@@ -14,7 +14,7 @@ import { isUndecidable } from './interpreter/sequential.ts';
 import { testFaults } from './load/faults.ts';
 import { testLoad } from './load/index.ts';
 import { type Lineage, traceLineage } from './notation/lineage.ts';
-import { inlineNamedValues } from './notation/named-values.ts';
+import { normalizeDesign } from './notation/normalize.ts';
 import { readFlowDesign } from './notation/read.ts';
 import type { FlowDesign } from './notation/syntax.ts';
 import { testPaths } from './paths/index.ts';
@@ -150,7 +150,7 @@ export function compileDesign(specification: Specification, text: string): Progr
   const brief = createBrief(specification);
   const { design: written, errors } = readFlowDesign(brief, text);
   if (errors.length > 0) return undefined;
-  const design = inlineNamedValues(brief, written);
+  const design = normalizeDesign(brief, written);
   const failure = testPaths(specification, design, traceLineage(specification, design));
   return failure ? undefined : compileProgram(specification, design);
 }
@@ -173,7 +173,7 @@ export function judgeDesign(specification: Specification, text: string, options:
   let undecided: Verdict | undefined;
   for (const { test, failure, ...figures } of runTests(
     specification,
-    inlineNamedValues(brief, design),
+    normalizeDesign(brief, design),
     options,
   )) {
     verdict = { ...verdict, ...figures };

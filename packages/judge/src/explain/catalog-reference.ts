@@ -118,7 +118,7 @@ export const buildCatalogMarkdown = (): string =>
       '- **Without a disturbance,** one piece of work can take as long as its bounds add up to, or run on a server whose clock is behind. A call can take its p99. Every requirement must hold then.',
       `- **A pause** holds up the work in flight, or replication, while any number of delays and leases run out. It lasts up to ${formatDesignSeconds(MAX_PAUSE_SECONDS)}, and no longer than the retry window in a run that also has a fault.`,
       '- **A TTL or a sweeper that outlasts the retry window** is safe from a pause, unless the paused work took that row as a lock. A cache’s TTL starts when the entry is stored, so it bounds staleness whatever the pause.',
-      '- **A timer** can fire at any moment, but a row that has just come due may wait a whole period for it.',
+      '- **A timer** can fire at any moment, but a row that has just come due may wait a whole period for it, and one that matches for less than a period may be missed.',
       '- **Deadlines don’t count the time in which work was held up.** The Load test checks how long work usually takes.',
     ].join('\n'),
     '## Figures',

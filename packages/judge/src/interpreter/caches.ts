@@ -1,13 +1,14 @@
 /** Cache-aside caches: hits, fills, their leases and invalidation. Owns `cached` and `fillLeases`, and a run's `loaded`. */
-import { isEqual, omit, sumBy } from 'es-toolkit';
+import { cloneDeepWith, isEqual, omit, sumBy } from 'es-toolkit';
 import { findContract } from '../catalog/contracts.ts';
 import { findStatementPath } from '../notation/access.ts';
+import { formatCondition } from '../notation/format.ts';
 import { findCache, findStore, getTable } from '../notation/names.ts';
 import {
   type Cache,
+  type Condition,
   type FlowDesign,
-  listOperands,
-  listReferences,
+  listSortKeys,
   type StatementOf,
 } from '../notation/syntax.ts';
 import type { Fields } from '../problem/specification.ts';
@@ -25,13 +26,14 @@ export function listCacheChain(design: FlowDesign, name: string): Cache[] {
   return cache ? [cache, ...listCacheChain(design, cache.source)] : [];
 }
 
-/** Identifies a query's entry in a cache by the statement and the values that it was given. */
-const getEntryId = (cache: Cache, statement: StatementOf<'select'>, scope: Scope): string =>
-  [
-    cache.name,
-    statement.text.toLowerCase().replace(/^.*? from \S+/, ''),
-    ...listReferences('name', listOperands(statement.where)).map((name) => scope.names[name]),
-  ].join('|');
+/** Identifies a query's entry in a cache by the rows that it asks for, whatever names it has for the values. */
+function getEntryId(cache: Cache, { where, orderBy, limit }: StatementOf<'select'>, scope: Scope): string {
+  const bound: Condition | undefined = cloneDeepWith(where, (node) =>
+    node?.kind === 'name' ? { kind: 'literal', value: scope.names[node.name] ?? null } : undefined,
+  );
+  const order = listSortKeys(orderBy).map(({ column, isDescending }) => [column, isDescending]);
+  return [cache.name, bound && formatCondition(bound), order, limit].join('|');
+}
 
 function createCacheEntry(
   design: FlowDesign,

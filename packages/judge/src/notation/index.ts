@@ -27,6 +27,7 @@ export {
 export { formatJudgeNotationHelp, NOTATION_HELP } from './help.ts';
 export { LOST_LINE_BREAKS_MESSAGE } from './mistakes.ts';
 export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from './names.ts';
+export { normalizeDesign } from './normalize.ts';
 export { isCopyOf, outlineDesign } from './outline.ts';
 export { parseFlowDesign } from './parse.ts';
 export { MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';

@@ -10,6 +10,9 @@ import {
   type Expression,
   type FlowDesign,
   flattenStatements,
+  listExpressions,
+  listFlowConditions,
+  listOperands,
   listReferences,
   listTerms,
   type Statement,
@@ -62,12 +65,43 @@ function inlineBlock(
   });
 }
 
-/** The statements that name the values stay, because calls and messages pass names. All statements keep their text. */
+/** Lists the names that a design reads, including those that a call, a queue or a trigger takes without an expression. */
+const listUsedNames = ({ calls }: Pick<Brief, 'calls'>, design: FlowDesign): string[] => [
+  ...listReferences('name', [
+    ...listStatements(design).flatMap(listExpressions),
+    ...design.flows.flatMap(listFlowConditions).flatMap(({ where }) => listOperands(where)),
+  ]),
+  ...Object.values(calls).flatMap(({ fields }) => fields),
+  ...design.components.flatMap(({ key = [] }) => key),
+  ...design.flows.flatMap(({ lease, routing, workflow }) =>
+    [lease ?? [], routing?.name ?? [], workflow?.id ?? []].flat(),
+  ),
+];
+
+/** Drops each statement whose names nothing needs any longer, unless its block would be left empty. */
+function dropUnused(block: readonly Statement[], used: readonly string[]): readonly Statement[] {
+  const kept = block.filter(
+    (one) =>
+      one.verb !== 'compute' ||
+      one.results.some(({ name, value }) => used.includes(name) || !canInline(value)),
+  );
+  return (kept.length > 0 ? kept : block).map((one) => ({
+    ...one,
+    ...(one.exit && { exit: dropUnused(one.exit, used) }),
+    ...(one.otherwise && { otherwise: dropUnused(one.otherwise, used) }),
+    ...(one.verb === 'transaction' && { statements: dropUnused(one.statements, used) }),
+  }));
+}
+
 export function inlineNamedValues(brief: Pick<Brief, 'calls'>, design: FlowDesign): FlowDesign {
   if (!listStatements(design).some(({ verb }) => verb === 'compute')) return design;
   const flows = design.flows.map((flow) => ({
     ...flow,
     statements: inlineBlock(brief, flow.statements, new Map()),
   }));
-  return { ...design, flows };
+  const used = listUsedNames(brief, { ...design, flows });
+  return {
+    ...design,
+    flows: flows.map((flow) => ({ ...flow, statements: dropUnused(flow.statements, used) })),
+  };
 }

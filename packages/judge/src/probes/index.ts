@@ -7,13 +7,13 @@ import { createRandomStream, pickRandom, shuffleList } from '@quorum/sim';
 import { getContract } from '../catalog/contracts.ts';
 import { describeViolation } from '../explain/counterexample.ts';
 import { formatStep } from '../explain/report.ts';
-import { compileProgram, type Program } from '../interpreter/program.ts';
+import type { Program } from '../interpreter/program.ts';
 import { isUndecidable } from '../interpreter/sequential.ts';
-import { traceLineage } from '../notation/lineage.ts';
+import { countDeadlines } from '../interpreter/step-bounds.ts';
+import { compileDesign } from '../judge.ts';
 import { listStatements } from '../notation/names.ts';
 import { readFlowDesign } from '../notation/read.ts';
-import { type FlowDesign, findLease } from '../notation/syntax.ts';
-import { testPaths } from '../paths/index.ts';
+import { type FlowDesign, findLease, listExpressions, listTerms } from '../notation/syntax.ts';
 import { createBrief } from '../problem/brief.ts';
 import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import {
@@ -67,17 +67,10 @@ const MAX_STEPS = 18;
  * const [{ prompt, options, answerIndex }] = probeDesign(payments, text, { seed: 1 });
  */
 export function probeDesign(specification: Specification, text: string, options: ProbeOptions): Probe[] {
-  const program = compileIfRunnable(specification, text);
+  const program = compileDesign(specification, text);
   if (!program) return [];
   const random = createRandomStream(options.seed, 'probes');
   return new RaceProber(program, random, options.shouldStop).probeWhatIfs(text);
-}
-
-function compileIfRunnable(specification: Specification, text: string): Program | undefined {
-  const { design, errors } = readFlowDesign(createBrief(specification), text);
-  if (errors.length > 0 || testPaths(specification, design, traceLineage(specification, design)))
-    return undefined;
-  return compileProgram(specification, design);
 }
 
 const formatFailure = ({ headline, counterexample }: TestFailure): string =>
@@ -106,7 +99,8 @@ interface Candidate {
 const usesTime = (design: FlowDesign): boolean =>
   design.caches.length > 0 ||
   design.flows.some((flow) => flow.trigger.kind === 'timer' || findLease(flow)) ||
-  listStatements(design).some(({ text }) => /\b(?:now|ttl|after|wait)\b/.test(text));
+  countDeadlines(design) > 0 ||
+  listTerms(listStatements(design).flatMap(listExpressions)).some(({ kind }) => kind === 'now');
 
 function listTrials({ specification, design }: Program): Trial[] {
   // A deadline can't be kept during a failure, and a scenario's title doesn't mention its deadline.
@@ -168,11 +162,12 @@ class RaceProber {
   }
 
   probeWhatIfs(text: string): Probe[] {
-    const { specification, design } = this.#program;
+    const { specification } = this.#program;
+    const { design } = readFlowDesign(createBrief(specification), text);
     let candidates = shuffleList(listWhatIfs(design, text), this.#random)
       .slice(0, MAX_WHAT_IFS)
       .flatMap((whatIf) => {
-        const program = compileIfRunnable(specification, whatIf.text);
+        const program = compileDesign(specification, whatIf.text);
         if (!program) return [];
         return this.#trials
           .filter(({ scenario }) => isExercised(whatIf, scenario))

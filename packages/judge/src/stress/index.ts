@@ -35,6 +35,7 @@ import { type JudgeOptions, runTrafficTests } from '../judge.ts';
 import { findStoppage } from '../load/faults.ts';
 import { type Lineage, traceLineage } from '../notation/lineage.ts';
 import { listStatements } from '../notation/names.ts';
+import { normalizeDesign } from '../notation/normalize.ts';
 import { readFlowDesign } from '../notation/read.ts';
 import type { Component, FlowDesign } from '../notation/syntax.ts';
 import { testPaths } from '../paths/index.ts';
@@ -64,11 +65,13 @@ interface SampledDesign {
 }
 
 function sampleDesign(specification: Specification, text: string, shouldStop?: () => boolean): SampledDesign {
-  const { design, errors } = readFlowDesign(createBrief(specification), text);
+  const brief = createBrief(specification);
+  const { design: written, errors } = readFlowDesign(brief, text);
   if (errors[0])
     throw new InvalidInputError(
       `A stress test needs a design without mistakes. ${formatNotationError(errors[0])}`,
     );
+  const design = normalizeDesign(brief, written);
   const lineage = traceLineage(specification, design);
   const failure = testPaths(specification, design, lineage);
   if (failure)

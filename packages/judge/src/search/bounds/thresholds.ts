@@ -6,11 +6,12 @@
  * The rules are not scaled, so a number stays as it is if it is one of the problem's `limits`, or if it may only cut a page.
  */
 
-import { cloneDeepWith, sumBy, uniq } from 'es-toolkit';
+import { cloneDeepWith, maxBy, partition, sumBy, uniq } from 'es-toolkit';
 import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
 import {
+  type ComparisonOperator,
   type Expression,
   type Flow,
   type FlowDesign,
@@ -23,6 +24,7 @@ import {
   listNonlinearParts,
   listReferences,
   listTerms,
+  MIRRORED_OPERATORS,
   receivesFrom,
 } from '../../notation/syntax.ts';
 import { type Scenario, type Specification, START_TIME } from '../../problem/specification.ts';
@@ -45,6 +47,7 @@ type Write = Term & { readonly column: string };
 /** A number in the text, with the quantity that it is compared with, assigned to, or added to. */
 interface NumberUse {
   readonly literal: Expression;
+  /** It differs from the literal if other numbers are added to that, as in `n + 1 > 5`, where it is 4. */
   readonly value: number;
   /** A budget is where a counter that runs down starts, and a distance is added or subtracted. */
   readonly role: 'threshold' | 'equality' | 'budget' | 'value' | 'distance';
@@ -85,6 +88,19 @@ const isArithmetic = (expression: Expression) => 'left' in expression;
 const isTime = (term: Expression): boolean =>
   term.kind === 'now' ||
   (term.kind === 'literal' && (term.isDuration === true || Number(term.value) > START_TIME / 2));
+
+/** Moving a number by an amount keeps its meaning only where the quantity is a plain sum. A default for null is harmless. */
+const isSum = (expression: Expression): boolean =>
+  listNonlinearParts(expression).every(({ kind }) => kind === 'coalesce');
+
+/** Lists the parts of a sum, each with 1 if it is added and -1 if it is subtracted. */
+const listAddends = (part: Expression, sign: number): { part: Expression; sign: number }[] =>
+  part.kind === '+' || part.kind === '-'
+    ? [...listAddends(part.left, sign), ...listAddends(part.right, part.kind === '-' ? -sign : sign)]
+    : [{ part, sign }];
+
+const getNumber = (part: Expression): number =>
+  part.kind === 'literal' && typeof part.value === 'number' ? part.value : 0;
 
 const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
   ...tables.flatMap(({ name, initialRows, line }) =>
@@ -166,8 +182,7 @@ class ThresholdFinder {
       }),
     ];
     const formulas = [expression, ...writes.map((write) => write.expression)];
-    // Moving a number by an amount keeps its meaning only where the quantity is a plain sum.
-    const canScale = !listTerms(formulas).some(isTime) && formulas.flatMap(listNonlinearParts).length === 0;
+    const canScale = !listTerms(formulas).some(isTime) && formulas.every(isSum);
     return {
       sources: [
         ...givenFields,
@@ -182,17 +197,50 @@ class ThresholdFinder {
   }
 
   /** Describes a literal, unless it is no number, or so small that every scenario reaches it. */
-  #listUse(literal: Expression, role: NumberUse['role'], of: Term, isNearSide: boolean): NumberUse[] {
-    const value = literal.kind === 'literal' && !isTime(literal) ? literal.value : null;
-    if (typeof value !== 'number' || value <= 1) return [];
+  #listUse(
+    literal: Expression,
+    role: NumberUse['role'],
+    of: Term,
+    isNearSide: boolean,
+    value = getNumber(literal),
+  ): NumberUse[] {
+    if (literal.kind !== 'literal' || isTime(literal) || value <= 1) return [];
     const lastBefore = isNearSide ? value : value - 1;
     return [{ literal, value, role, lastBefore, quantity: this.#traceQuantity(of), line: of.line }];
   }
 
   #listDistances(term: Term): NumberUse[] {
-    const isSum = isArithmetic(term.expression) && listNonlinearParts(term.expression).length === 0;
-    const terms = isSum ? listTerms([term.expression]) : [];
+    const terms = isArithmetic(term.expression) && isSum(term.expression) ? listTerms([term.expression]) : [];
     return terms.flatMap((literal) => this.#listUse(literal, 'distance', term, true));
+  }
+
+  /** Solves a comparison for its quantity, so that `n < 100`, `n + 1 < 101` and `100 - n > 0` all have one bound. */
+  #listComparedUses(difference: Term, operator: ComparisonOperator): NumberUse[] {
+    const [constants, variables] = partition(
+      listAddends(difference.expression, 1),
+      ({ part }) => part.kind === 'literal',
+    );
+    const side = variables[0]?.sign;
+    if (!side) return [];
+    if (variables.some(({ sign }) => sign !== side)) return this.#listDistances(difference);
+    const getShare = ({ part, sign }: (typeof constants)[number]) => -side * sign * getNumber(part);
+    const literal = maxBy(
+      constants.filter(({ sign }) => sign !== side),
+      getShare,
+    )?.part;
+    if (!literal || constants.some(({ part }) => isTime(part))) return [];
+    const expression = variables
+      .map(({ part }) => part)
+      .reduce((left, right) => ({ kind: '+', left, right }));
+    const role = operator === '=' || operator === '!=' ? 'equality' : 'threshold';
+    const isNearSide = ['>', '<='].includes(side > 0 ? operator : MIRRORED_OPERATORS[operator]);
+    return this.#listUse(
+      literal,
+      role,
+      { ...difference, expression },
+      isNearSide,
+      sumBy(constants, getShare),
+    );
   }
 
   listUses(): NumberUse[] {
@@ -204,17 +252,14 @@ class ThresholdFinder {
       ),
     ];
     const compared = conditions.flatMap(({ where, flow, table, line }) =>
-      listComparisons(where).flatMap(({ left, operator, right }) => {
-        const place = (expression: Expression) => ({ expression, flow, table, line });
-        const role = operator === '=' || operator === '!=' ? 'equality' : 'threshold';
-        return [
-          ...right.flatMap((one) => [
-            ...this.#listUse(one, role, place(left), operator === '>' || operator === '<='),
-            ...this.#listUse(left, role, place(one), operator === '<' || operator === '>='),
-          ]),
-          ...[left, ...right].flatMap((one) => this.#listDistances(place(one))),
-        ];
-      }),
+      listComparisons(where).flatMap(({ left, operator, right }) =>
+        right.flatMap((one) =>
+          this.#listComparedUses(
+            { expression: { kind: '-', left, right: one }, flow, table, line },
+            operator,
+          ),
+        ),
+      ),
     );
     const assigned = this.#writes.flatMap((write) => {
       const { expression, table, column } = write;
@@ -256,7 +301,7 @@ class ThresholdFinder {
     const { scenarios, operations, limits = [] } = this.#specification;
     const [first] = uses.filter(isReachableBound).toSorted((a, b) => a.lastBefore - b.lastBefore);
     if (!first) return undefined;
-    const { value, line, lastBefore, quantity } = first;
+    const { literal, value, line, lastBefore, quantity } = first;
     const distances = uses.filter(({ role }) => role === 'distance');
     const moved = uses.filter((use) => use.role === 'distance' || canBePassed(use));
     const outageSeconds = this.#getOutageSeconds(quantity.countingFlows);
@@ -265,7 +310,7 @@ class ThresholdFinder {
       outageSeconds === 0 &&
       limits.some(
         (limit) =>
-          [value, lastBefore].includes(limit.value) &&
+          [lastBefore, lastBefore + 1].includes(limit.value) &&
           (limit.field ? quantity.sources.includes(limit.field) : quantity.isCount),
       );
     const canCutPage =
@@ -296,7 +341,7 @@ class ThresholdFinder {
       .filter(({ rules }) => rules.length > 0);
     const excess = Math.min(...moved.map((use) => use.lastBefore)) - 1;
     return {
-      value,
+      value: getNumber(literal),
       line,
       literals: moved.map(({ literal }) => literal),
       excess,
