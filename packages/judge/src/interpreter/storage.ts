@@ -28,11 +28,14 @@ import type { Outcome } from './events.ts';
 import { EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import {
   compareForSorting,
+  compareValues,
   evaluate,
   evaluateAssignments,
+  findExtreme,
   isList,
   isTrue,
   type Scope,
+  sumNumbers,
   toSingle,
 } from './values.ts';
 
@@ -54,6 +57,7 @@ export function toStoreScope(contract: Contract | undefined, scope: Scope): Scop
     names: scope.names,
     doNullsPropagate: true,
     generateId: scope.generateId?.bind(scope),
+    readClock: scope.readClock?.bind(scope),
   };
 }
 
@@ -76,8 +80,8 @@ export interface View {
   findRow(address: string): Fields | undefined;
   listRows(): Iterable<Fields>;
   listColumns(): readonly string[];
-  /** Whether the row that a foreign key of this row refers to exists. */
-  hasParent(key: ForeignKey, row: Fields): boolean;
+  /** Returns the row that a foreign key of this row refers to. */
+  findParent(key: ForeignKey, row: Fields): Fields | undefined;
   /** These concern the open transactions of other runs. A row that is written is locked, and one that is deleted is written. */
   isLocked(address: string): boolean;
   isWritten(address: string): boolean;
@@ -133,7 +137,7 @@ function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
     // Sorting is stable, so the least significant column goes first.
     for (const { column, isDescending } of listSortKeys(order).reverse())
       rows.sort(
-        (a, b) => compareForSorting(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
+        (a, b) => compareValues(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
       );
   }
   // As when an index is read backward, ties come in the reverse order of their keys.
@@ -215,6 +219,9 @@ const doCollide = ({ columns, where }: UniqueKey, row: Fields, other: Fields, sc
 const getExpiry = ({ ttlSeconds }: StatementOf<'insert' | 'update'>, scope: Scope): Fields =>
   ttlSeconds ? { [EXPIRES]: scope.now + ttlSeconds } : {};
 
+/** This is not a constraint, but PL/pgSQL raises an error for it in the same way. */
+export const SEVERAL_ROWS = 'several rows for INTO';
+
 const NO_ROWS: StatementResult = { rows: [], changes: {} };
 
 /** A list in the key makes this a batch, with a row for each value. It is one step, as a multi-row `INSERT` is. */
@@ -248,7 +255,7 @@ function insertRow(
 ): Fields[] | StatementResult | Interruption {
   const { onConflict, where } = statement;
   // PostgreSQL checks the proposed row before it looks for a conflict, except for its foreign keys.
-  const violation = table.columns && findViolatedConstraint(table, row, scope, () => true);
+  const violation = findViolatedConstraint(table, row, scope, () => true);
   if (violation) return { ...NO_ROWS, violation };
   const key = findConflictKey(statement) ?? { columns: table.key };
   const conflictAddress = findConflictAddress(view, table, key, row, scope);
@@ -326,7 +333,11 @@ export function executeStatement(
   const violation =
     isWrite &&
     table.columns &&
-    rows.map((row) => findViolatedConstraint(table, row, scope, view.hasParent)).find(Boolean);
+    rows
+      .map((row) =>
+        findViolatedConstraint(table, row, scope, (key) => view.findParent(key, row) !== undefined),
+      )
+      .find(Boolean);
   if (violation) return { ...NO_ROWS, violation };
   if (isWrite && table.uniqueKeys.length > 0) {
     const contested = view.listContestedRows();
@@ -343,6 +354,8 @@ export function executeStatement(
       return { ...NO_ROWS, violation, refusedBy: key.columns, refusedRows: rows };
     }
   }
+  if (statement.verb !== 'select' && rows.length > 1 && statement.outputs[0]?.isVariable)
+    return { ...NO_ROWS, violation: SEVERAL_ROWS };
   return { rows, changes, isLockOnly: statement.verb === 'select' };
 }
 
@@ -365,8 +378,8 @@ export function readOutputs(
     if (isDistinct) return new Set(values.filter((value) => value !== null).map(String)).size;
     if (aggregate === 'count') return column ? values.filter((value) => value !== null).length : rows.length;
     if (aggregate === 'sum' && numbers.length === 0 && contract?.nulls?.isEmptySumNull) return null;
-    if (aggregate === 'sum') return numbers.reduce((total, value) => total + value, 0);
-    if (aggregate) return numbers.length > 0 ? Math[aggregate](...numbers) : null;
+    if (aggregate === 'sum') return sumNumbers(numbers);
+    if (aggregate) return findExtreme(aggregate, values);
     if (values.length <= 1) return values[0] ?? null;
     const list = values.flat();
     if (list.length > MAX_LIST_LENGTH)
@@ -396,8 +409,8 @@ export function describeRows(
           rows[0] ?? {},
           statement.values.map(({ column }) => column),
         );
-  const emptyLists = statement.outputs.flatMap(({ name, aggregate }) =>
-    rows.length === 0 && !aggregate ? [[name, []]] : [],
+  const emptyLists = statement.outputs.flatMap(({ name, aggregate, isVariable }) =>
+    rows.length === 0 && !aggregate ? [[name, isVariable ? null : []]] : [],
   );
   return {
     isFound,
