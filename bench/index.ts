@@ -99,6 +99,14 @@ program
   });
 
 program
+  .command('judge-rewrites')
+  .description('Rewrites each listed design in equivalent ways, and lists those that are judged differently.')
+  .action(async () => {
+    const { benchmarkRewrites } = await import('./judge-rewrites.ts');
+    reportAndExit(await benchmarkRewrites(), program.opts().json);
+  });
+
+program
   .command('judge-mutants')
   .description(
     'Judges the mutants of the right designs of each problem, and lists those that are not rejected.',

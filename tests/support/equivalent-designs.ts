@@ -90,18 +90,13 @@ const addRanges: Rewrite = (design) =>
       : one;
   });
 
-/** Turns `a < b` into `0 < b - a`. A null name can count as 0 in arithmetic, so each gets a test of its own. */
+/** Turns `a < b` into `0 < b - a`. */
 const moveTerms: Rewrite = (design) =>
-  mapComparisons(design, false, (one, right) => {
-    if (!isNumber(right) && !contains(one, 'now', '+', '-')) return one;
-    const names = [one.left, right].filter(({ kind }) => kind === 'name');
-    const moved: Condition = {
-      ...one,
-      left: toLiteral(0),
-      right: [{ kind: '-', left: right, right: one.left }],
-    };
-    return and(...names.map((value): Condition => ({ kind: 'null', value, isNegated: true })), moved);
-  });
+  mapComparisons(design, false, (one, right) =>
+    isNumber(right) || contains(one, 'now', '+', '-')
+      ? { ...one, left: toLiteral(0), right: [{ kind: '-', left: right, right: one.left }] }
+      : one,
+  );
 
 /** Gives a name to each of the largest values that `canName` accepts, just before the statement that uses it. */
 function nameValues(design: FlowDesign, canName: (value: Expression) => boolean): FlowDesign {
@@ -136,11 +131,8 @@ const isFormula = (value: Expression) =>
 const nameConstants: Rewrite = (design) =>
   nameValues(design, (one) => isFormula(one) && !contains(one, 'now'));
 
-/** Only a timer's times get names. Elsewhere, a named time is another design: it is read earlier, and from the service's clock. */
-const nameTimes: Rewrite = (design) => {
-  const { flows } = nameValues(design, (one) => isFormula(one) && contains(one, 'now'));
-  return { ...design, flows };
-};
+/** A named time comes from the service's clock, so this rightly breaks a design that needs the one clock of its store. */
+const nameTimes: Rewrite = (design) => nameValues(design, (one) => isFormula(one) && contains(one, 'now'));
 
 const COLUMN_KEYS = ['column', 'columns', 'parentColumns', 'pickedBy', 'refusedBy'];
 const NAME_KEYS = [

@@ -335,3 +335,64 @@ describe('a component that is billed by use', () => {
     ]);
   });
 });
+
+describe('a reply that comes from another field of the same kind', () => {
+  const MATCHES_ON_READ = `db: postgres, 64 vCPUs, 16 shards, standby
+table swipes in db, key (user, target)
+
+on swipe:
+  insert into swipes (:user, :target, :pair, :choice) on conflict do nothing
+
+on change in swipes where choice = 'like':
+  select 1 from swipes where user = :target and target = :user and choice = 'like' else return
+  call announce
+
+on matches:
+  select target as liked from swipes where user = :user and choice = 'like'
+  select user as other from swipes where user in (:liked) and target = :user and choice = 'like' limit 50
+  return :other
+
+on seen:
+  select target from swipes where user = :user and target in (:candidates)
+  return :target
+`;
+
+  it('passes Paths and Races', { tags: 'slow' }, () => {
+    expect(judge('dating-app', MATCHES_ON_READ).passedTests).toContain('Races');
+  });
+
+  it.each([
+    ['limit 50', 'limit 20', 'must be able to list 50 rows'],
+    ['select user as other', 'select pair as other', 'must return `:target`'],
+    ['return :other', 'return :user', 'must return `:target`'],
+  ])('is rejected by Paths if `%s` becomes `%s`', (before, after, headline) => {
+    expect(judge('dating-app', edit(MATCHES_ON_READ, before, after)).headline).toContain(headline);
+  });
+});
+
+describe('a guard against buying a book twice', { tags: 'slow' }, () => {
+  const GUARDED = `db: postgres, 8 vCPUs, standby
+table payments in db, key (purchase_id), index (reader), unique (reader, book) where status != 'failed'
+
+on buy:
+  insert into payments (:purchase_id, :reader, :book, status = 'pending') on conflict do nothing
+  select 1 from payments where purchase_id = :purchase_id else return owned
+
+on change in payments where status = 'pending':
+  call charge idempotency key :purchase_id else update payments set status = 'failed' where purchase_id = :purchase_id; return
+  update payments set status = 'paid' where purchase_id = :purchase_id
+  call unlock
+
+on receipts:
+  select count(*) from payments where reader = :reader and status = 'paid'
+  return :count
+`;
+
+  it('is accepted', () => {
+    expect(judge('payments', GUARDED).verdict).toBe('accepted');
+  });
+
+  it.each(['(reader)', '(book)'])('is rejected if it is unique on %s alone', (columns) => {
+    expect(judge('payments', edit(GUARDED, '(reader, book)', columns)).headline).toContain('`owned`');
+  });
+});

@@ -55,6 +55,9 @@ describe('a threshold that the scenarios are too small for', () => {
     ['counts attempts from 0', PAYMENTS, ...countCharges(0, 'tries = tries + 1 where tries < 5')],
     ['counts attempts down', PAYMENTS, ...countCharges(5, 'tries = tries - 1 where tries > 0')],
     ['uses only the first 64 doors', LOCKER, limitDoors(64)],
+    ...['units < 100', '10 * 10 - coalesce(units, 0) > 0'].map(
+      (test): Case => [`stops counting unless ${test}`, SALES, ['units + :quantity', `$& where ${test}`]],
+    ),
     ['discards large purchases', SALES, addBefore('  insert into sales', '  if :quantity > 50: return')],
     [
       'loses a credit to a large balance',

@@ -231,3 +231,39 @@ describe('the cost of a lookup', () => {
     expect(verdict).toMatchObject(ACCEPTED);
   });
 });
+
+describe('a timer that looks ahead', { tags: 'slow' }, () => {
+  const judgeWindow = (window: string) =>
+    judge(
+      'job-scheduler',
+      /creates a job that is due in ten minutes/,
+      `
+db: postgres, standby
+due: queue, key (job_id)
+table jobs in db, key (job_id), index (run_at)
+on create:
+  insert into jobs (:job_id, run_at = :first_run) on conflict do nothing
+every 1 min, for each row in jobs where ${window}:
+  send to due after :run_at - now + 1 s
+every 10 min, for each row in jobs where run_at < now - 2 min:
+  send to due
+on message in due:
+  select 1 from jobs where job_id = :job_id and run_at = :run_at else return
+  call launch
+  update jobs set run_at = :run_at + 1 h where job_id = :job_id and run_at = :run_at
+on cancel:
+  delete from jobs where job_id = :job_id`,
+    );
+
+  it.each(['run_at >= now and run_at < now + 5 min', '(run_at - now) / 1 min between 0 and 1'])(
+    'fires while `%s`',
+    async (window) => {
+      expect(await judgeWindow(window)).toMatchObject(ACCEPTED);
+    },
+  );
+
+  it('can miss a window that is shorter than its period', async () => {
+    const { counterexample } = await judgeWindow('run_at >= now and run_at < now + 20 s');
+    expect(counterexample.at(-1)?.text).toContain('by then the row no longer matches');
+  });
+});

@@ -14,7 +14,7 @@ import {
   listTerms,
 } from '../notation/syntax.ts';
 import { START_TIME } from '../problem/specification.ts';
-import { CLOCK_TICK_SECONDS, OPERATIONS } from './values.ts';
+import { OPERATIONS } from './values.ts';
 
 /** A value as the function `slope * now + offset`, in which every stored time counts as 0. */
 interface Line {
@@ -80,11 +80,9 @@ export function listAges(condition: Condition | undefined, named = NO_NAMES): nu
   return listComparisons(condition).flatMap((comparison) => {
     const operands = listOperands(comparison);
     if (!isAboutTime(operands, named)) return [];
-    // A time that has a name was read earlier, so it has not moved on by a tick as `now` has.
-    const tick = hasNow(operands) ? 0 : CLOCK_TICK_SECONDS;
     return comparison.right
       .flatMap((right) => listLines({ kind: '-', left: comparison.left, right }, named))
-      .map(({ slope, offset }) => (slope === 0 ? Math.abs(offset) : tick - offset / slope));
+      .map(({ slope, offset }) => (slope === 0 ? Math.abs(offset) : -offset / slope));
   });
 }
 

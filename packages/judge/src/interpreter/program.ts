@@ -37,6 +37,7 @@ import {
 } from '../notation/names.ts';
 import {
   type Component,
+  type Expression,
   type Flow,
   type FlowDesign,
   findLease,

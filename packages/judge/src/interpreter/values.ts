@@ -100,6 +100,7 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
   switch (expression.kind) {
     case 'name': {
       const value = scope.names[expression.name] ?? null;
+      if (expression.isClockReading && typeof value === 'number') return value + elapsedSeconds;
       return isEmptyList(value) ? null : value;
     }
     case 'column':

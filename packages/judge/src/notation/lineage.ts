@@ -3,11 +3,12 @@ import { intersection, union } from 'es-toolkit';
 import type { Specification } from '../problem/specification.ts';
 import { listFieldsOfSameKind } from '../problem/values.ts';
 import { isId } from './ids.ts';
-import { COPY_NUMBER_COLUMN, findTable, listColumns } from './names.ts';
+import { COPY_NUMBER_COLUMN, findTable, isOrdered, listColumns } from './names.ts';
 import {
   type Expression,
   type Flow,
   type FlowDesign,
+  findLease,
   flattenExpression,
   flattenStatements,
   isTableStatement,
@@ -110,6 +111,8 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     if (initialRows?.copies) link(getColumnNode(name, COPY_NUMBER_COLUMN), [GENERATED]);
   }
   const allNames = new Set([
+    'offset',
+    'token',
     ...Object.keys(specification.fields),
     ...design.tables.flatMap(({ name }) => listColumns(design, name)),
   ]);
@@ -119,7 +122,9 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
   for (const flow of design.flows) {
     const { trigger, forEachRow } = flow;
     const getNode = (name: string) => getNameNode(flow, name);
-    for (const name of ['offset', 'token']) link(getNode(name), [GENERATED]);
+    // Anywhere else, these two are ordinary names.
+    if (isOrdered(design, flow)) link(getNode('offset'), [GENERATED]);
+    if (findLease(flow)) link(getNode('token'), [GENERATED]);
     if (trigger.kind === 'operation')
       for (const field of specification.operations[trigger.operation]?.fields ?? [])
         link(getNode(field), [getFieldNode(field)]);

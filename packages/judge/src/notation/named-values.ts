@@ -1,6 +1,7 @@
 /**
  * The judge finds thresholds, deadlines and page sizes in the text of the statements that use them. Giving a value a
- * name must not hide it, so this puts the formula back wherever that means the same.
+ * name must not hide it, so this puts the formula back wherever that means the same. A time keeps its name, but is
+ * compared as it would be without one.
  */
 import { cloneDeepWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
@@ -8,8 +9,10 @@ import { endsFlow, listBranches } from './branches.ts';
 import { listNewNames, listStatements } from './names.ts';
 import {
   type Expression,
+  type Flow,
   type FlowDesign,
   flattenStatements,
+  listAssignments,
   listExpressions,
   listFlowConditions,
   listOperands,
@@ -104,4 +107,49 @@ export function inlineNamedValues(brief: Pick<Brief, 'calls'>, design: FlowDesig
     ...design,
     flows: flows.map((flow) => ({ ...flow, statements: dropUnused(flow.statements, used) })),
   };
+}
+
+const hasNow = (expressions: readonly Expression[]) =>
+  listTerms(expressions).some(({ kind }) => kind === 'now');
+
+/** Whether a value is `now`, perhaps with something added or subtracted. */
+const movesWithClock = (value: Expression): boolean =>
+  value.kind === 'now' ||
+  (value.kind === '+' && [value.left, value.right].some(movesWithClock)) ||
+  (value.kind === '-' && movesWithClock(value.left) && !hasNow([value.right]));
+
+const listClockReadings = (statements: readonly Statement[]): string[] =>
+  statements
+    .flatMap((one) => (one.verb === 'compute' ? one.results : []))
+    .flatMap(({ name, value }) => (movesWithClock(value) ? name : []));
+
+/**
+ * A comparison takes `now` to be a moment later than a stored time that equals it. This marks the named times for which
+ * the same is true, which leaves out one that is compared with a column in which that very time is stored.
+ */
+export function markClockReadings(design: FlowDesign): FlowDesign {
+  const all = listStatements(design);
+  if (listClockReadings(all).length === 0) return design;
+  const isStored = (name: string, columns: readonly string[]) =>
+    all
+      .flatMap(listAssignments)
+      .some(({ column, value }) => value.kind === 'name' && value.name === name && columns.includes(column));
+  const flows = design.flows.map((flow): Flow => {
+    const readings = listClockReadings(
+      flow.trigger.kind === 'message' ? all : flattenStatements(flow.statements),
+    );
+    return cloneDeepWith(flow, (test) => {
+      if (test?.kind !== 'comparison' || ['=', '!='].includes(test.operator)) return undefined;
+      const operands = listOperands(test);
+      if (hasNow(operands)) return undefined;
+      const isBare = operands.every((operand) => !('left' in operand));
+      const columns = isBare ? listReferences('column', operands) : [];
+      return cloneDeepWith(test, (term) =>
+        term?.kind === 'name' && readings.includes(term.name) && !isStored(term.name, columns)
+          ? { ...term, isClockReading: true }
+          : undefined,
+      );
+    });
+  });
+  return { ...design, flows };
 }

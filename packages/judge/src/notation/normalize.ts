@@ -8,7 +8,7 @@
 import { isEqual, mapValues, memoize, sortBy, uniqWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { formatCondition, formatExpression } from './format.ts';
-import { inlineNamedValues } from './named-values.ts';
+import { inlineNamedValues, markClockReadings } from './named-values.ts';
 import {
   type Comparison,
   type Condition,
@@ -32,7 +32,11 @@ function foldConstants(expression: Extract<Expression, { left: Expression }>): E
   if (typeof left.value !== 'number' || typeof right.value !== 'number') return expression;
   const value = OPERATIONS[kind]?.(left.value, right.value) ?? Number.NaN;
   return Number.isFinite(value)
-    ? { kind: 'literal', value, isDuration: Boolean(left.isDuration || right.isDuration) }
+    ? {
+        kind: 'literal',
+        value: Number(value.toPrecision(15)),
+        isDuration: Boolean(left.isDuration || right.isDuration),
+      }
     : expression;
 }
 
@@ -115,5 +119,5 @@ export function normalizeDesign(brief: Pick<Brief, 'calls'>, design: FlowDesign)
     if (Array.isArray(node)) return node.map((one) => visit(one));
     return normalizeNode(mapValues(node, (one) => visit(one)) as Condition | Expression);
   });
-  return visit(inlineNamedValues(brief, design)) as FlowDesign;
+  return visit(markClockReadings(inlineNamedValues(brief, design))) as FlowDesign;
 }

@@ -337,6 +337,8 @@ type ExpressionBody =
   | {
       readonly kind: 'name' | 'column';
       readonly name: string;
+      /** It names a time that was read from the clock, and is compared as `now` is. No text sets this: see `named-values.ts`. */
+      readonly isClockReading?: boolean;
       /** It stands alone as a condition, as in `where is_paid`. */
       readonly isCondition?: boolean;
       /** The identifier as it was written between double quotes. */

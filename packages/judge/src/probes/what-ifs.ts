@@ -25,7 +25,7 @@ const OPTIONAL_CLAUSES = [
   /, routed by :\w+(?: one at a time)?/,
   /, unique \([^)]*\)(?: where (?:\([^)]*\)|[^,(])+)?/,
   /(?<=: (?:queue|stream)\b.*), key \([^)]*\)/,
-];
+].map((pattern) => new RegExp(pattern, 'i'));
 
 export function listWhatIfs(design: FlowDesign, text: string): WhatIf[] {
   const lines = text.split('\n').map((line) => line.replace(COMMENT, '').trimEnd());

@@ -3,7 +3,9 @@ import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { structuredPatch } from 'diff';
 import { memoize, once, pick } from 'es-toolkit';
 import { judgeDesign } from '../judge.ts';
+import { listStatements } from '../notation/names.ts';
 import { readFlowDesign } from '../notation/read.ts';
+import type { FlowDesign } from '../notation/syntax.ts';
 import { type Brief, createBrief, DEDUPLICATION } from '../problem/brief.ts';
 import type { Requirement, Specification } from '../problem/specification.ts';
 import { createReadback } from '../readback/index.ts';
@@ -33,23 +35,28 @@ const ACTION_STAGES: Record<PuzzleAction['kind'], PuzzleView['stage']> = {
   edit: 'fix',
 };
 
-/** What a reader can't guess about the notation, with the text that calls for it. */
-const NOTATION_FACTS = [
-  [
-    /postgres.*transaction/s,
-    'A PostgreSQL `transaction` is read committed by default. A `return` inside rolls it back.',
-  ],
-  [/replica/, 'A `replica` is asynchronous, and a `standby` is synchronous.'],
-  [/^cache /m, 'A `select` that misses a cache reads its source, and then fills the cache.'],
-] as const;
+/** Lists what a reader can't guess about the parts of the notation that a design uses. */
+function listNotationFacts(design: FlowDesign): string[] {
+  const statements = listStatements(design);
+  return [
+    design.components.some(({ type }) => type === 'postgres') &&
+      statements.some(({ verb }) => verb === 'transaction') &&
+      'A PostgreSQL `transaction` is read committed by default. A `return` inside rolls it back.',
+    (design.components.some(({ size }) => size.replicas) ||
+      statements.some((one) => one.verb === 'select' && one.isOnReplica)) &&
+      'A `replica` is asynchronous, and a `standby` is synchronous.',
+    design.caches.length > 0 && 'A `select` that misses a cache reads its source, and then fills the cache.',
+  ].flatMap((fact) => fact || []);
+}
 
-function listFacts({ operations, calls }: Brief, design: string): string[] {
+function listFacts(brief: Brief, design: string): string[] {
+  const { operations, calls } = brief;
   return [
     ...Object.entries(operations).map(([name, { description }]) => `\`${name}\`: ${description}`),
     ...Object.entries(calls).map(
       ([name, call]) => `\`${name}\`: ${call.description} ${DEDUPLICATION[call.deduplicates]}`,
     ),
-    ...NOTATION_FACTS.flatMap(([pattern, fact]) => (pattern.test(design) ? fact : [])),
+    ...listNotationFacts(readFlowDesign(brief, design).design),
     'Steps can run in any order, with one long stall and one fault: a crash, a duplicate, a timeout or a failover.',
   ];
 }

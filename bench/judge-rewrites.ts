@@ -1,0 +1,25 @@
+/** Rewrites every listed design in equivalent ways, and prints those that the Races test then judges differently. */
+import { judgeDesign } from '@quorum/judge';
+import { getFollowUp } from '@quorum/judge/problem';
+import { once } from 'es-toolkit';
+import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import { describeRaces, REWRITES, rewriteDesign } from '../tests/support/equivalent-designs.ts';
+import { loadAllJudgedProblems } from '../tests/support/judge.ts';
+
+export async function benchmarkRewrites(): Promise<BenchmarkResult[]> {
+  const counts = { 'read as the same design': 0, searched: 0, 'judged differently': 0 };
+  for (const { id, specification, designs } of await loadAllJudgedProblems())
+    for (const { folder, name, followUp, text } of designs) {
+      const judged = getFollowUp(specification, followUp) ?? specification;
+      const getExpected = once(() => describeRaces(judgeDesign(judged, text)));
+      for (const [kind, rewrites] of Object.entries(REWRITES)) {
+        const rewritten = rewriteDesign(judged, text, rewrites);
+        counts[rewritten.isSame ? 'read as the same design' : 'searched']++;
+        const verdict = rewritten.isSame ? undefined : judgeDesign(judged, rewritten.text);
+        if (!verdict || describeRaces(verdict) === getExpected()) continue;
+        counts['judged differently']++;
+        process.stderr.write(`${id}/${folder}/${name}, ${kind}: ${verdict.headline}\n`);
+      }
+    }
+  return Object.entries(counts).map(([name, value]) => ({ name, value, unit: 'designs' }));
+}
