@@ -3,7 +3,6 @@ import { FULL_HASH_LENGTH } from './ids.ts';
 import {
   acceptCasts,
   acceptInterval,
-  acceptRowCountTest,
   acceptSqlPredicate,
   acceptSqlTerm,
   addCast,
@@ -244,6 +243,8 @@ function readTerm(reader: TokenReader): Expression {
 }
 
 function readPlainTerm(reader: TokenReader): Expression {
+  const ofQuery = reader.acceptQueryTerm();
+  if (ofQuery) return ofQuery;
   if (reader.isAt('(')) return readInParentheses(reader);
   const name = reader.acceptToken('name', 'a :name');
   if (name !== undefined) return { kind: 'name', name };
@@ -352,8 +353,8 @@ function acceptRowComparison(reader: TokenReader): Condition | undefined {
 }
 
 function readComparison(reader: TokenReader): Condition {
-  const rowComparison = acceptRowComparison(reader);
-  if (rowComparison) return rowComparison;
+  const special = reader.acceptQueryTest() ?? acceptRowComparison(reader);
+  if (special) return special;
   if (!isAtValueInParentheses(reader) && reader.accept('(')) {
     const condition = readCondition(reader);
     reader.expect(')');
@@ -364,8 +365,6 @@ function readComparison(reader: TokenReader): Condition {
     reader.skipSql(1);
     return negate(readComparison(reader));
   }
-  const rowCountTest = acceptRowCountTest(reader);
-  if (rowCountTest) return rowCountTest;
   const found = reader.acceptOneOf(['found', 'not found']);
   if (found) return { kind: 'found', isNegated: found === 'not found' };
   const left = readExpression(reader);
@@ -379,7 +378,7 @@ function readComparison(reader: TokenReader): Condition {
     return { kind: 'null', value: left, isNegated };
   }
   if (operator === 'in' || operator === 'not in') {
-    const isBare = reader.peek()?.kind === 'name';
+    const isBare = reader.isAtName;
     const right = isBare ? [readTerm(reader)] : reader.readListInParentheses(() => readExpression(reader));
     return operator === 'in'
       ? { kind: 'comparison', left, operator: '=', right, isIn: true }
