@@ -31,7 +31,7 @@ describe('mistakes', () => {
     ['a string without quotes', inFlow('select 1 from t where status = paid'), 4, "a string `'paid'`"],
     ['an unknown name', inFlow('return :purchase'), 4, 'Did you mean `:purchase_id`?'],
     ['an unknown table', inFlow('delete from orders'), 4, 'There is no table `orders`'],
-    ['an unknown reply', inFlow('return success'), 4, 'It can return `ok`, `declined`, `retry`'],
+    ['an unknown reply', inFlow('return success'), 4, 'It can return `ok`, `declined`, `owned`, `retry`'],
     ['an unknown call', inFlow('call chrge'), 4, 'Did you mean `charge`?'],
     ['a table without a key', 'table t in postgres', 1, 'has no key'],
     [
