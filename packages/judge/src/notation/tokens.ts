@@ -112,7 +112,7 @@ function tokenize(
  *
  * @param hasSchema A `CREATE TABLE` has been taken out of the text.
  */
-export function tokenizeLines(sources: readonly string[], hasSchema = false): Token[][] {
+function tokenizeLines(sources: readonly string[], hasSchema = false): Token[][] {
   let isInComment = false;
   let hasBlockComment = false;
   const lines = sources.map((source, index) => {
