@@ -370,6 +370,8 @@ type ExpressionBody =
   | {
       readonly kind: 'name' | 'column';
       readonly name: string;
+      /** It names a time that was read from the clock, and is compared as `now` is. No text sets this: see `named-values.ts`. */
+      readonly isClockReading?: boolean;
       /** It stands alone as a condition, as in `where is_paid`. */
       readonly isCondition?: boolean;
       /** The identifier as it was written between double quotes. */
@@ -412,6 +414,16 @@ export type IdExpression =
 
 export const COMPARISON_OPERATORS = ['=', '!=', '<', '<=', '>', '>='] as const;
 export type ComparisonOperator = (typeof COMPARISON_OPERATORS)[number];
+
+/** The operator that means the same once the two sides have changed places. */
+export const MIRRORED_OPERATORS: Readonly<Record<ComparisonOperator, ComparisonOperator>> = {
+  '=': '=',
+  '!=': '!=',
+  '<': '>',
+  '<=': '>=',
+  '>': '<',
+  '>=': '<=',
+};
 
 export type Condition =
   | { readonly kind: 'and' | 'or'; readonly operands: readonly Condition[] }
@@ -523,6 +535,15 @@ export const usesFound = (condition: Condition | undefined): boolean =>
 /** Lists the conditions that must all hold for this one to hold. */
 export const listConjuncts = (condition: Condition | undefined): Condition[] =>
   condition?.kind === 'and' ? condition.operands.flatMap(listConjuncts) : condition ? [condition] : [];
+
+export type Comparison = Extract<Condition, { kind: 'comparison' }>;
+
+export const listComparisons = (condition: Condition | undefined): Comparison[] =>
+  condition && 'operands' in condition
+    ? condition.operands.flatMap(listComparisons)
+    : condition?.kind === 'comparison'
+      ? [condition]
+      : [];
 
 /** Lists a flow's conditions, each with the table whose columns it names. */
 export const listFlowConditions = ({ trigger, forEachRow, statements, line }: Flow) => [
