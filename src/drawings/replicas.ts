@@ -9,7 +9,7 @@ export interface Copies {
   readonly replicas: number;
 }
 
-export interface TypedBox extends SketchBox {
+interface TypedBox extends SketchBox {
   /** The type that the box would have by itself, or `other` for a client or the like. */
   readonly type?: ComponentType | 'other';
 }

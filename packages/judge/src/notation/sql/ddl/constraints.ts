@@ -186,7 +186,7 @@ function limitIndex(
 }
 
 /** A column's direction doesn't matter, because an index can be read backward. Its operator class keeps `=` working. */
-export function readIndexColumns(reader: TokenReader, index: Constraint): void {
+function readIndexColumns(reader: TokenReader, index: Constraint): void {
   const items = reader.readListInParentheses(() => {
     const tokens = reader.line.tokens.slice(reader.position, findItemEnd(reader));
     const isPlain = tokens[0]?.kind === 'word' && !isWord(tokens[1], '(', '.');
