@@ -264,7 +264,7 @@ it.each([
   ],
   [
     'IF (SELECT n FROM t) > 1 THEN RETURN taken; END IF;',
-    'select n into result_3 from t limit 1\n  if :result_3 > 1: return taken',
+    'select n into result_3 from t\n  if :result_3 > 1: return taken',
   ],
   ["SELECT CASE :seat WHEN 1 THEN 'taken' ELSE 'ok' END", 'if :seat = 1: return taken\n  return ok'],
   ['SELECT COALESCE(MAX(n), 0) + 1 INTO next FROM t', 'select coalesce(:aggregate_3, 0) + 1 as next'],

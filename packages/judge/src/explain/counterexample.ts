@@ -686,7 +686,7 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
 
 const describeError = (violation: string): string =>
   violation === SEVERAL_ROWS
-    ? 'returns several rows, and `INTO` takes only one'
+    ? 'returns several rows where only one is allowed'
     : `violates \`${violation}\``;
 
 function describeEndlessWork(

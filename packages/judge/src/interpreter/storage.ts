@@ -219,8 +219,14 @@ const doCollide = ({ columns, where }: UniqueKey, row: Fields, other: Fields, sc
 const getExpiry = ({ ttlSeconds }: StatementOf<'insert' | 'update'>, scope: Scope): Fields =>
   ttlSeconds ? { [EXPIRES]: scope.now + ttlSeconds } : {};
 
-/** This is not a constraint, but PL/pgSQL raises an error for it in the same way. */
-export const SEVERAL_ROWS = 'several rows for INTO';
+/** This is not a constraint, but PostgreSQL raises an error for it in the same way. */
+export const SEVERAL_ROWS = 'several rows';
+
+/** A subquery that stands for a value can have only one row, and so can a write that has `RETURNING … INTO`. */
+const hasTooManyRows = ({ verb, isSubquery, outputs }: TableStatement, rows: readonly Fields[]): boolean =>
+  rows.length > 1 &&
+  (verb !== 'select' || isSubquery === true) &&
+  outputs.some(({ isVariable, aggregate }) => isVariable && !aggregate);
 
 const NO_ROWS: StatementResult = { rows: [], changes: {} };
 
@@ -312,7 +318,8 @@ export function executeStatement(
       ? insertRows(view, table, statement, scope)
       : selectRows(view, table, statement, scope);
   if (!Array.isArray(matched)) return matched;
-  if (statement.verb === 'select' && !statement.isForUpdate) return { rows: matched, changes: {} };
+  if (statement.verb === 'select' && !statement.isForUpdate)
+    return hasTooManyRows(statement, matched) ? { ...NO_ROWS, violation: SEVERAL_ROWS } : { rows: matched, changes: {} };
   for (const row of matched) {
     const address = getAddress(table, row);
     if (statement.verb !== 'insert' && view.snapshot?.isOutdated(address)) return 'aborted';
@@ -354,8 +361,7 @@ export function executeStatement(
       return { ...NO_ROWS, violation, refusedBy: key.columns, refusedRows: rows };
     }
   }
-  if (statement.verb !== 'select' && rows.length > 1 && statement.outputs[0]?.isVariable)
-    return { ...NO_ROWS, violation: SEVERAL_ROWS };
+  if (hasTooManyRows(statement, rows)) return { ...NO_ROWS, violation: SEVERAL_ROWS };
   return { rows, changes, isLockOnly: statement.verb === 'select' };
 }
 

@@ -9,6 +9,7 @@ import {
   type FlowDesign,
   flattenExpression,
   flattenStatements,
+  isChoice,
   isTableStatement,
   listAssignments,
   listTerms,
@@ -85,7 +86,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     if (expression.kind === 'name') return [getNode(expression.name)];
     if (expression.kind === 'column') return [getColumnNode(table, expression.name)];
     if (expression.kind === 'literal') return [`'${expression.value}'`];
-    if ('left' in expression && ['coalesce', 'case', 'min', 'max'].includes(expression.kind))
+    if ('left' in expression && isChoice(expression))
       return [expression.left, expression.right].flatMap((term) => listNodes(term, getNode, table));
     const listInputs = (inputs: readonly Expression[]) =>
       inputs.flatMap((term) => (term.kind === 'literal' ? [] : listNodes(term, getNode, table)));

@@ -5,6 +5,7 @@ import { acceptAssignment, returnEachCase } from './sql/procedures.ts';
 import {
   hoistSubquery,
   lowerQuery,
+  ONE,
   readSelect,
   type StatementReader,
   toExistenceTest,
@@ -58,7 +59,10 @@ function readSelectStep(reader: StatementReader): Statement[] {
     reader.failUnexpected([], 'Without `from`, a `select` names each value, as in `select uuid() as id`.');
   if (reader.isAt('else')) reader.fail('A `select` without `from` always succeeds, so it has no `else`.');
   const results = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
-  return finishStep(reader, { verb: 'compute', results });
+  const steps = finishStep(reader, { verb: 'compute', results });
+  // Unlike an assignment, `SELECT … INTO` sets `FOUND`, and without `FROM` it always has a row.
+  if (query.items[0]?.isVariable) reader.scope.outcome = { kind: 'comparison', left: ONE, operator: '=', right: [ONE] };
+  return steps;
 }
 
 /** `PERFORM` is a query whose results nothing reads. */

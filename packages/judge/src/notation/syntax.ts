@@ -268,7 +268,7 @@ export type StatementBody =
   /** A `select` without `from`, which gives names to values. It has no exit, and leaves `found` as it was. */
   | {
       readonly verb: 'compute';
-      readonly results: readonly (Pick<Output, 'name' | 'isVariable'> & { readonly value: Expression })[];
+      readonly results: readonly (Pick<Output, 'name' | 'isVariable' | 'type'> & { readonly value: Expression })[];
     }
   | {
       readonly verb: 'transaction';
@@ -339,6 +339,8 @@ export interface Output {
   readonly ifNull?: string | number;
   /** `INTO` named it, so it holds one value, and can also be written without its colon. */
   readonly isVariable?: boolean;
+  /** The type that `DECLARE` gives the variable, in lowercase. */
+  readonly type?: string;
 }
 
 export const ISOLATION_LEVELS = ['repeatable read', 'serializable'] as const;
@@ -562,6 +564,9 @@ export const findFixedDelay = ({ delay }: StatementOf<'send' | 'wait'>): number 
 
 export const isNull = (expression: Expression): boolean =>
   expression.kind === 'literal' && expression.value === null;
+
+/** Whether the result is one of the two operands, which then need not be numbers. */
+export const isChoice = ({ kind }: Expression): boolean => ['coalesce', 'case', 'min', 'max'].includes(kind);
 
 const listParts = (expression: Extract<Expression, { left: Expression }>): Expression[] => [
   ...(expression.kind === 'case' ? listOperands(expression.condition) : []),

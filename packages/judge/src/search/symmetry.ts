@@ -12,6 +12,7 @@ import {
   type FlowDesign,
   flattenExpression,
   flattenStatements,
+  isChoice,
   isTableStatement,
   listExpressions,
   listFlowConditions,
@@ -52,7 +53,7 @@ const listOrderings = ({ flows }: FlowDesign): Ordering[] =>
 
 const isNumberOrConstant = (value: Expression): boolean =>
   'left' in value
-    ? !['min', 'max', 'coalesce', 'case'].includes(value.kind)
+    ? !isChoice(value)
     : value.kind === 'now' || value.kind === 'literal';
 
 /** Whether the design can compare a text that belongs to A with one that belongs to B, in which case A's is the lesser. */

@@ -14,6 +14,7 @@ import {
   type Flow,
   type FlowDesign,
   hasSqlMeaning,
+  isChoice,
   isTableStatement,
   listExpressions,
   listOperands,
@@ -26,7 +27,7 @@ import {
   type TableStatement,
 } from '../syntax.ts';
 import { collectError, NotationSyntaxError } from '../tokens.ts';
-import { toNumber, truncateTime } from './values.ts';
+import { addCast, toNumber, truncateTime } from './values.ts';
 
 /** A parameter, an ID and a quoted constant have no sort of their own. A duration is a `time`. */
 type Sort = 'integer' | 'fraction' | 'time' | 'boolean' | 'text';
@@ -134,9 +135,9 @@ class ValueResolver {
   }
 
   /** Resolves values that SQL brings to one sort. */
-  #resolveTogether(expressions: readonly Expression[]) {
+  #resolveTogether(expressions: readonly Expression[], areNumbers = false) {
     const parts = expressions.map((one) => this.resolve(one));
-    const sort = mergeSorts(parts.map((part) => part.sort));
+    const sort = mergeSorts(parts.map((part) => part.sort)) ?? (areNumbers && hasSqlMeaning(this.#design) ? 'integer' : undefined);
     const quoted = parts.find(({ value }) => value.kind === 'literal' && NUMBER.test(`${value.value}`));
     if (!sort && quoted && hasSqlMeaning(this.#design) && parts.some(isOfUnknownSort))
       this.fail(
@@ -166,7 +167,7 @@ class ValueResolver {
     if (value.kind === 'hash')
       return { value: { ...value, inputs: value.inputs.map((input) => this.resolve(input).value) } };
     if (!('left' in value)) return { value };
-    const { values, sort } = this.#resolveTogether([value.left, value.right]);
+    const { values, sort } = this.#resolveTogether([value.left, value.right], !isChoice(value));
     const [left = value.left, right = value.right] = values;
     if (value.kind === 'case')
       return { value: { ...value, condition: this.resolveCondition(value.condition), left, right }, sort };
@@ -216,16 +217,23 @@ class ValueResolver {
     return listIds(listStatements(this.#design).flatMap(listExpressions)).some(isTimeOrderedId);
   }
 
-  findOutputSort({ aggregate, column, ifNull }: Output): Sort | undefined {
-    const type = this.findType(column) ?? '';
+  resolveOutput(output: Output): { output: Output; sort?: Sort } {
+    const { name, aggregate, column, ifNull } = output;
+    const type = aggregate === 'count' ? 'bigint' : (this.findType(column) ?? '');
+    const declared = findSort(output.type);
+    if (findSort(type) === 'fraction' && (findScale(type) ?? Infinity) > (findScale(output.type) ?? Infinity))
+      this.fail(
+        `\`${name}\` is declared as \`${output.type}\`, which would round \`${column}\`. Give it the column's type, and use \`round\`.`,
+      );
     // The sum of a `BIGINT` column is a `NUMERIC`.
-    const sort =
-      aggregate === 'count'
-        ? 'integer'
-        : aggregate === 'sum' && /^big|8/.test(type)
-          ? 'fraction'
-          : findSort(type);
-    return typeof ifNull === 'number' && !Number.isInteger(ifNull) ? 'fraction' : sort;
+    const sort = aggregate === 'sum' && /^big|^\w+8/.test(type) ? 'fraction' : findSort(type);
+    if (ifNull === undefined) return { output, sort: isNumber(declared) ? declared : sort };
+    const fallback = this.resolve({ kind: 'literal', value: ifNull });
+    const value = this.#convertConstant(fallback.value, sort);
+    return {
+      output: { ...output, ifNull: value.kind === 'literal' ? (value.value ?? ifNull) : ifNull },
+      sort: isNumber(declared) ? declared : sort && mergeSorts([sort, fallback.sort]),
+    };
   }
 }
 
@@ -252,7 +260,7 @@ function assertIsOneRow(resolver: ValueResolver, { outputs, orderBy }: Statement
 
 /** Whether `INTO` keeps only the first of several rows that a query can find. */
 function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
-  if (query.needsOneRow || !query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate))
+  if (query.needsOneRow || query.isSubquery || !query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate))
     return false;
   const isLookup = (condition: Condition | undefined): boolean =>
     condition?.kind === 'comparison'
@@ -265,7 +273,7 @@ function resolveTableStatement(
   design: FlowDesign,
   resolver: ValueResolver,
   original: TableStatement,
-): Statement {
+): TableStatement {
   const table = findTable(design, original.table);
   const statement = resolver.resolveWhere(original);
   if (statement.verb === 'select' && hasSqlMeaning(design)) assertIsOneRow(resolver, statement);
@@ -305,12 +313,16 @@ function resolveStatement(
     names.set(name, isNumber(sort) ? mergeSorts([sort, names.get(name)].filter(isNumber)) : sort);
   if (isTableStatement(statement)) {
     const resolved = resolveTableStatement(design, resolver, statement);
-    for (const output of statement.outputs) addName(output.name, resolver.findOutputSort(output));
-    return resolved;
+    const results = statement.outputs.map((output) => resolver.resolveOutput(output));
+    for (const { output, sort } of results) addName(output.name, sort);
+    return { ...resolved, outputs: results.map(({ output }) => output) };
   }
   switch (statement.verb) {
     case 'compute': {
-      const results = statement.results.map((result) => ({ ...result, ...resolver.resolve(result.value) }));
+      const results = statement.results.map((result) => {
+        const { value, type = '' } = result;
+        return { ...result, ...resolver.resolve(isNumberType(type) ? addCast(value, type) : value) };
+      });
       for (const { name, sort } of results) addName(name, sort);
       return { ...statement, results: results.map((result) => omit(result, ['sort'])) };
     }

@@ -1,7 +1,7 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
 import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
-import { findWord, isWord } from '../tokens.ts';
+import { findWord, isWord, joinTokens } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
 import {
   choose,
@@ -19,8 +19,7 @@ const readVariable = (reader: StatementReader): string =>
   reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
 
 function assign(reader: StatementReader, name: string, value: Expression): Statement {
-  reader.scope.variables.add(name);
-  return reader.finish({ verb: 'compute', results: [{ name, value, isVariable: true }] });
+  return reader.finish({ verb: 'compute', results: [{ ...reader.scope.assign(name), value }] });
 }
 
 function readAssignedValue(reader: StatementReader, name: string): Statement[] {
@@ -44,11 +43,12 @@ export function acceptAssignment(reader: StatementReader): Statement[] | undefin
 /** Reads `name [type] [:= value]`. A variable needs no statement, unless it has a first value. */
 export function readDeclaration(reader: StatementReader): Statement[] {
   const name = readVariable(reader);
-  reader.scope.variables.add(name);
   if (reader.isAt('cursor') || reader.isAt('handler')) reader.failUnexpected();
   const { tokens } = reader.line;
   if (isWord(tokens.at(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
   const sign = findWord(tokens, ['=', 'default'], reader.position);
+  reader.acceptSql('constant');
+  reader.scope.variables.set(name, joinTokens(tokens.slice(reader.position, sign)).toLowerCase());
   if (sign === tokens.length) return [];
   reader.skipSql(sign + 1 - reader.position);
   const statements = readAssignedValue(reader, name);

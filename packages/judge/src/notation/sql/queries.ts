@@ -411,8 +411,7 @@ function readInto(reader: StatementReader, items: readonly Item[]): readonly Ite
   }
   if (names.length !== items.length || hasStar)
     reader.fail('`INTO` needs one name for each column that is listed before it.');
-  for (const name of names) scope.variables.add(name);
-  return items.map(({ value }, index) => ({ name: names[index] ?? '', value, isVariable: true }));
+  return items.map(({ value }, index) => ({ ...scope.assign(names[index] ?? ''), value }));
 }
 
 /** @param start The position of the keyword before the list. */
@@ -502,19 +501,18 @@ export function readQuery(reader: StatementReader): Query {
 }
 
 /** Returns the output that an item amounts to, if a statement can return it as it is. */
-function toOutput({ name, value, isVariable }: Item, aggregates: readonly Output[]): Output | undefined {
+function toOutput({ value, ...result }: Item, aggregates: readonly Output[]): Output | undefined {
   if ('casts' in value) return undefined;
-  const variable = isVariable && { isVariable };
-  if (value.kind === 'column') return { name, column: value.name, ...variable };
+  if (value.kind === 'column') return { ...result, column: value.name };
   if (value.kind === 'name') {
     const aggregate = aggregates.find((one) => one.name === value.name);
-    return aggregate && { ...aggregate, name, ...variable };
+    return aggregate && { ...aggregate, ...result };
   }
   if (value.kind !== 'coalesce' || value.right.kind !== 'literal' || value.right.value === null)
     return undefined;
-  const output = toOutput({ name, value: value.left, isVariable }, aggregates);
+  const output = toOutput({ ...result, value: value.left }, aggregates);
   // If no row matches, `INTO` gives null, and not the constant.
-  const isExact = output && output.ifNull === undefined && (output.aggregate || !isVariable);
+  const isExact = output && output.ifNull === undefined && (output.aggregate || !result.isVariable);
   return isExact ? { ...output, ifNull: value.right.value } : undefined;
 }
 

@@ -1,5 +1,5 @@
 /** What the statements of a flow have in common while they are read. */
-import type { Condition } from '../syntax.ts';
+import type { Condition, Output } from '../syntax.ts';
 import { isWord, type Line } from '../tokens.ts';
 
 /**
@@ -22,12 +22,19 @@ export class FlowScope {
   outcome: Outcome = 'statement';
   /** For each record, the prefix that turns `record.column` into a name. */
   readonly records = new Map<string, string>();
-  /** The variables that have been declared or given a value. */
-  readonly variables = new Set<string>();
+  /** The variables that have been declared or given a value, with the types of those that have one. */
+  readonly variables = new Map<string, string | undefined>();
   readonly #hiddenNames = new Set<string>();
 
   constructor(lines: readonly Line[]) {
     this.lines = lines;
+  }
+
+  /** Returns what a result needs to give this variable its value. */
+  assign(name: string): Pick<Output, 'name' | 'isVariable' | 'type'> {
+    const type = this.variables.get(name);
+    this.variables.set(name, type);
+    return { name, isVariable: true, ...(type && { type }) };
   }
 
   /** Creates a name for a value that one step passes to the next, such as `result_12` on line 12. */
