@@ -4,7 +4,13 @@
  */
 import { createBrief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
 import { type Specification, START_TIME } from '@quorum/judge/problem';
-import { compileProgram, createSearchBudget, findUnsupportedUses, Machine, SearchLimitError } from '@quorum/judge/races';
+import {
+  compileProgram,
+  createSearchBudget,
+  findUnsupportedUses,
+  Machine,
+  SearchLimitError,
+} from '@quorum/judge/races';
 import { cloneDeepWith, countBy, isEqualWith, mapValues, range, sortBy } from 'es-toolkit';
 import pg from 'pg';
 import { startPrivatePostgres, withPostgresClient } from '../postgres.ts';
@@ -25,18 +31,28 @@ const PROBLEM: Specification = {
 };
 const BRIEF = createBrief(PROBLEM);
 
-const ERROR_CODES = Object.entries({ '23514': /^CHECK/, '23502': /NOT NULL$/, '23505': /^(UNIQUE|PRIMARY)/, P0003: /several rows/ });
+const ERROR_CODES = Object.entries({
+  '23514': /^CHECK/,
+  '23502': /NOT NULL$/,
+  '23505': /^(UNIQUE|PRIMARY)/,
+  P0003: /several rows/,
+});
 
 /** The two clocks differ, so a time is compared as the hours from now. The judge's booleans are strings. */
 function normalize(value: unknown): unknown {
   if (typeof value === 'boolean') return String(value);
   const isServerTime = typeof value === 'string' && /^\d{4}-\d\d-\d\dT/.test(value);
   if (isServerTime) return `${Math.round((Date.parse(value) - Date.now()) / 3_600_000) + 0} h`;
-  return typeof value === 'number' && Math.abs(value - START_TIME) < 1e6 ? `${Math.round((value - START_TIME) / 3600) + 0} h` : value;
+  return typeof value === 'number' && Math.abs(value - START_TIME) < 1e6
+    ? `${Math.round((value - START_TIME) / 3600) + 0} h`
+    : value;
 }
 
 const listRows = ({ schema }: SqlText, rows: readonly Readonly<Record<string, unknown>>[]) =>
-  sortBy(rows, schema.key.map(({ name }) => name)).map((row) => schema.columns.map(({ name }) => normalize(row[name] ?? null)));
+  sortBy(
+    rows,
+    schema.key.map(({ name }) => name),
+  ).map((row) => schema.columns.map(({ name }) => normalize(row[name] ?? null)));
 
 const formatDesign = ({ schema, flow }: SqlText) => `${schema.text}\non run:\n${flow}`;
 
@@ -46,7 +62,12 @@ function runInJudge(text: SqlText, change = (design: FlowDesign) => design): Out
   const refusal = errors[0]?.message ?? [...findUnsupportedUses(design)][0]?.headline;
   if (refusal) return refusal;
   const situation = { clients: [['A', 'run']] as const, fields: text.parameters };
-  const machine = new Machine(compileProgram(PROBLEM, change(design)), situation, createSearchBudget(), false);
+  const machine = new Machine(
+    compileProgram(PROBLEM, change(design)),
+    situation,
+    createSearchBudget(),
+    false,
+  );
   try {
     let state = machine.startScripts(machine.initialState, machine.environment.listScripts('clients'));
     for (;;) {
@@ -56,7 +77,8 @@ function runInJudge(text: SqlText, change = (design: FlowDesign) => design): Out
         const violation = event.kind === 'statement' && event.violation;
         if (event.kind !== 'reply' && !violation) continue;
         const rows = listRows(text, Object.values(machine.layout.describe(state.world).rows));
-        if (event.kind !== 'reply') return { error: ERROR_CODES.find(([, pattern]) => pattern.test(`${violation}`))?.[0], rows };
+        if (event.kind !== 'reply')
+          return { error: ERROR_CODES.find(([, pattern]) => pattern.test(`${violation}`))?.[0], rows };
         const { status, values } = event.reply;
         return { reply: values.length > 0 ? values.map(normalize) : [status], rows };
       }
@@ -75,7 +97,8 @@ function toBlock({ flow, parameters, variables }: SqlText): string {
   const declarations = [
     "ok text := 'ok'; taken text := 'taken'; in_transaction boolean := false;",
     ...Object.entries(parameters).map(
-      ([name, value]) => `p_${name} ${PARAMETER_TYPES[name as keyof typeof parameters]} := ${value === null ? 'NULL' : `'${value}'`};`,
+      ([name, value]) =>
+        `p_${name} ${PARAMETER_TYPES[name as keyof typeof parameters]} := ${value === null ? 'NULL' : `'${value}'`};`,
     ),
     ...Object.entries(variables).map(([name, type]) => `${name} ${type};`),
   ];
@@ -113,22 +136,35 @@ class Server {
 
   async run(text: SqlText): Promise<Outcome> {
     if (text.schema.text !== this.#schema) {
-      const error = await this.#attempt(`DROP TABLE IF EXISTS ${TABLE}; DROP TYPE IF EXISTS stage; ${text.schema.text}`);
+      const error = await this.#attempt(
+        `DROP TABLE IF EXISTS ${TABLE}; DROP TYPE IF EXISTS stage; ${text.schema.text}`,
+      );
       if (error) return { error, rows: [] };
       this.#schema = text.schema.text;
     }
     const error = await this.#attempt(toBlock(text));
     const ending = error ? { error } : { reply: JSON.parse(this.#notice).map(normalize) };
     const { rows } = await this.#client.query(`DELETE FROM ${TABLE} RETURNING to_json(${TABLE}) AS row`);
-    return { ...ending, rows: listRows(text, rows.map(({ row }) => row)) };
+    return {
+      ...ending,
+      rows: listRows(
+        text,
+        rows.map(({ row }) => row),
+      ),
+    };
   }
 }
 
 /** The judge keeps ten decimal places, and PostgreSQL at least sixteen digits. */
 const isSame = (judge: Outcome | string, server: Outcome): boolean =>
-  isEqualWith(judge, server, (a, b) => (typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) < 1e-6 : undefined));
+  isEqualWith(judge, server, (a, b) =>
+    typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) < 1e-6 : undefined,
+  );
 
-const edit = (text: SqlText, from: RegExp, to: string): SqlText => ({ ...text, flow: text.flow.replace(from, to) });
+const edit = (text: SqlText, from: RegExp, to: string): SqlText => ({
+  ...text,
+  flow: text.flow.replace(from, to),
+});
 
 /** A wrong type, an operator or a function that the types lack or leave ambiguous, and a value that doesn't fit its type. */
 const TYPE_ERRORS = ['42804', '42883', '42725', '42846', '22P02', '22003', '22001'];
@@ -137,11 +173,17 @@ const TYPE_ERRORS = ['42804', '42883', '42725', '42846', '22P02', '22003', '2200
  * Names the difference that the reference admits to, if this is one. Where the text can be edited to take that
  * difference away, the two must then agree.
  */
-async function explain(text: SqlText, judge: Outcome, real: Outcome, server: Server): Promise<string | undefined> {
+async function explain(
+  text: SqlText,
+  judge: Outcome,
+  real: Outcome,
+  server: Server,
+): Promise<string | undefined> {
   if (TYPE_ERRORS.includes(real.error ?? '')) return 'types are not checked';
   const exact = edit(text, /\b(floor|ceil|round)\(/gi, '$&0.0 + ');
   if (isSame(judge, await server.run(exact))) return 'there is no floating point';
-  if (isSame(runInJudge(edit(text, /(?<!:):price/gi, '$&::numeric')), real)) return 'a parameter is taken for an integer';
+  if (isSame(runInJudge(edit(text, /(?<!:):price/gi, '$&::numeric')), real))
+    return 'a parameter is taken for an integer';
   return undefined;
 }
 
@@ -153,11 +195,19 @@ const ZERO = { kind: 'literal', value: 0 };
 
 /** Deliberately wrong meanings, each of which the comparison must catch. */
 const MISTAKES = {
-  'a null counts as 0': replaceParts((part) => part.kind === '+' && { ...part, left: { kind: 'coalesce', left: part.left, right: ZERO } }),
-  'integer division keeps its fraction': replaceParts((part) => part.isInteger && { ...part, isInteger: false }),
-  'a column keeps every decimal place': replaceParts((part) => 'scale' in part && { ...part, scale: undefined }),
+  'a null counts as 0': replaceParts(
+    (part) => part.kind === '+' && { ...part, left: { kind: 'coalesce', left: part.left, right: ZERO } },
+  ),
+  'integer division keeps its fraction': replaceParts(
+    (part) => part.isInteger && { ...part, isInteger: false },
+  ),
+  'a column keeps every decimal place': replaceParts(
+    (part) => 'scale' in part && { ...part, scale: undefined },
+  ),
   '`INTO` keeps every row': replaceParts((part) => part.limit === 1 && { ...part, limit: undefined }),
-  'a query replaces a parameter': replaceParts((part) => part.name === `${TABLE}.amount` && { ...part, name: 'amount' }),
+  'a query replaces a parameter': replaceParts(
+    (part) => part.name === `${TABLE}.amount` && { ...part, name: 'amount' },
+  ),
 };
 
 export interface TextComparison {
@@ -190,9 +240,16 @@ async function compareOn(client: pg.Client, seeds: readonly number[]): Promise<T
       continue;
     }
     const explanation = await explain(text, judge, real, server);
-    const details = mapValues({ Parameters: text.parameters, Judge: judge, Server: real }, (one) => JSON.stringify(one));
+    const details = mapValues({ Parameters: text.parameters, Judge: judge, Server: real }, (one) =>
+      JSON.stringify(one),
+    );
     if (explanation) explanations.push(explanation);
-    else unexplained.push([`Text ${seed}:`, formatDesign(text), ...Object.entries(details).map((one) => one.join(': '))].join('\n'));
+    else
+      unexplained.push(
+        [`Text ${seed}:`, formatDesign(text), ...Object.entries(details).map((one) => one.join(': '))].join(
+          '\n',
+        ),
+      );
   }
   return {
     serverVersion: (await client.query('SHOW server_version')).rows[0].server_version,
@@ -214,7 +271,9 @@ async function compareOn(client: pg.Client, seeds: readonly number[]): Promise<T
 export async function compareTexts(count: number, firstSeed = 0): Promise<TextComparison> {
   const server = await startPrivatePostgres();
   try {
-    return await withPostgresClient(server.url, (client) => compareOn(client, range(firstSeed, firstSeed + count)));
+    return await withPostgresClient(server.url, (client) =>
+      compareOn(client, range(firstSeed, firstSeed + count)),
+    );
   } finally {
     await server.close();
   }

@@ -34,7 +34,13 @@ export interface SqlText {
 export const TABLE = 'items';
 
 /** Most have the name of a column, as the fields of a request do. */
-export const PARAMETER_TYPES = { id: 'integer', amount: 'integer', extra: 'integer', price: 'numeric', label: 'text' } as const;
+export const PARAMETER_TYPES = {
+  id: 'integer',
+  amount: 'integer',
+  extra: 'integer',
+  price: 'numeric',
+  label: 'text',
+} as const;
 
 export const TEXTS_PER_SCHEMA = 25;
 
@@ -63,7 +69,12 @@ const CONSTANTS: Readonly<Record<Type, readonly string[]>> = {
   numeric: ['0.1', '0.2', '0.3', '0.5', '1.005', '2.0', '2.5', '-1.5', '19.99', '100.0'],
   text: ["'a'", "'a'", "'ab'", "'b'", "'b'", "'B'", "'held'", "'held'", "'sold'", "'Z'", "''"],
   boolean: ['TRUE', 'FALSE'],
-  timestamptz: ['NOW()', "NOW() + INTERVAL '1 hour'", "CURRENT_TIMESTAMP - INTERVAL '2 hours'", "NOW() + '1 day'::INTERVAL"],
+  timestamptz: [
+    'NOW()',
+    "NOW() + INTERVAL '1 hour'",
+    "CURRENT_TIMESTAMP - INTERVAL '2 hours'",
+    "NOW() + '1 day'::INTERVAL",
+  ],
   stage: ["'new'", "'paid'", "'done'"],
 };
 
@@ -107,7 +118,9 @@ class Writer {
   }
 
   #repeat(min: number, max: number, write: () => string): string {
-    return range(this.pick(range(min, max + 1))).map(write).join(this.#chance(0.9) ? ', ' : ',');
+    return range(this.pick(range(min, max + 1)))
+      .map(write)
+      .join(this.#chance(0.9) ? ', ' : ',');
   }
 
   #some<Item>(items: readonly Item[], share: number): Item[] {
@@ -164,12 +177,14 @@ class Writer {
   }
 
   #value(type: Type, depth: number): string {
-    if (depth <= 0 || type === 'timestamptz' || type === 'stage' || this.#chance(0.45)) return this.#leaf(type);
+    if (depth <= 0 || type === 'timestamptz' || type === 'stage' || this.#chance(0.45))
+      return this.#leaf(type);
     const own = () => this.#value(type, depth - 1);
     const other = () => this.#operand(type, depth - 1);
     const number = () => this.#value(this.pick(['integer', 'numeric']), depth - 1);
     const cast = (value: string) => this.pick([`(${value})::${type}`, `CAST(${value} AS ${type})`]);
-    const divisor = () => this.pick(['2', '3', '4', '100', '-2', `NULLIF(${own()}, 0)`, `NULLIF(${own()}, 0)`, this.#leaf(type)]);
+    const divisor = () =>
+      this.pick(['2', '3', '4', '100', '-2', `NULLIF(${own()}, 0)`, `NULLIF(${own()}, 0)`, this.#leaf(type)]);
     const isNumber = Number(type === 'integer' || type === 'numeric');
     const isNumeric = Number(type === 'numeric');
     return this.#choose(
@@ -184,14 +199,25 @@ class Writer {
       [3 * isNumeric, () => `${this.pick(['FLOOR', 'CEIL', 'ROUND'])}(${number()})`],
       [isNumeric, () => this.pick([`ROUND(${own()}, 1)`, `(${own()})::NUMERIC(10, 1)`])],
       [0.1 * isNumeric, () => `POWER(${own()}, 2)`],
-      [type === 'text' ? 0.6 : 0, () => this.pick([`(${own()} || 'x')`, `LOWER(${own()})`, cast(own()), cast(number())])],
+      [
+        type === 'text' ? 0.6 : 0,
+        () => this.pick([`(${own()} || 'x')`, `LOWER(${own()})`, cast(own()), cast(number())]),
+      ],
       [type === 'boolean' ? 1 : 0, () => `(${this.#condition(depth - 1)})`],
       [3, () => `COALESCE(${own()}, ${this.#repeat(1, 2, other)})`],
       [3, () => `${this.pick(['LEAST', 'GREATEST'])}(${own()}, ${this.#repeat(1, 2, other)})`],
       [1, () => `NULLIF(${own()}, ${other()})`],
       // PL/pgSQL ends the condition of an `IF` at the first `THEN` outside parentheses.
-      [2, () => `(CASE WHEN ${this.#condition(depth - 1)} THEN ${own()}${this.#maybe(0.7, () => ` ELSE ${other()}`)} END)`],
-      [0.7, () => `(CASE ${this.#leaf('integer')} WHEN 1 THEN ${own()} WHEN ${this.#constant('integer')} THEN ${other()} END)`],
+      [
+        2,
+        () =>
+          `(CASE WHEN ${this.#condition(depth - 1)} THEN ${own()}${this.#maybe(0.7, () => ` ELSE ${other()}`)} END)`,
+      ],
+      [
+        0.7,
+        () =>
+          `(CASE ${this.#leaf('integer')} WHEN 1 THEN ${own()} WHEN ${this.#constant('integer')} THEN ${other()} END)`,
+      ],
       [1, () => `(${own()})`],
     );
   }
@@ -210,15 +236,29 @@ class Writer {
     if (type === 'timestamptz')
       return `${left()} ${this.pick(OPERATORS)} NOW() ${this.pick(['+', '-'])} INTERVAL '30 minutes'`;
     return this.#choose(
-      [12, () => `${left()} ${this.pick(OPERATORS)} ${this.#chance(0.8) ? right().replace(/^NULL$/, left) : right()}`],
+      [
+        12,
+        () =>
+          `${left()} ${this.pick(OPERATORS)} ${this.#chance(0.8) ? right().replace(/^NULL$/, left) : right()}`,
+      ],
       [2, () => `${left()} IS ${not()}NULL`],
       [3, () => `${left()} ${not()}IN (${this.#repeat(1, 3, right)})`],
       [1.5, () => `${left()} ${not()}BETWEEN ${right()} AND ${right()}`],
       [2, () => `${left()} IS ${not()}DISTINCT FROM ${right()}`],
-      [type === 'stage' ? 0 : 0.7, () => `${left()} ${this.pick(['= ANY', '<> ALL'])} (ARRAY[${left()}, ${right()}])`],
-      [2, () => `(${left()}, ${this.#leaf('integer')}) ${this.pick(OPERATORS)} (${right()}, ${this.#operand('integer', 0)})`],
+      [
+        type === 'stage' ? 0 : 0.7,
+        () => `${left()} ${this.pick(['= ANY', '<> ALL'])} (ARRAY[${left()}, ${right()}])`,
+      ],
+      [
+        2,
+        () =>
+          `(${left()}, ${this.#leaf('integer')}) ${this.pick(OPERATORS)} (${right()}, ${this.#operand('integer', 0)})`,
+      ],
       [0.4, () => `(${left()}, ${this.#leaf('integer')}) ${not()}IN ((${right()}, 1), (${right()}, 2))`],
-      [type === 'boolean' ? 12 : 0, () => this.pick([not() + this.#leaf(type), `${left()} IS ${not()}${this.pick(['TRUE', 'FALSE'])}`])],
+      [
+        type === 'boolean' ? 12 : 0,
+        () => this.pick([not() + this.#leaf(type), `${left()} IS ${not()}${this.pick(['TRUE', 'FALSE'])}`]),
+      ],
       [type === 'text' ? 0.2 : 0, () => `${left()} LIKE 'a%'`],
       [depth > 0 ? 6 : 0, () => `${inner()} ${this.pick(['AND', 'OR'])} ${inner()}`],
       [depth > 0 ? 3 : 0, () => `${not()}(${inner()} ${this.pick(['AND', 'OR'])} ${inner()})`],
@@ -227,13 +267,22 @@ class Writer {
   }
 
   writeSchema(): SqlSchema {
-    const toColumn = (name: string, type: Type): Column => ({ name, type, spelling: this.pick(SPELLINGS[type]) });
+    const toColumn = (name: string, type: Type): Column => ({
+      name,
+      type,
+      spelling: this.pick(SPELLINGS[type]),
+    });
     const key = [toColumn('id', 'integer'), ...(this.#chance(0.25) ? [toColumn('part', 'text')] : [])];
     const others = Object.entries(COLUMN_TYPES)
       .filter(([name, type]) => name === 'amount' || this.#chance(type === 'stage' ? 0.15 : 0.5))
       .map(([name, type]) => toColumn(name, type));
     const keyNames = key.map(({ name }) => name).join(', ');
-    const conflictTargets = [`(${keyNames})`, `(${keyNames})`, `(${keyNames})`, `ON CONSTRAINT ${TABLE}_pkey`];
+    const conflictTargets = [
+      `(${keyNames})`,
+      `(${keyNames})`,
+      `(${keyNames})`,
+      `ON CONSTRAINT ${TABLE}_pkey`,
+    ];
     const isKeyInline = key.length === 1 && this.#chance(0.7);
     const definitions = [...key, ...others].map((column) => {
       const { name, type, spelling } = column;
@@ -242,7 +291,10 @@ class Writer {
       const fallback = this.#maybe(0.5, () => ` DEFAULT ${this.#constant(type)}`);
       const isUnique = (name === 'stock' || name === 'note') && this.#chance(0.2);
       if (isUnique) conflictTargets.push(`(${name})`);
-      const check = type === 'integer' && this.#chance(0.2) ? ` CHECK (${name} ${this.pick(['>= 0', '<> 7', '< 100'])})` : '';
+      const check =
+        type === 'integer' && this.#chance(0.2)
+          ? ` CHECK (${name} ${this.pick(['>= 0', '<> 7', '< 100'])})`
+          : '';
       const notNull = this.#maybe(fallback ? 0.3 : 0.1, () => ' NOT NULL');
       column.isRequired = notNull !== '' && !fallback;
       return `${start}${notNull}${fallback}${isUnique ? ' UNIQUE' : ''}${check}`;
@@ -253,12 +305,18 @@ class Writer {
     const partial = this.#maybe(0.12, () => `(amount) WHERE id ${this.pick(['> 1', 'IN (1, 4)'])}`);
     if (partial) conflictTargets.push(partial);
     const statements = [
-      others.some(({ type }) => type === 'stage') && `CREATE TYPE stage AS ENUM (${CONSTANTS.stage.join(', ')});`,
+      others.some(({ type }) => type === 'stage') &&
+        `CREATE TYPE stage AS ENUM (${CONSTANTS.stage.join(', ')});`,
       `CREATE TABLE ${TABLE} (${this.pick([definitions.join(', '), `\n  ${definitions.join(',\n  ')}\n`])});`,
       partial && `CREATE UNIQUE INDEX ON ${TABLE} ${partial};`,
       this.#maybe(0.2, () => `CREATE INDEX by_amount ON ${TABLE} (amount DESC, id);`),
     ];
-    return { text: this.restyle(statements.filter(Boolean).join('\n')), key, columns: [...key, ...others], conflictTargets };
+    return {
+      text: this.restyle(statements.filter(Boolean).join('\n')),
+      key,
+      columns: [...key, ...others],
+      conflictTargets,
+    };
   }
 
   /** Returns the table of a statement, and puts its columns in scope. */
@@ -270,12 +328,15 @@ class Writer {
   }
 
   #keyValue({ type }: Column): string {
-    return type === 'text' ? this.pick(["'a'", "'a'", "'a'", "'b'"]) : this.pick(['1', '2', '3', '4', ':id', ':id']);
+    return type === 'text'
+      ? this.pick(["'a'", "'a'", "'a'", "'b'"])
+      : this.pick(['1', '2', '3', '4', ':id', ':id']);
   }
 
   #where({ key }: SqlSchema, isByKey: boolean): string {
     const tests = isByKey ? key.map((column) => `${this.#column(column)} = ${this.#keyValue(column)}`) : [];
-    if (this.#chance(isByKey ? 0.25 : 0.85)) tests.push(isByKey ? `(${this.#condition(1)})` : this.#condition(2));
+    if (this.#chance(isByKey ? 0.25 : 0.85))
+      tests.push(isByKey ? `(${this.#condition(1)})` : this.#condition(2));
     return tests.length > 0 ? `${this.pick([' ', ' ', '\n'])}WHERE ${tests.join(' AND ')}` : '';
   }
 
@@ -284,7 +345,10 @@ class Writer {
     const names = types.map((valueType) => {
       const name = `v${Object.keys(this.variables).length + 1}`;
       const isDeclared = this.#chance(0.15);
-      const type = isDeclared && (valueType === 'integer' || valueType === 'numeric') ? this.pick(['integer', 'numeric'] as const) : valueType;
+      const type =
+        isDeclared && (valueType === 'integer' || valueType === 'numeric')
+          ? this.pick(['integer', 'numeric'] as const)
+          : valueType;
       if (isDeclared) this.#declarations.push(`DECLARE ${name} ${type};`);
       this.variables[name] = type;
       this.#names.push({ name, type });
@@ -301,12 +365,17 @@ class Writer {
   }
 
   #newValue({ type }: Column, depth: number): string {
-    return type === 'integer' && this.#chance(0.1) ? this.#value('numeric', depth) : this.#operand(type, depth);
+    return type === 'integer' && this.#chance(0.1)
+      ? this.#value('numeric', depth)
+      : this.#operand(type, depth);
   }
 
   #assignments({ key, columns }: SqlSchema): string {
     return this.#some(this.#chance(0.01) ? columns : columns.slice(key.length), 0.25)
-      .map((column) => `${this.#quote(column.name)} = ${this.#chance(0.01) ? 'DEFAULT' : this.#newValue(column, 2)}`)
+      .map(
+        (column) =>
+          `${this.#quote(column.name)} = ${this.#chance(0.01) ? 'DEFAULT' : this.#newValue(column, 2)}`,
+      )
       .join(', ');
   }
 
@@ -314,10 +383,13 @@ class Writer {
   #insert(schema: SqlSchema, id?: number): string {
     const { key } = schema;
     const isPositional = this.#chance(0.4);
-    const columns = schema.columns.filter((column) => isPositional || key.includes(column) || this.#chance(column.isRequired ? 0.99 : 0.8));
+    const columns = schema.columns.filter(
+      (column) => isPositional || key.includes(column) || this.#chance(column.isRequired ? 0.99 : 0.8),
+    );
     this.#columns = [];
     const values = columns.map((column) => {
-      if (key.includes(column) && (id || this.#chance(0.95))) return id && column.name === 'id' ? id : this.#keyValue(column);
+      if (key.includes(column) && (id || this.#chance(0.95)))
+        return id && column.name === 'id' ? id : this.#keyValue(column);
       if (this.#chance(column.isRequired ? 0.005 : 0.05)) return 'DEFAULT';
       return id ? this.#constant(column.type) : this.#newValue(column, 1);
     });
@@ -330,10 +402,13 @@ class Writer {
     const conflict = this.#choose(
       [2, () => ''],
       [2, () => ` ON CONFLICT ${this.pick(['', `${target} `])}DO NOTHING`],
-      [5, () => {
-        this.#qualifiers = this.#chance(0.03) ? [''] : [own, 'EXCLUDED.'];
-        return ` ON CONFLICT ${target} DO UPDATE SET ${this.#assignments(schema)}${this.#maybe(0.3, () => ` WHERE ${this.#condition(1)}`)}`;
-      }],
+      [
+        5,
+        () => {
+          this.#qualifiers = this.#chance(0.03) ? [''] : [own, 'EXCLUDED.'];
+          return ` ON CONFLICT ${target} DO UPDATE SET ${this.#assignments(schema)}${this.#maybe(0.3, () => ` WHERE ${this.#condition(1)}`)}`;
+        },
+      ],
     );
     this.#qualifiers = ['', own];
     return `INSERT INTO ${table}${row}${conflict}${this.#returning(0.3)};`;
@@ -345,7 +420,13 @@ class Writer {
     const name = this.#column(column);
     const isNumber = Number(type === 'integer' || type === 'numeric');
     const [text, result] = this.#choose<[string, Type]>(
-      [2, () => [`COUNT(${this.pick(['*', '*', '1', name, `DISTINCT ${type === 'timestamptz' ? 'id' : name}`])})`, 'integer']],
+      [
+        2,
+        () => [
+          `COUNT(${this.pick(['*', '*', '1', name, `DISTINCT ${type === 'timestamptz' ? 'id' : name}`])})`,
+          'integer',
+        ],
+      ],
       [type === 'boolean' ? 0 : 4, () => [`${this.pick(['MIN', 'MAX'])}(${name})`, type]],
       [3 * isNumber, () => [`SUM(${name})`, /BIGINT|INT8/.test(spelling) ? 'numeric' : type]],
       [0.1 * isNumber, () => [`AVG(${name})`, 'numeric']],
@@ -366,17 +447,38 @@ class Writer {
       ),
       column.type,
     ];
-    const outputs = isAggregate ? range(this.pick([1, 1, 2])).map(() => this.#aggregate()) : this.#some(schema.columns, 0.25).map(toOutput);
+    const outputs = isAggregate
+      ? range(this.pick([1, 1, 2])).map(() => this.#aggregate())
+      : this.#some(schema.columns, 0.25).map(toOutput);
     if (isAggregate && this.#chance(0.01)) outputs.push(toOutput(schema.key[0]!));
     const [first] = outputs;
-    if (first && outputs.length === 1 && isAggregate && first[1] === 'integer') first[0] += this.pick(['', '', ' + 1', ' / 2']);
+    if (first && outputs.length === 1 && isAggregate && first[1] === 'integer')
+      first[0] += this.pick(['', '', ' + 1', ' / 2']);
     // SQL leaves the order of ties open, so an order ends with the key.
-    const sortKeys = [...this.#some(schema.columns.filter(({ type }) => type !== 'timestamptz'), 0.2).toReversed(), ...schema.key];
-    const direction = () => this.pick(['', '', ' ASC', ' DESC', ' DESC']) + this.#maybe(0.01, () => this.pick([' NULLS FIRST', ' NULLS LAST']));
-    const order = isByKey || (isAggregate && this.#chance(0.99)) ? '' : ` ORDER BY ${sortKeys.map((one) => this.#column(one) + direction()).join(', ')}`;
-    const limit = this.#maybe(order ? 0.6 : 0.02, () => this.pick([' LIMIT 1', ' LIMIT 1', ' LIMIT 2', ' FETCH FIRST 1 ROW ONLY']) + this.#maybe(0.02, () => ' OFFSET 1'));
+    const sortKeys = [
+      ...this.#some(
+        schema.columns.filter(({ type }) => type !== 'timestamptz'),
+        0.2,
+      ).toReversed(),
+      ...schema.key,
+    ];
+    const direction = () =>
+      this.pick(['', '', ' ASC', ' DESC', ' DESC']) +
+      this.#maybe(0.01, () => this.pick([' NULLS FIRST', ' NULLS LAST']));
+    const order =
+      isByKey || (isAggregate && this.#chance(0.99))
+        ? ''
+        : ` ORDER BY ${sortKeys.map((one) => this.#column(one) + direction()).join(', ')}`;
+    const limit = this.#maybe(
+      order ? 0.6 : 0.02,
+      () =>
+        this.pick([' LIMIT 1', ' LIMIT 1', ' LIMIT 2', ' FETCH FIRST 1 ROW ONLY']) +
+        this.#maybe(0.02, () => ' OFFSET 1'),
+    );
     const rest = `${from}${where}${order}${limit}${this.#maybe(isAggregate ? 0.01 : 0.2, () => ' FOR UPDATE')}`;
-    const list = outputs.map(([text]) => text + this.#maybe(0.04, () => ` AS ${this.pick(['total', 'total', 'amount'])}`)).join(', ');
+    const list = outputs
+      .map(([text]) => text + this.#maybe(0.04, () => ` AS ${this.pick(['total', 'total', 'amount'])}`))
+      .join(', ');
     if (this.#chance(0.1)) return `SELECT ${list}${rest};`;
     const into = this.#into(outputs.map(([, type]) => type));
     return this.#chance(0.8) ? `SELECT ${list}${into}${rest};` : `SELECT ${list}${rest}${into};`;
@@ -386,7 +488,10 @@ class Writer {
     const type = this.#pickType();
     const value = this.#value(type, 2);
     const earlier = this.#names.filter((one) => one.type === type && one.name in this.variables);
-    const name = earlier.length > 0 && this.#chance(0.3) ? this.pick(earlier).name : this.#into([type]).replace(' INTO ', '');
+    const name =
+      earlier.length > 0 && this.#chance(0.3)
+        ? this.pick(earlier).name
+        : this.#into([type]).replace(' INTO ', '');
     return this.#chance(0.7) ? `${name} := ${value};` : `SELECT ${value} INTO ${name};`;
   }
 
@@ -399,7 +504,8 @@ class Writer {
 
   #branch(schema: SqlSchema, isInTransaction: boolean): string[] {
     const test = () => {
-      const query = (output: string) => `(SELECT ${output} FROM ${this.#enterTable(schema)}${this.#where(schema, this.#chance(0.5))})`;
+      const query = (output: string) =>
+        `(SELECT ${output} FROM ${this.#enterTable(schema)}${this.#where(schema, this.#chance(0.5))})`;
       this.#columns = [];
       return this.#choose(
         [4, () => this.pick(['FOUND', 'NOT FOUND'])],

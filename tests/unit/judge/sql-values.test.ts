@@ -33,11 +33,20 @@ it.each([
   ["SELECT MIN(note), MAX(note) FROM t WHERE note < 'c';", ['a', 'b']],
   ["SELECT k FROM t WHERE (note, k) > ('a', 2);", [1]],
   ['SELECT value FROM t WHERE k = 1; RETURN :value, value;', [7, 10]],
-  ['SELECT cents INTO n FROM t WHERE k = 1; RETURN n / 10, -n / 10, n / 10.0, n::numeric / 10;', [2, -2, 2.5, 2.5]],
+  [
+    'SELECT cents INTO n FROM t WHERE k = 1; RETURN n / 10, -n / 10, n / 10.0, n::numeric / 10;',
+    [2, -2, 2.5, 2.5],
+  ],
   ['DECLARE n NUMERIC; SELECT cents INTO n FROM t WHERE k = 1; RETURN n / 10;', [2.5]],
   ['SELECT SUM(value), SUM(cents) INTO a, b FROM t; RETURN a / 4, b / 4;', [2.5, 12]],
-  ['UPDATE t SET cents = 2.5, price = 1.005 WHERE k = 1 RETURNING cents, price INTO a, b; RETURN a, b;', [3, 1.01]],
-  ['RETURN :value % 4, ABS(3 - :value), NULLIF(:value, 7), CAST(2.5 AS INT), 0.1 + 0.2;', [3, 4, null, 3, 0.3]],
+  [
+    'UPDATE t SET cents = 2.5, price = 1.005 WHERE k = 1 RETURNING cents, price INTO a, b; RETURN a, b;',
+    [3, 1.01],
+  ],
+  [
+    'RETURN :value % 4, ABS(3 - :value), NULLIF(:value, 7), CAST(2.5 AS INT), 0.1 + 0.2;',
+    [3, 4, null, 3, 0.3],
+  ],
 ])('%s replies with %j', (statements, expected) => {
   const replies = new Set<string>();
   judge(statements, (values) => replies.add(JSON.stringify(values)));
@@ -83,7 +92,12 @@ describe('the order of IDs', () => {
             ['A', 'write'],
             ['B', 'write'],
           ],
-          rules: [createRule('normally', (history) => history.getTotal('A', 'write') + history.getTotal('B', 'write') > 0)],
+          rules: [
+            createRule(
+              'normally',
+              (history) => history.getTotal('A', 'write') + history.getTotal('B', 'write') > 0,
+            ),
+          ],
         },
         `CREATE TABLE t (k INT PRIMARY KEY, id TEXT);
 on write:

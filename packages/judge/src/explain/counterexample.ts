@@ -685,9 +685,7 @@ function describeLateTimers({ machine, before, moves }: Violation): Counterexamp
 }
 
 const describeError = (violation: string): string =>
-  violation === SEVERAL_ROWS
-    ? 'returns several rows where only one is allowed'
-    : `violates \`${violation}\``;
+  violation === SEVERAL_ROWS ? 'returns several rows where only one is allowed' : `violates \`${violation}\``;
 
 function describeEndlessWork(
   { scenario, machine, moves, later }: Violation,

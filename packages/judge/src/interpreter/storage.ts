@@ -319,7 +319,9 @@ export function executeStatement(
       : selectRows(view, table, statement, scope);
   if (!Array.isArray(matched)) return matched;
   if (statement.verb === 'select' && !statement.isForUpdate)
-    return hasTooManyRows(statement, matched) ? { ...NO_ROWS, violation: SEVERAL_ROWS } : { rows: matched, changes: {} };
+    return hasTooManyRows(statement, matched)
+      ? { ...NO_ROWS, violation: SEVERAL_ROWS }
+      : { rows: matched, changes: {} };
   for (const row of matched) {
     const address = getAddress(table, row);
     if (statement.verb !== 'insert' && view.snapshot?.isOutdated(address)) return 'aborted';

@@ -61,7 +61,8 @@ function readSelectStep(reader: StatementReader): Statement[] {
   const results = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
   const steps = finishStep(reader, { verb: 'compute', results });
   // Unlike an assignment, `SELECT … INTO` sets `FOUND`, and without `FROM` it always has a row.
-  if (query.items[0]?.isVariable) reader.scope.outcome = { kind: 'comparison', left: ONE, operator: '=', right: [ONE] };
+  if (query.items[0]?.isVariable)
+    reader.scope.outcome = { kind: 'comparison', left: ONE, operator: '=', right: [ONE] };
   return steps;
 }
 

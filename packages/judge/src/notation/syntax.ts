@@ -268,7 +268,9 @@ export type StatementBody =
   /** A `select` without `from`, which gives names to values. It has no exit, and leaves `found` as it was. */
   | {
       readonly verb: 'compute';
-      readonly results: readonly (Pick<Output, 'name' | 'isVariable' | 'type'> & { readonly value: Expression })[];
+      readonly results: readonly (Pick<Output, 'name' | 'isVariable' | 'type'> & {
+        readonly value: Expression;
+      })[];
     }
   | {
       readonly verb: 'transaction';

@@ -52,9 +52,7 @@ const listOrderings = ({ flows }: FlowDesign): Ordering[] =>
   ]);
 
 const isNumberOrConstant = (value: Expression): boolean =>
-  'left' in value
-    ? !isChoice(value)
-    : value.kind === 'now' || value.kind === 'literal';
+  'left' in value ? !isChoice(value) : value.kind === 'now' || value.kind === 'literal';
 
 /** Whether the design can compare a text that belongs to A with one that belongs to B, in which case A's is the lesser. */
 function ordersClients({ program: { specification, design }, environment }: Machine): boolean {

@@ -137,7 +137,9 @@ class ValueResolver {
   /** Resolves values that SQL brings to one sort. */
   #resolveTogether(expressions: readonly Expression[], areNumbers = false) {
     const parts = expressions.map((one) => this.resolve(one));
-    const sort = mergeSorts(parts.map((part) => part.sort)) ?? (areNumbers && hasSqlMeaning(this.#design) ? 'integer' : undefined);
+    const sort =
+      mergeSorts(parts.map((part) => part.sort)) ??
+      (areNumbers && hasSqlMeaning(this.#design) ? 'integer' : undefined);
     const quoted = parts.find(({ value }) => value.kind === 'literal' && NUMBER.test(`${value.value}`));
     if (!sort && quoted && hasSqlMeaning(this.#design) && parts.some(isOfUnknownSort))
       this.fail(
@@ -260,7 +262,12 @@ function assertIsOneRow(resolver: ValueResolver, { outputs, orderBy }: Statement
 
 /** Whether `INTO` keeps only the first of several rows that a query can find. */
 function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
-  if (query.needsOneRow || query.isSubquery || !query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate))
+  if (
+    query.needsOneRow ||
+    query.isSubquery ||
+    !query.outputs[0]?.isVariable ||
+    query.outputs.some(({ aggregate }) => aggregate)
+  )
     return false;
   const isLookup = (condition: Condition | undefined): boolean =>
     condition?.kind === 'comparison'

@@ -1,6 +1,7 @@
 /** What the statements of a flow have in common while they are read. */
-import type { Condition, Output } from '../syntax.ts';
+
 import { union } from 'es-toolkit';
+import type { Condition, Output } from '../syntax.ts';
 import { isWord, type Line } from '../tokens.ts';
 
 /**
