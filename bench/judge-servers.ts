@@ -1,9 +1,11 @@
 /** Prints how the judge's contracts compare with real servers. `tests/support/servers/compare.ts` does the comparing. */
+import { randomInt } from 'node:crypto';
 import { parseChoice, parseInteger, UsageError } from '../src/cli/command-line.ts';
 import { LabError } from '../src/lab/lab-error.ts';
 import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { CASSANDRA_UNDER_TEST } from '../tests/support/servers/cassandra.ts';
 import { compareWithServer, type ServerUnderTest } from '../tests/support/servers/compare.ts';
+import { compareTexts } from '../tests/support/servers/compare-texts.ts';
 import { compareFailover, POSTGRES_COPIES } from '../tests/support/servers/failover.ts';
 import { POSTGRES_UNDER_TEST } from '../tests/support/servers/postgres.ts';
 import { VALKEY_UNDER_TEST } from '../tests/support/servers/valkey.ts';
@@ -45,6 +47,23 @@ async function compareSequences(subject: ServerUnderTest, count: number): Promis
   ];
 }
 
+/** The seeds are new each time, because the test already has the first ones. */
+async function compareFreshTexts(count: number): Promise<BenchmarkResult[]> {
+  const { serverVersion, refusals, explained, unexplained } = await compareTexts(count, randomInt(1e9));
+  for (const text of unexplained.slice(0, MAX_PRINTED_DIFFERENCES)) print(text);
+  const toRow = (name: string, value: number) => ({
+    name: `PostgreSQL ${serverVersion}: ${name}`,
+    value,
+    unit: 'texts',
+  });
+  return [
+    toRow('generated', count),
+    toRow('refused by the judge', refusals.length),
+    ...Object.entries(explained).map(([reason, value]) => toRow(`differ because ${reason}`, value)),
+    { ...toRow('unexplained differences', unexplained.length), target: '0', ok: unexplained.length === 0 },
+  ];
+}
+
 async function compareFailovers(): Promise<BenchmarkResult[]> {
   const rows: BenchmarkResult[] = [];
   for (const one of POSTGRES_COPIES) {
@@ -72,7 +91,7 @@ export async function compareWithServers(
   try {
     for (const name of chosen) {
       print(`${name} …`);
-      if (name === 'postgres') rows.push(...(await compareFailovers()));
+      if (name === 'postgres') rows.push(...(await compareFailovers()), ...(await compareFreshTexts(count)));
       rows.push(...(await compareSequences(SERVERS[name], count)));
     }
   } catch (error) {

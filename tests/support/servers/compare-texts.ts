@@ -57,17 +57,15 @@ const listRows = ({ schema }: SqlText, rows: readonly Readonly<Record<string, un
 const formatDesign = ({ schema, flow }: SqlText) => `${schema.text}\non run:\n${flow}`;
 
 /** Returns the reason if the judge refuses the text. */
-function runInJudge(text: SqlText, change = (design: FlowDesign) => design): Outcome | string {
+function readDesign(text: SqlText): FlowDesign | string {
   const { design, errors } = readFlowDesign(BRIEF, formatDesign(text));
-  const refusal = errors[0]?.message ?? [...findUnsupportedUses(design)][0]?.headline;
-  if (refusal) return refusal;
+  return errors[0]?.message ?? [...findUnsupportedUses(design)][0]?.headline ?? design;
+}
+
+/** Returns the reason if the judge gives no verdict. */
+function runInJudge(text: SqlText, design: FlowDesign): Outcome | string {
   const situation = { clients: [['A', 'run']] as const, fields: text.parameters };
-  const machine = new Machine(
-    compileProgram(PROBLEM, change(design)),
-    situation,
-    createSearchBudget(),
-    false,
-  );
+  const machine = new Machine(compileProgram(PROBLEM, design), situation, createSearchBudget(), false);
   try {
     let state = machine.startScripts(machine.initialState, machine.environment.listScripts('clients'));
     for (;;) {
@@ -161,7 +159,7 @@ const isSame = (judge: Outcome | string, server: Outcome): boolean =>
     typeof a === 'number' && typeof b === 'number' ? Math.abs(a - b) < 1e-6 : undefined,
   );
 
-const edit = (text: SqlText, from: RegExp, to: string): SqlText => ({
+const edit = (text: SqlText, from: RegExp, to: (match: string) => string): SqlText => ({
   ...text,
   flow: text.flow.replace(from, to),
 });
@@ -180,11 +178,18 @@ async function explain(
   server: Server,
 ): Promise<string | undefined> {
   if (TYPE_ERRORS.includes(real.error ?? '')) return 'types are not checked';
-  const exact = edit(text, /\b(floor|ceil|round)\(/gi, '$&0.0 + ');
+  const exact = edit(text, /\b(floor|ceil|round)\(/gi, (call) => `${call}0.0 + `);
   if (isSame(judge, await server.run(exact))) return 'there is no floating point';
-  if (isSame(runInJudge(edit(text, /(?<!:):price/gi, '$&::numeric')), real))
-    return 'a parameter is taken for an integer';
-  return undefined;
+  const typed = readDesign(
+    edit(
+      text,
+      /(?<!:):(price|amount|extra|id)\b/gi,
+      (name) => `${name}::${/price/i.test(name) ? 'numeric' : 'integer'}`,
+    ),
+  );
+  const agrees =
+    typeof typed === 'string' ? typed.includes('the cast of') : isSame(runInJudge(text, typed), real);
+  return agrees ? 'a parameter has no type' : undefined;
 }
 
 /** Returns a function that replaces the parts of a design for which `replace` returns something. */
@@ -226,17 +231,22 @@ export interface TextComparison {
 async function compareOn(client: pg.Client, seeds: readonly number[]): Promise<TextComparison> {
   const server = new Server(client);
   const [refusals, explanations, unexplained]: [string[], string[], string[]] = [[], [], []];
-  const agreed: { text: SqlText; real: Outcome }[] = [];
+  const endings: string[] = [];
+  let missedMistakes = Object.entries(MISTAKES);
   for (const seed of seeds) {
     const text = generateSqlText(seed);
-    const judge = runInJudge(text);
-    if (typeof judge === 'string') {
-      refusals.push(judge);
+    const design = readDesign(text);
+    const judge = typeof design === 'string' ? design : runInJudge(text, design);
+    if (typeof judge === 'string' || typeof design === 'string') {
+      refusals.push(String(judge));
       continue;
     }
     const real = await server.run(text);
     if (isSame(judge, real)) {
-      agreed.push({ text, real });
+      endings.push(real.error ?? 'reply');
+      missedMistakes = missedMistakes.filter(([, mistake]) =>
+        isSame(runInJudge(text, mistake(design)), real),
+      );
       continue;
     }
     const explanation = await explain(text, judge, real, server);
@@ -252,14 +262,12 @@ async function compareOn(client: pg.Client, seeds: readonly number[]): Promise<T
       );
   }
   return {
-    serverVersion: (await client.query('SHOW server_version')).rows[0].server_version,
+    serverVersion: (await client.query('SHOW server_version')).rows[0].server_version.split(' ')[0],
     refusals,
-    endings: countBy(agreed, ({ real }) => real.error ?? 'reply'),
+    endings: countBy(endings, (one) => one),
     explained: countBy(explanations, (one) => one),
     unexplained: unexplained.toSorted((a, b) => a.length - b.length),
-    missedMistakes: Object.entries(MISTAKES)
-      .filter(([, mistake]) => agreed.every(({ text, real }) => isSame(runInJudge(text, mistake), real)))
-      .map(([name]) => name),
+    missedMistakes: missedMistakes.map(([name]) => name),
   };
 }
 

@@ -283,7 +283,12 @@ function readPlainTerm(reader: TokenReader): Expression {
   const column = readColumn(reader);
   if (reader.isAt('(')) return readFunction(reader, column);
   const quoted = /["“](.*)./.exec(reader.peek(-1)?.source ?? '')?.[1];
-  return { kind: 'column', name: column, ...(quoted && { quoted }), ...(isQualified && { isQualified }) };
+  return {
+    kind: 'column',
+    name: column,
+    ...(quoted && !isQualified && { quoted }),
+    ...(isQualified && { isQualified }),
+  };
 }
 
 /** Reads operands with operators of equal precedence between them, which apply from left to right. */

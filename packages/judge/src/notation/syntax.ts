@@ -453,12 +453,16 @@ export const findRefusingKey = (statement: Statement): readonly string[] | undef
 export const getKeyId = (columns: readonly string[]): string => columns.toSorted().join();
 
 /** Lists statements in the order written, including those in transactions and branches. */
-export const flattenStatements = (statements: readonly Statement[]): Statement[] =>
-  statements.flatMap((statement) => [
-    statement,
-    ...flattenStatements(statement.verb === 'transaction' ? statement.statements : (statement.exit ?? [])),
-    ...flattenStatements(statement.otherwise ?? []),
-  ]);
+export function flattenStatements(statements: readonly Statement[]): Statement[] {
+  const all: Statement[] = [];
+  function visit(statement: Statement): void {
+    all.push(statement);
+    (statement.verb === 'transaction' ? statement.statements : statement.exit)?.forEach(visit);
+    statement.otherwise?.forEach(visit);
+  }
+  statements.forEach(visit);
+  return all;
+}
 
 /** Returns the query of a flow's `for each row` as a `select`. */
 export const toRowQuery = ({ forEachRow, line }: Flow): StatementOf<'select'> | undefined =>
@@ -587,13 +591,19 @@ export const listStatementConditions = (statement: Statement): Condition[] =>
 
 /** Lists the terms of expressions, without the arithmetic that combines them. A hash is followed by the terms of its inputs. */
 export const listTerms = (expressions: readonly Expression[]): Expression[] =>
-  expressions.flatMap(flattenExpression).filter((part) => !('left' in part));
+  flattenAll(expressions).filter((part) => !('left' in part));
 
 /** Lists an expression and all its parts. */
-export const flattenExpression = (expression: Expression): Expression[] =>
-  'left' in expression
-    ? [expression, ...listParts(expression).flatMap(flattenExpression)]
-    : [expression, ...(expression.kind === 'hash' ? expression.inputs.flatMap(flattenExpression) : [])];
+export const flattenExpression = (expression: Expression): Expression[] => flattenAll([expression]);
+
+function flattenAll(expressions: readonly Expression[], all: Expression[] = []): Expression[] {
+  for (const expression of expressions) {
+    all.push(expression);
+    if ('left' in expression) flattenAll(listParts(expression), all);
+    else if (expression.kind === 'hash') flattenAll(expression.inputs, all);
+  }
+  return all;
+}
 
 /** Lists the parts of an expression that use a hash, or arithmetic other than `+` and `-`. */
 export const listNonlinearParts = (expression: Expression): Expression[] =>

@@ -29,8 +29,11 @@ import {
 import { collectError, NotationSyntaxError } from '../tokens.ts';
 import { addCast, toNumber, truncateTime } from './values.ts';
 
-/** A parameter, an ID and a quoted constant have no sort of their own. A duration is a `time`. */
-type Sort = 'integer' | 'fraction' | 'time' | 'boolean' | 'text';
+/**
+ * A parameter, an ID and a quoted constant have no sort of their own. A `number` is computed from one of those, so it is
+ * taken for an integer, but may have a fraction. A duration is a `time`.
+ */
+type Sort = 'integer' | 'number' | 'fraction' | 'time' | 'boolean' | 'text';
 
 const SORTS_OF_TYPES: readonly (readonly [RegExp, Sort])[] = [
   [/^((tiny|small|medium|big)?(int|serial)|integer)\d?\b/, 'integer'],
@@ -43,7 +46,7 @@ const SORTS_OF_TYPES: readonly (readonly [RegExp, Sort])[] = [
 const findSort = (type = ''): Sort | undefined =>
   type.endsWith(']') ? undefined : SORTS_OF_TYPES.find(([pattern]) => pattern.test(type))?.[1];
 
-const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'fraction';
+const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'number' || sort === 'fraction';
 
 export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 
@@ -55,7 +58,9 @@ function findScale(type = ''): number | undefined {
 
 /** Returns the sort in which SQL combines or compares values. */
 const mergeSorts = (sorts: readonly (Sort | undefined)[]): Sort | undefined =>
-  (['time', 'fraction', 'integer', 'text', 'boolean'] as const).find((sort) => sorts.includes(sort));
+  (['time', 'fraction', 'number', 'integer', 'text', 'boolean'] as const).find((sort) =>
+    sorts.includes(sort),
+  );
 
 const BOOLEAN_SPELLINGS = { true: /^(t|true|y|yes|on|1)$/i, false: /^(f|false|n|no|off|0)$/i };
 
@@ -139,7 +144,7 @@ class ValueResolver {
     const parts = expressions.map((one) => this.resolve(one));
     const sort =
       mergeSorts(parts.map((part) => part.sort)) ??
-      (areNumbers && hasSqlMeaning(this.#design) ? 'integer' : undefined);
+      (areNumbers && hasSqlMeaning(this.#design) ? 'number' : undefined);
     const quoted = parts.find(({ value }) => value.kind === 'literal' && NUMBER.test(`${value.value}`));
     if (!sort && quoted && hasSqlMeaning(this.#design) && parts.some(isOfUnknownSort))
       this.fail(
@@ -147,8 +152,7 @@ class ValueResolver {
       );
     return {
       values: parts.map(({ value }) => this.#convertConstant(value, sort)),
-      // A parameter may bring a fraction into a formula of integers.
-      sort: sort === 'integer' && parts.some(isOfUnknownSort) ? undefined : sort,
+      sort: sort === 'integer' && parts.some(isOfUnknownSort) ? ('number' as const) : sort,
     };
   }
 
@@ -176,7 +180,7 @@ class ValueResolver {
     const divides = value.kind === '/' || value.kind === 'floor';
     if ((divides || value.kind === '%') && right.kind === 'literal' && right.value === 0)
       this.fail(`\`${formatExpression(value)}\` divides by zero.`);
-    const isInteger = divides && hasSqlMeaning(this.#design) && (sort ?? 'integer') === 'integer';
+    const isInteger = divides && hasSqlMeaning(this.#design) && (sort === 'integer' || sort === 'number');
     // Even for an integer, PostgreSQL's `floor` and `round` return a type that has fractions.
     const hasFractions = value.kind === 'floor' || value.kind === 'round' || (divides && !isInteger);
     return {
@@ -210,7 +214,9 @@ class ValueResolver {
       const scale = findScale(type);
       // The judge's time-ordered IDs have fractions, and any parameter or column may hold one.
       const isRounded =
-        scale !== undefined && (resolved.sort ? resolved.sort !== 'integer' : !this.#hasTimeOrderedIds());
+        scale !== undefined &&
+        resolved.sort !== 'integer' &&
+        (resolved.sort === 'fraction' || !this.#hasTimeOrderedIds());
       return { column, value, ...(isRounded && { scale }) };
     });
   }
