@@ -10,7 +10,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
   // This is how to spell whatever is not SQL. It is the same for every problem, so it gives away no design.
   topic(
     'Summary',
-    'Write plain SQL, one table at a time, without joins or `GROUP BY`. A selected column becomes a `:name`.',
+    'Write a subset of SQL, one table at a time, without joins or `GROUP BY`. A selected column becomes a `:name`.',
     [
       '- **Stores:** `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`.',
       '- **Tables:** `CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, with `split 8 ways` to spread a hot key, or with `starts with (:field, column = :other)` to load existing data.',
@@ -105,7 +105,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
   ),
   topic(
     'Values and conditions',
-    "- A value is a name, a column, a number, a `'string'`, a duration, `null`, `now` or an ID such as `uuid()`. Values combine with `+`, `-`, `*`, `/`, `min`, `max`, `floor` and parentheses. Times and durations are in seconds, and `/` never rounds. A delay can be computed, as in `after :run_at - now`.\n- A condition has `=`, `!=`, `<`, `<=`, `>`, `>=`, `in (...)`, `not in (...)`, `is null`, `and`, `or` and parentheses. Only numbers and times have an order. An `if` can test `found` or `not found`, which refer to the last read, write or call.",
+    "- A value is a name, a column, a number, a `'string'`, a duration, `null`, `now` or an ID such as `uuid()`. Values combine with `+`, `-`, `*`, `/`, `%`, `min`, `max`, `floor`, `ceil`, `round`, `abs`, `nullif`, `coalesce` and parentheses. Times and durations are in seconds. `/` keeps its fraction, unless the design has `CREATE TABLE`. A delay can be computed, as in `after :run_at - now`.\n- A condition has `=`, `!=`, `<`, `<=`, `>`, `>=`, `in (...)`, `not in (...)`, `is null`, `and`, `or` and parentheses. Text and IDs have an order too. An `if` can test `found` or `not found`, which refer to the last read, write or call.\n- As in SQL, arithmetic on null gives null, a comparison with null doesn't hold, and a null in a key is an error. If a query may find nothing, write `coalesce(:n, 0) + 1`. In DynamoDB and Redis, a missing column counts as 0.",
   ),
   topic(
     'Exits and transactions',
@@ -168,7 +168,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     'IDs and codes',
     'A `select` without `from` gives a value a name:',
     code('select random(7) as code', 'insert into links (:code, :url) else return retry', 'return :code'),
-    "- `uuid()` is unique, and has no order.\n- `nextval()` or `nextval('name')` is the next number of a PostgreSQL sequence. It is unique and rises, but a lower number can commit later. It rises by 10 here, because other requests and rollbacks leave gaps. Each shard has its own sequence. A `select` without `from` asks one shard of the first PostgreSQL database.\n- `snowflake()` and `uuidv7()` are unique, and need no store. They rise with the clock of the server that makes them, so a later one can be lower, or commit first. Compare them with each other, and not with `now`.\n- `random(7)` is 7 random letters and digits. `hash(:url, 7)` is 7 that are always the same for the same inputs, and `hash(:url)` is a whole SHA-256. Two codes can collide, unless they are so long that the chance of that in all of the problem's data is below one in a million. A collision is not a fault, so every requirement must hold with one.\n- `base62(VALUE)` changes nothing that the judge can see.",
+    "- `uuid()` is unique, and its order says nothing about when it was made.\n- `nextval()` or `nextval('name')` is the next number of a PostgreSQL sequence. It is unique and rises, but a lower number can commit later. It rises by 10 here, because other requests and rollbacks leave gaps. Each shard has its own sequence. A `select` without `from` asks one shard of the first PostgreSQL database.\n- `snowflake()` and `uuidv7()` are unique, and need no store. They rise with the clock of the server that makes them, so a later one can be lower, or commit first. Compare them with each other, and not with `now`.\n- `random(7)` is 7 random letters and digits. `hash(:url, 7)` is 7 that are always the same for the same inputs, and `hash(:url)` is a whole SHA-256. Two codes can collide, unless they are so long that the chance of that in all of the problem's data is below one in a million. A collision is not a fault, so every requirement must hold with one.\n- `base62(VALUE)` changes nothing that the judge can see.",
   ),
   topic(
     'Isolation levels',
@@ -210,7 +210,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
   ),
   topic(
     'Standard SQL',
-    'SQL works as written wherever the judge has the same statement, in any case and over several lines.',
+    "The judge reads a subset of SQL, in any case and over several lines. It gives that subset PostgreSQL's meaning, except as the next topic says, and refuses the rest by name.",
     code(
       'CREATE TABLE likes (photo BIGINT, fan BIGINT, PRIMARY KEY (photo, fan));',
       'CREATE TABLE totals (photo BIGINT PRIMARY KEY, n INT DEFAULT 1);',
@@ -226,10 +226,43 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     [
       '- A table goes to the only store, or else to the only PostgreSQL, which is the smallest unless a line such as `db: postgres, 8 vCPUs` sizes it. Otherwise, end it with `IN store`, or create `store.table`. `TTL 7 days` is the `ttl` of each insert, and `SHARD BY` must name the start of the key. Options such as `split` can follow.',
       "- A table that no flow inserts into starts with the problem's existing data, if that has its key. To load any other, write `INSERT INTO seats (seat) VALUES (:seat)` outside the flows.",
-      '- A write that violates a key, `UNIQUE`, `NOT NULL`, `CHECK` or `REFERENCES` takes its `else`. Without one, it is an error: the transaction rolls back, and the client or the queue tries again. Types are not enforced.',
-      '- `SELECT *` makes every column a name, except those that are fields of the request. `INTO` names the results.',
-      '- In a design that has `CREATE TABLE`, `"held"` is an identifier. In any other, it is a string.',
-      '- Also accepted: `CREATE [UNIQUE] INDEX … [WHERE …]`, `BEGIN ISOLATION LEVEL …`, aliases, `NOT`, `BETWEEN`, `CASE`, `COALESCE`, `NOW()` and `INTERVAL`. Joins and `GROUP BY` are not.',
+      '- A write that violates a key, `UNIQUE`, `NOT NULL`, `CHECK` or `REFERENCES` takes its `else`. Without one, it is an error: the transaction rolls back, and the client or the queue tries again.',
+      '- `SELECT *` makes every column a name, except the fields of the request. `INTO` names the values of the first row, or nulls.',
+      '- In a PostgreSQL transaction, `now()` is the time of `BEGIN`, and `clock_timestamp()` is the current time.',
+      '- Also accepted: `BEGIN ISOLATION LEVEL …`, aliases, casts, `BETWEEN`, `CASE`, `INTERVAL`, `IS DISTINCT FROM`, `= ANY` and `(a, b) < (:a, :b)`. Joins and `GROUP BY` are not.',
+    ].join('\n'),
+  ),
+  topic(
+    'Differences in SQL',
+    'The two spellings mean the same, except that in a design that has `CREATE TABLE`:',
+    [
+      '- `"held"` is an identifier, and not a string.',
+      '- `/` between integers drops the remainder. To keep it, write `n / 100.0`.',
+      '- A parameter keeps its value. After `SELECT amount`, `:amount` is still that of the request, and `amount` is what was read.',
+      '- A declared column rounds what it stores, as an `INT` or a `NUMERIC(12, 2)` does.',
+      '- After `ON CONFLICT (key) DO UPDATE`, a declared column needs its table or `EXCLUDED`.',
+    ].join('\n'),
+    'The judge differs from PostgreSQL in these ways:',
+    [
+      '- **Types are not checked.** A value of the wrong type, or one that is too large or too long, is no error.',
+      '- **A parameter has no type.** It is taken to fit any cast, and to be an integer in a formula, unless you write `:price::numeric`. A variable without `DECLARE` has the type of its values.',
+      '- **There is no floating point.** Numbers are decimal, with ten places, and halves round away from zero.',
+      '- Text sorts by its characters, as in the `C` collation. A month is 30 days, a year is 365, and there are no time zones.',
+      '- Rows without an order, and ties, come in the order of their keys.',
+      '- A query without `INTO` makes its columns names, which hold lists if it finds several rows.',
+      '- A key column cannot be updated, and a run that divides by zero is not judged.',
+    ].join('\n'),
+  ),
+  topic(
+    'Schemas and migrations',
+    'Paste the output of `pg_dump -s`, or the migrations of Prisma or Drizzle, above or below your flows. The statements run in order, so a later one can add, drop, rename or alter.',
+    [
+      '- Only the tables that the flows use, directly or through a foreign key, are judged and count toward the limits. So does a table that has a clause such as `IN store`.',
+      '- Keys, `UNIQUE`, `NOT NULL`, `CHECK`, `REFERENCES`, defaults, identity columns, enums, domains and B-tree indexes have their meaning. A table without a primary key lets rows repeat.',
+      '- Settings, owners, grants, comments, extensions and functions are skipped, and so are `INCLUDE` and `DESC` in an index. A partitioned table needs its partition columns in every key, and is taken to have a partition for every row.',
+      '- These are refused by name, but only if a flow could meet them: a trigger, a rule, a view, row security, `UNLOGGED`, `INHERITS`, `EXCLUDE`, `DEFERRABLE`, `NULLS NOT DISTINCT`, a generated column, `CITEXT`, `COLLATE`, the order of an enum, an index on an expression or of another kind, a `CHECK` or a default that the judge cannot evaluate, several seeded rows, and deleting a row that a foreign key may refer to.',
+      '- A table in another schema than `public` is written `schema.table`. Letter case is ignored, even in double quotes.',
+      '- `quorum design` reads up to 500,000 characters of schema. In chat and in the browser, the whole text can have 20,000, so dump only your tables, with `pg_dump -s -t TABLE`.',
     ].join('\n'),
   ),
   topic(

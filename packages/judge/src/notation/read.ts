@@ -1,7 +1,7 @@
 /** Turns text into a design that the tests can run, or says what is wrong with it. */
 
 import { formatThousands } from '@quorum/util';
-import { sortBy, uniqBy } from 'es-toolkit';
+import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
@@ -14,19 +14,25 @@ import {
 } from './mistakes.ts';
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
-import { parseFlowDesign } from './parse.ts';
+import { parseScript } from './parse.ts';
+import { splitScript } from './sql/ddl/script.ts';
 import { resolveSql } from './sql/resolve.ts';
 import {
   COMPONENT_TYPES,
   type Component,
   type ComponentType,
   type FlowDesign,
+  listOperands,
   type Mistake,
   type NotationError,
 } from './syntax.ts';
 import type { Line } from './tokens.ts';
 
+/** The judge doesn't count the statements of a schema, or their comments. */
 export const MAX_DESIGN_LENGTH = 20_000;
+/** The most characters of a design together with its schema. */
+const MAX_SCRIPT_LENGTH = 500_000;
+const MAX_SCHEMA_PARTS = 3000;
 const MAX_STATEMENTS = 100;
 const MAX_DECLARATIONS = 40;
 
@@ -68,7 +74,8 @@ function addImpliedComponents(design: FlowDesign): FlowDesign {
 
 function findSizeError(design: FlowDesign): NotationError | undefined {
   const statements = listStatements(design);
-  const declarations = sortBy(Object.values(design).flat(), ['line']) as { line: number }[];
+  const { components, tables, caches, flows, namedSteps } = design;
+  const declarations = sortBy([components, tables, caches, flows, namedSteps].flat(), ['line']);
   const [statement, declaration] = [statements[MAX_STATEMENTS], declarations[MAX_DECLARATIONS]];
   if (statement)
     return {
@@ -83,17 +90,45 @@ function findSizeError(design: FlowDesign): NotationError | undefined {
   );
 }
 
+function findSchemaSizeError({ tables }: FlowDesign): NotationError | undefined {
+  let parts = 0;
+  for (const { columns = [], checks = [], uniqueKeys, indexes, line } of tables) {
+    parts += columns.length + uniqueKeys.length + indexes.length;
+    parts += sumBy(checks, (check) => listOperands(check).length);
+    if (parts > MAX_SCHEMA_PARTS)
+      return {
+        line,
+        message: `The tables that the flows use can have at most ${formatThousands(MAX_SCHEMA_PARTS)} columns, indexes and checked values in all.`,
+      };
+  }
+  return undefined;
+}
+
 function read(
   brief: Brief,
   text: string,
 ): { design: FlowDesign; mistakes: Mistake[]; lines: readonly Line[]; usesSql?: boolean } {
-  if (text.length > MAX_DESIGN_LENGTH) {
-    const message = `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`;
+  const script = text.length <= MAX_SCRIPT_LENGTH && splitScript(text);
+  if (!script || script.restLength > MAX_DESIGN_LENGTH) {
+    const message = `A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters, or ${formatThousands(MAX_SCRIPT_LENGTH)} with the SQL of its schema.`;
     return { design: EMPTY_DESIGN, mistakes: [{ line: 1, message }], lines: [] };
   }
-  const parsed = parseFlowDesign(text);
-  const { lines, usesSql } = parsed;
-  const fatal = findLostLineBreaks(brief, text) ?? findArrow(lines) ?? findSizeError(parsed.design);
+  const parsed = parseScript(script);
+  const { usesSql } = parsed;
+  // A schema's strings can have any characters, so those are not to blame for a mistake.
+  const lines = [
+    ...parsed.lines,
+    ...script.statements.map((line) => ({
+      ...line,
+      block: [],
+      tokens: line.tokens.filter(({ kind }) => kind !== 'string'),
+    })),
+  ];
+  const fatal =
+    findLostLineBreaks(brief, text) ??
+    findArrow(parsed.lines) ??
+    findSizeError(parsed.design) ??
+    findSchemaSizeError(parsed.design);
   if (fatal) return { design: EMPTY_DESIGN, mistakes: [fatal], lines };
   const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
   const resolved = resolveSql(brief, expanded.design, usesSql);
@@ -105,7 +140,10 @@ function read(
       expanded.errors,
       resolved.errors.map(({ line, message }) => ({ line, message })),
     ].find((stage) => stage.length > 0) ?? checkReferences(brief, design);
-  const distinct = uniqBy(correctFailureTests(lines, found), ({ line, message }) => `${line} ${message}`);
+  const distinct = uniqBy(
+    correctFailureTests(parsed.lines, found),
+    ({ line, message }) => `${line} ${message}`,
+  );
   return { design, mistakes: mergeSymptoms(sortBy(distinct, ['line'])), lines, usesSql };
 }
 

@@ -90,9 +90,13 @@ const listReturns = (statements: readonly Statement[]) =>
  * Splits a timer at its loops, so that each part can be a timer of its own. That loses only their order within a tick.
  * The flow of a message or a change can be one loop that reaches all its rows. Any other flow stays as it is.
  *
- * @param tables The tables that are declared above the flow.
+ * @param tables The design's tables.
  */
-export function splitAtLoops(flow: Flow, loops: readonly Loop[], tables: readonly Table[]): Flow[] {
+export function splitAtLoops(
+  flow: Flow,
+  loops: readonly Loop[],
+  tables: readonly Pick<Table, 'name' | 'key'>[],
+): Flow[] {
   const { trigger, statements } = flow;
   const parts: { statements: Statement[]; query?: Statement; loop?: Loop }[] = [];
   for (const [index, statement] of statements.entries()) {
@@ -137,9 +141,14 @@ const matchColumn = (name: string): Condition => ({
  * The rows are handled in any order, and a lock of the query ends with it, as it does outside a transaction. If the query
  * is a write, each row's run begins by making that write to its own row.
  *
- * @param tables The tables that are declared above the flow.
+ * @param tables The design's tables.
  */
-function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Table[]): Flow {
+function applyLoop(
+  flow: Flow,
+  loop: Loop,
+  query: Statement,
+  tables: readonly Pick<Table, 'name' | 'key'>[],
+): Flow {
   if (
     !isTableStatement(query) ||
     query.verb === 'insert' ||
@@ -147,6 +156,14 @@ function applyLoop(flow: Flow, loop: Loop, query: Statement, tables: readonly Ta
     query.outputs.some(({ aggregate }) => aggregate)
   )
     fail(query, 'A loop goes through the rows of a `SELECT`, an `UPDATE` or a `DELETE`, without aggregates.');
+  if (
+    (query.verb === 'select' && query.isOnReplica) ||
+    query.outputs.some(({ ifNull }) => ifNull !== undefined)
+  )
+    fail(
+      query,
+      'The query of a background loop cannot have `on replica` or `COALESCE`. Move that into the loop.',
+    );
   const limit = query.verb === 'delete' ? undefined : query.limit;
   const overwritten = flattenStatements(flow.statements)
     .filter(isTableStatement)

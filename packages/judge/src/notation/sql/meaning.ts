@@ -50,6 +50,8 @@ const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'num
 
 export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 
+export const isTimeType = (type: string): boolean => findSort(type) === 'time';
+
 /** Returns the decimal places that a type keeps, if it rounds. */
 function findScale(type = ''): number | undefined {
   const sizes = /^(?:numeric|decimal) ?\( ?\d+ ?(?:, ?(\d+))?/.exec(type);
@@ -128,8 +130,8 @@ class ValueResolver {
       );
     if (type === 'date') return { value: truncateTime(value, SECONDS_PER_DAY), sort };
     const scale = findScale(type);
-    // A parameter or an ID is taken to have the type that it is cast to.
-    const mayHaveFraction = from ? from !== 'integer' : value.kind === 'column' || 'left' in value;
+    // A parameter or an ID, or a formula of those, is taken to have the type that it is cast to.
+    const mayHaveFraction = from ? from === 'fraction' || from === 'time' : value.kind === 'column' || 'left' in value;
     return {
       value:
         scale !== undefined && mayHaveFraction

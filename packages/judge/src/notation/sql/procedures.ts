@@ -1,7 +1,7 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
 import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
-import { findWord, isWord, joinTokens } from '../tokens.ts';
+import { findWord, isWord } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
 import {
   choose,
@@ -14,6 +14,7 @@ import {
   toName,
   ZERO,
 } from './queries.ts';
+import { readTypeName } from './values.ts';
 
 const readVariable = (reader: StatementReader): string =>
   reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
@@ -44,11 +45,12 @@ export function acceptAssignment(reader: StatementReader): Statement[] | undefin
 export function readDeclaration(reader: StatementReader): Statement[] {
   const name = readVariable(reader);
   if (reader.isAt('cursor') || reader.isAt('handler')) reader.failUnexpected();
+  reader.acceptSql('constant');
+  const hasType = reader.peek()?.kind === 'word' && !reader.isAt('default');
+  reader.scope.variables.set(name, hasType ? readTypeName(reader) : '');
   const { tokens } = reader.line;
   if (isWord(tokens.at(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
   const sign = findWord(tokens, ['=', 'default'], reader.position);
-  reader.acceptSql('constant');
-  reader.scope.variables.set(name, joinTokens(tokens.slice(reader.position, sign)).toLowerCase());
   if (sign === tokens.length) return [];
   reader.skipSql(sign + 1 - reader.position);
   const statements = readAssignedValue(reader, name);
