@@ -131,7 +131,9 @@ class ValueResolver {
     if (type === 'date') return { value: truncateTime(value, SECONDS_PER_DAY), sort };
     const scale = findScale(type);
     // A parameter or an ID, or a formula of those, is taken to have the type that it is cast to.
-    const mayHaveFraction = from ? from === 'fraction' || from === 'time' : value.kind === 'column' || 'left' in value;
+    const mayHaveFraction = from
+      ? from === 'fraction' || from === 'time'
+      : value.kind === 'column' || 'left' in value;
     return {
       value:
         scale !== undefined && mayHaveFraction
