@@ -1,6 +1,7 @@
 /**
  * The judge finds thresholds, deadlines and page sizes in the text of the statements that use them. Giving a value a
- * name must not hide it, so this puts the formula back wherever that means the same.
+ * name must not hide it, so this puts the formula back wherever that means the same. A time keeps its name, but is
+ * compared as it would be without one.
  */
 import { cloneDeepWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
@@ -8,8 +9,13 @@ import { endsFlow, listBranches } from './branches.ts';
 import { listNewNames, listStatements } from './names.ts';
 import {
   type Expression,
+  type Flow,
   type FlowDesign,
   flattenStatements,
+  listAssignments,
+  listExpressions,
+  listFlowConditions,
+  listOperands,
   listReferences,
   listTerms,
   type Statement,
@@ -62,12 +68,88 @@ function inlineBlock(
   });
 }
 
-/** The statements that name the values stay, because calls and messages pass names. All statements keep their text. */
+/** Lists the names that a design reads, including those that a call, a queue or a trigger takes without an expression. */
+const listUsedNames = ({ calls }: Pick<Brief, 'calls'>, design: FlowDesign): string[] => [
+  ...listReferences('name', [
+    ...listStatements(design).flatMap(listExpressions),
+    ...design.flows.flatMap(listFlowConditions).flatMap(({ where }) => listOperands(where)),
+  ]),
+  ...Object.values(calls).flatMap(({ fields }) => fields),
+  ...design.components.flatMap(({ key = [] }) => key),
+  ...design.flows.flatMap(({ lease, routing, workflow }) =>
+    [lease ?? [], routing?.name ?? [], workflow?.id ?? []].flat(),
+  ),
+];
+
+/** Drops each statement whose names nothing needs any longer, unless its block would be left empty. */
+function dropUnused(block: readonly Statement[], used: readonly string[]): readonly Statement[] {
+  const kept = block.filter(
+    (one) =>
+      one.verb !== 'compute' ||
+      one.results.some(({ name, value }) => used.includes(name) || !canInline(value)),
+  );
+  return (kept.length > 0 ? kept : block).map((one) => ({
+    ...one,
+    ...(one.exit && { exit: dropUnused(one.exit, used) }),
+    ...(one.otherwise && { otherwise: dropUnused(one.otherwise, used) }),
+    ...(one.verb === 'transaction' && { statements: dropUnused(one.statements, used) }),
+  }));
+}
+
 export function inlineNamedValues(brief: Pick<Brief, 'calls'>, design: FlowDesign): FlowDesign {
   if (!listStatements(design).some(({ verb }) => verb === 'compute')) return design;
   const flows = design.flows.map((flow) => ({
     ...flow,
     statements: inlineBlock(brief, flow.statements, new Map()),
   }));
+  const used = listUsedNames(brief, { ...design, flows });
+  return {
+    ...design,
+    flows: flows.map((flow) => ({ ...flow, statements: dropUnused(flow.statements, used) })),
+  };
+}
+
+const hasNow = (expressions: readonly Expression[]) =>
+  listTerms(expressions).some(({ kind }) => kind === 'now');
+
+/** Whether a value is `now`, perhaps with something added or subtracted. */
+const movesWithClock = (value: Expression): boolean =>
+  value.kind === 'now' ||
+  (value.kind === '+' && [value.left, value.right].some(movesWithClock)) ||
+  (value.kind === '-' && movesWithClock(value.left) && !hasNow([value.right]));
+
+const listClockReadings = (statements: readonly Statement[]): string[] =>
+  statements
+    .flatMap((one) => (one.verb === 'compute' ? one.results : []))
+    .flatMap(({ name, value }) => (movesWithClock(value) ? name : []));
+
+/**
+ * A comparison takes `now` to be a moment later than a stored time that equals it. This marks the named times for which
+ * the same is true, which leaves out one that is compared with a column in which that very time is stored.
+ */
+export function markClockReadings(design: FlowDesign): FlowDesign {
+  const all = listStatements(design);
+  if (listClockReadings(all).length === 0) return design;
+  const isStored = (name: string, columns: readonly string[]) =>
+    all
+      .flatMap(listAssignments)
+      .some(({ column, value }) => value.kind === 'name' && value.name === name && columns.includes(column));
+  const flows = design.flows.map((flow): Flow => {
+    const readings = listClockReadings(
+      flow.trigger.kind === 'message' ? all : flattenStatements(flow.statements),
+    );
+    return cloneDeepWith(flow, (test) => {
+      if (test?.kind !== 'comparison' || ['=', '!='].includes(test.operator)) return undefined;
+      const operands = listOperands(test);
+      if (hasNow(operands)) return undefined;
+      const isBare = operands.every((operand) => !('left' in operand));
+      const columns = isBare ? listReferences('column', operands) : [];
+      return cloneDeepWith(test, (term) =>
+        term?.kind === 'name' && readings.includes(term.name) && !isStored(term.name, columns)
+          ? { ...term, isClockReading: true }
+          : undefined,
+      );
+    });
+  });
   return { ...design, flows };
 }

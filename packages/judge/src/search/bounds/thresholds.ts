@@ -3,15 +3,15 @@
  * down so that a scenario passes it too. The second attempt then stands for the sixth.
  *
  * All the numbers that go with one quantity move by the same amount, so `n <= 99` and `n >= 100` still fit together.
- * The rules are not scaled, so a number stays as it is if the problem states it, or if it may only cut a page.
+ * The rules are not scaled, so a number stays as it is if it is one of the problem's `limits`, or if it may only cut a page.
  */
 
-import { cloneDeepWith, sumBy, uniq } from 'es-toolkit';
+import { cloneDeepWith, maxBy, partition, sumBy, uniq } from 'es-toolkit';
 import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
 import {
-  type Condition,
+  type ComparisonOperator,
   type Expression,
   type Flow,
   type FlowDesign,
@@ -19,13 +19,14 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listComparisons,
   listFlowConditions,
   listNonlinearParts,
   listReferences,
   listTerms,
+  MIRRORED_OPERATORS,
   receivesFrom,
 } from '../../notation/syntax.ts';
-import { createBrief } from '../../problem/brief.ts';
 import { type Scenario, type Specification, START_TIME } from '../../problem/specification.ts';
 import { countMostRows } from './limits.ts';
 
@@ -46,6 +47,7 @@ type Write = Term & { readonly column: string };
 /** A number in the text, with the quantity that it is compared with, assigned to, or added to. */
 interface NumberUse {
   readonly literal: Expression;
+  /** It differs from the literal if other numbers are added to that, as in `n + 1 > 5`, where it is 4. */
   readonly value: number;
   /** A budget is where a counter that runs down starts, and a distance is added or subtracted. */
   readonly role: 'threshold' | 'equality' | 'budget' | 'value' | 'distance';
@@ -87,12 +89,18 @@ const isTime = (term: Expression): boolean =>
   term.kind === 'now' ||
   (term.kind === 'literal' && (term.isDuration === true || Number(term.value) > START_TIME / 2));
 
-const listComparisons = (condition?: Condition): Extract<Condition, { kind: 'comparison' }>[] =>
-  condition && 'operands' in condition
-    ? condition.operands.flatMap(listComparisons)
-    : condition?.kind === 'comparison'
-      ? [condition]
-      : [];
+/** Moving a number by an amount keeps its meaning only where the quantity is a plain sum. A default for null is harmless. */
+const isSum = (expression: Expression): boolean =>
+  listNonlinearParts(expression).every(({ kind }) => kind === 'coalesce');
+
+/** Lists the parts of a sum, each with 1 if it is added and -1 if it is subtracted. */
+const listAddends = (part: Expression, sign: number): { part: Expression; sign: number }[] =>
+  part.kind === '+' || part.kind === '-'
+    ? [...listAddends(part.left, sign), ...listAddends(part.right, part.kind === '-' ? -sign : sign)]
+    : [{ part, sign }];
+
+const getNumber = (part: Expression): number =>
+  part.kind === 'literal' && typeof part.value === 'number' ? part.value : 0;
 
 const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
   ...tables.flatMap(({ name, initialRows, line }) =>
@@ -117,23 +125,6 @@ const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
 
 const isIncrement = ({ expression, column }: Write): boolean =>
   isArithmetic(expression) && listReferences('column', [expression]).includes(column);
-
-/** These begin at three, because nearly every brief speaks of one or two of something. */
-const NUMBER_WORDS = 'three four five six seven eight nine ten'.split(' ');
-const STATED_NUMBER = new RegExp(
-  `\\b(\\d+(?:,\\d{3})*|${NUMBER_WORDS.join('|')})\\b(?!%| (?:ms|s|h|min|second|minute|hour|day|month|year|byte|[kmgt]b|[mb]illion)s?\\b)`,
-  'gi',
-);
-
-/** Lists the numbers in the requirements and in the descriptions, other than times, sizes and shares. */
-function listStatedNumbers(specification: Specification): number[] {
-  const { simplifications, operations, calls, always, withoutFaults, normally } = createBrief(specification);
-  const descriptions = Object.values({ ...operations, ...calls }).map(({ description }) => description);
-  const text = [simplifications, descriptions, always, withoutFaults, normally].flat().join(' ');
-  return [...text.matchAll(STATED_NUMBER)].map(([number]) =>
-    /\d/.test(number) ? Number(number.replaceAll(',', '')) : 3 + NUMBER_WORDS.indexOf(number.toLowerCase()),
-  );
-}
 
 /** Returns the same scenarios with the rules that must survive a fault weakened, so that the search injects none. */
 export const withoutFaults = (scenarios: readonly Scenario[]): Scenario[] =>
@@ -191,8 +182,7 @@ class ThresholdFinder {
       }),
     ];
     const formulas = [expression, ...writes.map((write) => write.expression)];
-    // Moving a number by an amount keeps its meaning only where the quantity is a plain sum.
-    const canScale = !listTerms(formulas).some(isTime) && formulas.flatMap(listNonlinearParts).length === 0;
+    const canScale = !listTerms(formulas).some(isTime) && formulas.every(isSum);
     return {
       sources: [
         ...givenFields,
@@ -207,17 +197,50 @@ class ThresholdFinder {
   }
 
   /** Describes a literal, unless it is no number, or so small that every scenario reaches it. */
-  #listUse(literal: Expression, role: NumberUse['role'], of: Term, isNearSide: boolean): NumberUse[] {
-    const value = literal.kind === 'literal' && !isTime(literal) ? literal.value : null;
-    if (typeof value !== 'number' || value <= 1) return [];
+  #listUse(
+    literal: Expression,
+    role: NumberUse['role'],
+    of: Term,
+    isNearSide: boolean,
+    value = getNumber(literal),
+  ): NumberUse[] {
+    if (literal.kind !== 'literal' || isTime(literal) || value <= 1) return [];
     const lastBefore = isNearSide ? value : value - 1;
     return [{ literal, value, role, lastBefore, quantity: this.#traceQuantity(of), line: of.line }];
   }
 
   #listDistances(term: Term): NumberUse[] {
-    const isSum = isArithmetic(term.expression) && listNonlinearParts(term.expression).length === 0;
-    const terms = isSum ? listTerms([term.expression]) : [];
+    const terms = isArithmetic(term.expression) && isSum(term.expression) ? listTerms([term.expression]) : [];
     return terms.flatMap((literal) => this.#listUse(literal, 'distance', term, true));
+  }
+
+  /** Solves a comparison for its quantity, so that `n < 100`, `n + 1 < 101` and `100 - n > 0` all have one bound. */
+  #listComparedUses(difference: Term, operator: ComparisonOperator): NumberUse[] {
+    const [constants, variables] = partition(
+      listAddends(difference.expression, 1),
+      ({ part }) => part.kind === 'literal',
+    );
+    const side = variables[0]?.sign;
+    if (!side) return [];
+    if (variables.some(({ sign }) => sign !== side)) return this.#listDistances(difference);
+    const getShare = ({ part, sign }: (typeof constants)[number]) => -side * sign * getNumber(part);
+    const literal = maxBy(
+      constants.filter(({ sign }) => sign !== side),
+      getShare,
+    )?.part;
+    if (!literal || constants.some(({ part }) => isTime(part))) return [];
+    const expression = variables
+      .map(({ part }) => part)
+      .reduce((left, right) => ({ kind: '+', left, right }));
+    const role = operator === '=' || operator === '!=' ? 'equality' : 'threshold';
+    const isNearSide = ['>', '<='].includes(side > 0 ? operator : MIRRORED_OPERATORS[operator]);
+    return this.#listUse(
+      literal,
+      role,
+      { ...difference, expression },
+      isNearSide,
+      sumBy(constants, getShare),
+    );
   }
 
   listUses(): NumberUse[] {
@@ -229,17 +252,14 @@ class ThresholdFinder {
       ),
     ];
     const compared = conditions.flatMap(({ where, flow, table, line }) =>
-      listComparisons(where).flatMap(({ left, operator, right }) => {
-        const place = (expression: Expression) => ({ expression, flow, table, line });
-        const role = operator === '=' || operator === '!=' ? 'equality' : 'threshold';
-        return [
-          ...right.flatMap((one) => [
-            ...this.#listUse(one, role, place(left), operator === '>' || operator === '<='),
-            ...this.#listUse(left, role, place(one), operator === '<' || operator === '>='),
-          ]),
-          ...[left, ...right].flatMap((one) => this.#listDistances(place(one))),
-        ];
-      }),
+      listComparisons(where).flatMap(({ left, operator, right }) =>
+        right.flatMap((one) =>
+          this.#listComparedUses(
+            { expression: { kind: '-', left, right: one }, flow, table, line },
+            operator,
+          ),
+        ),
+      ),
     );
     const assigned = this.#writes.flatMap((write) => {
       const { expression, table, column } = write;
@@ -278,21 +298,26 @@ class ThresholdFinder {
 
   /** Returns the threshold that these numbers make up, unless scaling them could change what the design means. */
   createThreshold(uses: readonly NumberUse[]): Threshold | undefined {
-    const { scenarios, operations } = this.#specification;
+    const { scenarios, operations, limits = [] } = this.#specification;
     const [first] = uses.filter(isReachableBound).toSorted((a, b) => a.lastBefore - b.lastBefore);
     if (!first) return undefined;
-    const { value, line, lastBefore, quantity } = first;
+    const { literal, value, line, lastBefore, quantity } = first;
     const distances = uses.filter(({ role }) => role === 'distance');
     const moved = uses.filter((use) => use.role === 'distance' || canBePassed(use));
     const outageSeconds = this.#getOutageSeconds(quantity.countingFlows);
-    // A brief never says how often to try a call, so a match with such a number is a coincidence.
-    const isStated =
+    // No rule says how often to try a call, so a match with such a number is a coincidence.
+    const isRequired =
       outageSeconds === 0 &&
-      listStatedNumbers(this.#specification).some((stated) => stated === value || stated === lastBefore);
+      limits.some(
+        (limit) =>
+          [lastBefore, lastBefore + 1].includes(limit.value) &&
+          (limit.field ? quantity.sources.includes(limit.field) : quantity.isCount),
+      );
     const canCutPage =
       (quantity.isCount || distances.length > 0) &&
       Object.values(operations).some(({ pageSize = Infinity }) => pageSize <= value);
-    if (isStated || canCutPage || distances.some((use) => Math.abs(use.value - value) > 1)) return undefined;
+    if (isRequired || canCutPage || distances.some((use) => Math.abs(use.value - value) > 1))
+      return undefined;
 
     const retrySeconds = Math.max(
       RETRY_DELAY_SECONDS,
@@ -316,7 +341,7 @@ class ThresholdFinder {
       .filter(({ rules }) => rules.length > 0);
     const excess = Math.min(...moved.map((use) => use.lastBefore)) - 1;
     return {
-      value,
+      value: getNumber(literal),
       line,
       literals: moved.map(({ literal }) => literal),
       excess,
