@@ -546,7 +546,7 @@ class Writer {
 
   writeFlow(schema: SqlSchema): string {
     this.#names = Object.entries(PARAMETER_TYPES).map(([name, type]) => ({ name: `:${name}`, type }));
-    const rows = range(1, this.pick([1, 3, 4, 4, 4])).map((id) => this.#insert(schema, id));
+    const rows = range(1, this.pick([1, 3, 3, 3, 4])).map((id) => this.#insert(schema, id));
     const isTransaction = this.#chance(0.3);
     const steps = range(this.pick([1, 2, 2, 3])).flatMap((index) =>
       index > 0 && this.#chance(0.45) ? this.#branch(schema, isTransaction) : this.#statement(schema),

@@ -11,7 +11,14 @@ import {
   toExistenceTest,
 } from './sql/queries.ts';
 import { readWith, readWrite } from './sql/writes.ts';
-import { ISOLATION_LEVELS, type Statement, type StatementBody, type StatementOf } from './syntax.ts';
+import {
+  type Expression,
+  ISOLATION_LEVELS,
+  listTerms,
+  type Statement,
+  type StatementBody,
+  type StatementOf,
+} from './syntax.ts';
 import { findWord, isWord, markAsSql, type TokenReader } from './tokens.ts';
 import { WORKFLOW_FORMS, WORKFLOW_READERS } from './workflows.ts';
 
@@ -163,6 +170,10 @@ function acceptTransactionEnd(reader: TokenReader): StatementBody | undefined {
   return verb && { verb };
 }
 
+/** A quoted constant such as `'7'` or `'t'` is no reply, and takes its type from the other results of its `CASE`. */
+const isConvertible = (value: Expression): boolean =>
+  value.kind === 'literal' && typeof value.value === 'string' && /^(-?\d|[tf]$)/.test(value.value);
+
 /** Returns a statement that reads no table, after the steps of its subquery. */
 function finishStep(reader: StatementReader, body: StatementBody): Statement[] {
   assertOwnQualifiers(reader);
@@ -174,7 +185,7 @@ function finishStep(reader: StatementReader, body: StatementBody): Statement[] {
   const [value, other] = body.verb === 'return' ? body.values : [];
   return [
     ...query,
-    ...(value?.kind === 'case' && !other && !('casts' in value)
+    ...(value?.kind === 'case' && !other && !('casts' in value) && !listTerms([value]).some(isConvertible)
       ? returnEachCase(value, statement.line)
       : [statement]),
   ];
