@@ -109,7 +109,7 @@ export const buildCatalogMarkdown = (): string =>
     'Every problem uses the same components. You choose their sizes, and this catalog supplies their speeds and prices.',
     '## Contracts',
     'Each store has one contract, which all five tests and the stress test read. The contracts are based on the linked documentation or, where there is no link, on our own model of the store. **Only those of PostgreSQL, Redis and Cassandra have been run against real servers**, with [random sequences of statements](../contributing/benchmarks.md#comparing-the-contracts-with-real-servers). A refusal marked stricter covers statements that the real store would run, though perhaps not as their author meant. A row marked Difference says where else the judge is deliberately stricter, or what a statement stands for on the real store.',
-    'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and null counts as 0 in arithmetic. Only numbers and times can be compared with `<` and `>`.',
+    'Unless its contract says otherwise, a store runs each statement atomically, only a read `on replica` lags, a failover loses nothing, a row keeps its TTL until a write gives it another, and a null column counts as 0 in arithmetic.',
     ...Object.values(CONTRACTS).map(formatContract),
     '## Time',
     'The Races test lets a timer, a TTL, a delay or a lease run out while other work is in flight. These bounds are our assumptions, and every brief states them.',

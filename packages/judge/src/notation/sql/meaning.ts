@@ -14,6 +14,7 @@ import {
   type Flow,
   type FlowDesign,
   hasSqlMeaning,
+  isChoice,
   isTableStatement,
   listExpressions,
   listOperands,
@@ -26,10 +27,13 @@ import {
   type TableStatement,
 } from '../syntax.ts';
 import { collectError, NotationSyntaxError } from '../tokens.ts';
-import { toNumber, truncateTime } from './values.ts';
+import { addCast, toNumber, truncateTime } from './values.ts';
 
-/** A parameter, an ID and a quoted constant have no sort of their own. A duration is a `time`. */
-type Sort = 'integer' | 'fraction' | 'time' | 'boolean' | 'text';
+/**
+ * A parameter, an ID and a quoted constant have no sort of their own. A `number` is computed from one of those, so it is
+ * taken for an integer, but may have a fraction. A duration is a `time`.
+ */
+type Sort = 'integer' | 'number' | 'fraction' | 'time' | 'boolean' | 'text';
 
 const SORTS_OF_TYPES: readonly (readonly [RegExp, Sort])[] = [
   [/^((tiny|small|medium|big)?(int|serial)|integer)\d?\b/, 'integer'],
@@ -42,21 +46,23 @@ const SORTS_OF_TYPES: readonly (readonly [RegExp, Sort])[] = [
 const findSort = (type = ''): Sort | undefined =>
   type.endsWith(']') ? undefined : SORTS_OF_TYPES.find(([pattern]) => pattern.test(type))?.[1];
 
-const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'fraction';
+const isNumber = (sort: Sort | undefined) => sort === 'integer' || sort === 'number' || sort === 'fraction';
 
 export const isNumberType = (type: string): boolean => isNumber(findSort(type));
 
 export const isTimeType = (type: string): boolean => findSort(type) === 'time';
 
 /** Returns the decimal places that a type keeps, if it rounds. */
-export function findScale(type = ''): number | undefined {
+function findScale(type = ''): number | undefined {
   const sizes = /^(?:numeric|decimal) ?\( ?\d+ ?(?:, ?(\d+))?/.exec(type);
   return findSort(type) === 'integer' ? 0 : sizes ? Number(sizes[1] ?? 0) : undefined;
 }
 
 /** Returns the sort in which SQL combines or compares values. */
 const mergeSorts = (sorts: readonly (Sort | undefined)[]): Sort | undefined =>
-  (['time', 'fraction', 'integer', 'text', 'boolean'] as const).find((sort) => sorts.includes(sort));
+  (['time', 'fraction', 'number', 'integer', 'text', 'boolean'] as const).find((sort) =>
+    sorts.includes(sort),
+  );
 
 const BOOLEAN_SPELLINGS = { true: /^(t|true|y|yes|on|1)$/i, false: /^(f|false|n|no|off|0)$/i };
 
@@ -124,8 +130,10 @@ class ValueResolver {
       );
     if (type === 'date') return { value: truncateTime(value, SECONDS_PER_DAY), sort };
     const scale = findScale(type);
-    // A parameter or an ID is taken to have the type that it is cast to.
-    const mayHaveFraction = from ? from !== 'integer' : value.kind === 'column' || 'left' in value;
+    // A parameter or an ID, or a formula of those, is taken to have the type that it is cast to.
+    const mayHaveFraction = from
+      ? from === 'fraction' || from === 'time'
+      : value.kind === 'column' || 'left' in value;
     return {
       value:
         scale !== undefined && mayHaveFraction
@@ -136,9 +144,11 @@ class ValueResolver {
   }
 
   /** Resolves values that SQL brings to one sort. */
-  #resolveTogether(expressions: readonly Expression[]) {
+  #resolveTogether(expressions: readonly Expression[], areNumbers = false) {
     const parts = expressions.map((one) => this.resolve(one));
-    const sort = mergeSorts(parts.map((part) => part.sort));
+    const sort =
+      mergeSorts(parts.map((part) => part.sort)) ??
+      (areNumbers && hasSqlMeaning(this.#design) ? 'number' : undefined);
     const quoted = parts.find(({ value }) => value.kind === 'literal' && NUMBER.test(`${value.value}`));
     if (!sort && quoted && hasSqlMeaning(this.#design) && parts.some(isOfUnknownSort))
       this.fail(
@@ -146,8 +156,7 @@ class ValueResolver {
       );
     return {
       values: parts.map(({ value }) => this.#convertConstant(value, sort)),
-      // A parameter may bring a fraction into a formula of integers.
-      sort: sort === 'integer' && parts.some(isOfUnknownSort) ? undefined : sort,
+      sort: sort === 'integer' && parts.some(isOfUnknownSort) ? ('number' as const) : sort,
     };
   }
 
@@ -168,14 +177,14 @@ class ValueResolver {
     if (value.kind === 'hash')
       return { value: { ...value, inputs: value.inputs.map((input) => this.resolve(input).value) } };
     if (!('left' in value)) return { value };
-    const { values, sort } = this.#resolveTogether([value.left, value.right]);
+    const { values, sort } = this.#resolveTogether([value.left, value.right], !isChoice(value));
     const [left = value.left, right = value.right] = values;
     if (value.kind === 'case')
       return { value: { ...value, condition: this.resolveCondition(value.condition), left, right }, sort };
     const divides = value.kind === '/' || value.kind === 'floor';
     if ((divides || value.kind === '%') && right.kind === 'literal' && right.value === 0)
       this.fail(`\`${formatExpression(value)}\` divides by zero.`);
-    const isInteger = divides && hasSqlMeaning(this.#design) && (sort ?? 'integer') === 'integer';
+    const isInteger = divides && hasSqlMeaning(this.#design) && (sort === 'integer' || sort === 'number');
     // Even for an integer, PostgreSQL's `floor` and `round` return a type that has fractions.
     const hasFractions = value.kind === 'floor' || value.kind === 'round' || (divides && !isInteger);
     return {
@@ -209,7 +218,9 @@ class ValueResolver {
       const scale = findScale(type);
       // The judge's time-ordered IDs have fractions, and any parameter or column may hold one.
       const isRounded =
-        scale !== undefined && (resolved.sort ? resolved.sort !== 'integer' : !this.#hasTimeOrderedIds());
+        scale !== undefined &&
+        resolved.sort !== 'integer' &&
+        (resolved.sort === 'fraction' || !this.#hasTimeOrderedIds());
       return { column, value, ...(isRounded && { scale }) };
     });
   }
@@ -218,16 +229,23 @@ class ValueResolver {
     return listIds(listStatements(this.#design).flatMap(listExpressions)).some(isTimeOrderedId);
   }
 
-  findOutputSort({ aggregate, column, ifNull }: Output): Sort | undefined {
-    const type = this.findType(column) ?? '';
+  resolveOutput(output: Output): { output: Output; sort?: Sort } {
+    const { name, aggregate, column, ifNull } = output;
+    const type = aggregate === 'count' ? 'bigint' : (this.findType(column) ?? '');
+    const declared = findSort(output.type);
+    if (findSort(type) === 'fraction' && (findScale(type) ?? Infinity) > (findScale(output.type) ?? Infinity))
+      this.fail(
+        `\`${name}\` is declared as \`${output.type}\`, which would round \`${column}\`. Give it the column's type, and use \`round\`.`,
+      );
     // The sum of a `BIGINT` column is a `NUMERIC`.
-    const sort =
-      aggregate === 'count'
-        ? 'integer'
-        : aggregate === 'sum' && /^big|8/.test(type)
-          ? 'fraction'
-          : findSort(type);
-    return typeof ifNull === 'number' && !Number.isInteger(ifNull) ? 'fraction' : sort;
+    const sort = aggregate === 'sum' && /^big|^\w+8/.test(type) ? 'fraction' : findSort(type);
+    if (ifNull === undefined) return { output, sort: isNumber(declared) ? declared : sort };
+    const fallback = this.resolve({ kind: 'literal', value: ifNull });
+    const value = this.#convertConstant(fallback.value, sort);
+    return {
+      output: { ...output, ifNull: value.kind === 'literal' ? (value.value ?? ifNull) : ifNull },
+      sort: isNumber(declared) ? declared : sort && mergeSorts([sort, fallback.sort]),
+    };
   }
 }
 
@@ -254,7 +272,12 @@ function assertIsOneRow(resolver: ValueResolver, { outputs, orderBy }: Statement
 
 /** Whether `INTO` keeps only the first of several rows that a query can find. */
 function keepsFirstRow(table: Table, query: StatementOf<'select'>): boolean {
-  if (query.needsOneRow || !query.outputs[0]?.isVariable || query.outputs.some(({ aggregate }) => aggregate))
+  if (
+    query.needsOneRow ||
+    query.isSubquery ||
+    !query.outputs[0]?.isVariable ||
+    query.outputs.some(({ aggregate }) => aggregate)
+  )
     return false;
   const isLookup = (condition: Condition | undefined): boolean =>
     condition?.kind === 'comparison'
@@ -267,7 +290,7 @@ function resolveTableStatement(
   design: FlowDesign,
   resolver: ValueResolver,
   original: TableStatement,
-): Statement {
+): TableStatement {
   const table = findTable(design, original.table);
   const statement = resolver.resolveWhere(original);
   if (statement.verb === 'select' && hasSqlMeaning(design)) assertIsOneRow(resolver, statement);
@@ -307,12 +330,16 @@ function resolveStatement(
     names.set(name, isNumber(sort) ? mergeSorts([sort, names.get(name)].filter(isNumber)) : sort);
   if (isTableStatement(statement)) {
     const resolved = resolveTableStatement(design, resolver, statement);
-    for (const output of statement.outputs) addName(output.name, resolver.findOutputSort(output));
-    return resolved;
+    const results = statement.outputs.map((output) => resolver.resolveOutput(output));
+    for (const { output, sort } of results) addName(output.name, sort);
+    return { ...resolved, outputs: results.map(({ output }) => output) };
   }
   switch (statement.verb) {
     case 'compute': {
-      const results = statement.results.map((result) => ({ ...result, ...resolver.resolve(result.value) }));
+      const results = statement.results.map((result) => {
+        const { value, type = '' } = result;
+        return { ...result, ...resolver.resolve(isNumberType(type) ? addCast(value, type) : value) };
+      });
       for (const { name, sort } of results) addName(name, sort);
       return { ...statement, results: results.map((result) => omit(result, ['sort'])) };
     }

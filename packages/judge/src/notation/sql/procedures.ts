@@ -1,15 +1,8 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
-import {
-  type Expression,
-  flattenStatements,
-  isTableStatement,
-  listNonlinearParts,
-  type Statement,
-} from '../syntax.ts';
+import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
 import { findWord, isWord } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
-import { findScale, isNumberType } from './meaning.ts';
 import {
   choose,
   hoistSubquery,
@@ -21,19 +14,13 @@ import {
   toName,
   ZERO,
 } from './queries.ts';
-import { addCast, readTypeName } from './values.ts';
+import { readTypeName } from './values.ts';
 
 const readVariable = (reader: StatementReader): string =>
   reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
 
-function assign(reader: StatementReader, name: string, written: Expression): Statement {
-  const type = reader.scope.variables.get(name) ?? '';
-  reader.scope.variables.set(name, type);
-  // A sum is taken to fit its variable, because rounding it would hide that it only adds.
-  const isSum =
-    findScale(type) !== undefined && 'left' in written && listNonlinearParts(written).length === 0;
-  const value = isNumberType(type) && !isSum ? addCast(written, type) : written;
-  return reader.finish({ verb: 'compute', results: [{ name, value, isVariable: true }] });
+function assign(reader: StatementReader, name: string, value: Expression): Statement {
+  return reader.finish({ verb: 'compute', results: [{ ...reader.scope.assign(name), value }] });
 }
 
 function readAssignedValue(reader: StatementReader, name: string): Statement[] {
