@@ -65,7 +65,11 @@ it.each([
   expect(errors[0]?.message).toContain(reason);
 });
 
-it('gives no verdict if a run divides by zero', () => {
+it('gives no verdict if a run divides by zero, or takes the remainder of an ID', () => {
+  expect(judge('RETURN :id % 16;')).toMatchObject({
+    verdict: 'not-judged',
+    headline: expect.stringContaining('opaque'),
+  });
   expect(judge('RETURN 1 / (:value - 7);')).toMatchObject({
     verdict: 'not-judged',
     headline: expect.stringContaining('`1 / (:value - 7)` can divide by zero'),

@@ -1,7 +1,7 @@
 /**
  * Makes IDs and codes. Only what a design can rely on is modeled:
  *
- * - A UUID is new. Its order says nothing of when it was made: see `compareValues`.
+ * - A UUID is new. Its order says nothing of when it was made: see `compareForSorting`.
  * - A sequence rises with each call, whether or not the caller commits, and has gaps.
  * - A time-ordered ID rises with the clock of the server that makes it (RFC 9562, section 6.2).
  * - A random code, or the hash of a new input, is new unless the search has given it the value of another. That is a

@@ -28,7 +28,6 @@ import type { Outcome } from './events.ts';
 import { EXPIRES, GENERATION, type RowChanges } from './layout.ts';
 import {
   compareForSorting,
-  compareValues,
   evaluate,
   evaluateAssignments,
   findExtreme,
@@ -137,7 +136,7 @@ function sortRows(rows: Fields[], statement: TableStatement): Fields[] {
     // Sorting is stable, so the least significant column goes first.
     for (const { column, isDescending } of listSortKeys(order).reverse())
       rows.sort(
-        (a, b) => compareValues(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
+        (a, b) => compareForSorting(a[column], b[column]) * (isDescending === order.isDescending ? 1 : -1),
       );
   }
   // As when an index is read backward, ties come in the reverse order of their keys.

@@ -54,12 +54,10 @@ const DECIMAL_PLACES = 10;
 const toDecimal = (value: number): number =>
   Number.isInteger(value) || Math.abs(value) >= MAX_DECIMAL ? value + 0 : roundTo(value, DECIMAL_PLACES);
 
-/** SQL raises an error, and which rows it evaluates first is up to the planner, so the judge gives no verdict. */
-export class DivisionByZeroError extends SearchLimitError {
-  constructor(division: Expression) {
-    super(
-      `\`${formatExpression(division)}\` can divide by zero, which is an error. Test the divisor first, or write \`NULLIF(divisor, 0)\`.`,
-    );
+/** A formula has no value that the judge could go on with, however far it searched. */
+export class FormulaError extends SearchLimitError {
+  constructor(formula: Expression, reason: string) {
+    super(`\`${formatExpression(formula)}\` ${reason}`);
   }
 }
 
@@ -143,9 +141,18 @@ export function evaluate(expression: Expression, scope: Scope, row?: Fields, ela
       });
       if (kind === 'min' || kind === 'max') return findExtreme(kind, values);
       const [left, right] = values;
+      if (typeof left === 'string' && ['%', 'round', 'abs'].includes(kind))
+        throw new FormulaError(
+          expression,
+          'computes with an ID, which is opaque. To spread a hot row or partition, end its table with `split 16 ways`.',
+        );
       if (typeof left !== 'number' || typeof right !== 'number') return null;
+      // SQL raises an error, but only if its planner comes to this row, so the judge gives no verdict.
       if (right === 0 && (kind === '/' || kind === '%' || kind === 'floor'))
-        throw new DivisionByZeroError(expression);
+        throw new FormulaError(
+          expression,
+          'can divide by zero, which is an error. Test the divisor first, or write `NULLIF(divisor, 0)`.',
+        );
       // A parameter that has a fraction is no integer, whatever it is divided by.
       const isTruncated = expression.isInteger && Number.isInteger(left) && Number.isInteger(right);
       const result = isTruncated ? Math.trunc(left / right) : OPERATIONS[kind](left, right);
@@ -166,21 +173,9 @@ export function evaluateAssignments(assignments: readonly Assignment[], scope: S
 export const sumNumbers = (values: readonly number[]): number =>
   values.reduce((total, value) => toDecimal(total + value), 0);
 
-const RANDOM_ID = /^(uuid|random)\d/;
-
-/**
- * Orders the values that a design compares or sorts by. Random IDs are numbered as they are made, so they come in
- * reverse, or a design could take them for a sequence.
- */
-export function compareValues(left: Value | undefined, right: Value | undefined): number {
-  const isRandom =
-    typeof left === 'string' && typeof right === 'string' && RANDOM_ID.test(left) && RANDOM_ID.test(right);
-  return isRandom ? compareForSorting(right, left) : compareForSorting(left, right);
-}
-
 /** As in PostgreSQL's `least`, `greatest`, `min` and `max`, nulls are left out. A number and a text have no order. */
 export function findExtreme(kind: 'min' | 'max', values: readonly Value[]): Value {
-  const sorted = values.filter((value) => value !== null && !isList(value)).sort(compareValues);
+  const sorted = values.filter((value) => value !== null && !isList(value)).sort(compareForSorting);
   if (sorted.some((value) => typeof value !== typeof sorted[0])) return null;
   return sorted.at(kind === 'min' ? 0 : -1) ?? null;
 }
@@ -190,7 +185,7 @@ function compare(left: Value, operator: ComparisonOperator, right: Value): boole
   if (left === null || right === null) return false;
   if (operator === '=' || operator === '!=') return (left === right) === (operator === '=');
   if (typeof left !== typeof right || isList(left)) return false;
-  const order = compareValues(left, right);
+  const order = compareForSorting(left, right);
   return order === 0 ? operator.endsWith('=') : order < 0 === operator.startsWith('<');
 }
 
@@ -226,10 +221,17 @@ export function isTrue(condition: Condition | undefined, scope: Scope, row?: Fie
   }
 }
 
-/** Orders the values of a key, in which the judge lists rows. As in PostgreSQL, null comes last. */
+const RANDOM_ID = /^(uuid|random)\d/;
+
+/**
+ * Orders values, as a key or an `order by` does. As in PostgreSQL, null comes last. Random IDs are numbered as they are
+ * made, so they come in reverse, or a design could take them for a sequence.
+ */
 export function compareForSorting(left: Value | undefined, right: Value | undefined): number {
   if (typeof left === 'number' && typeof right === 'number') return left - right;
   const nullOrder = Number((left ?? null) === null) - Number((right ?? null) === null);
   if (nullOrder !== 0 || (left ?? null) === null) return nullOrder;
-  return String(left) < String(right) ? -1 : String(left) > String(right) ? 1 : 0;
+  const [first, second] = [String(left), String(right)];
+  const order = first < second ? -1 : first > second ? 1 : 0;
+  return RANDOM_ID.test(first) && RANDOM_ID.test(second) ? -order : order;
 }

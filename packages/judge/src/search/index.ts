@@ -20,7 +20,7 @@ import type { Move, State } from '../interpreter/move.ts';
 import type { Program } from '../interpreter/program.ts';
 import type { InternedRun } from '../interpreter/run.ts';
 import { EndlessWorkError, getEndTime, runUntilQuiet } from '../interpreter/sequential.ts';
-import { DivisionByZeroError } from '../interpreter/values.ts';
+import { FormulaError } from '../interpreter/values.ts';
 import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import { type Scenario, START_TIME } from '../problem/specification.ts';
 import type { SearchBounds } from '../verdict/index.ts';
@@ -170,7 +170,7 @@ class ScenarioSearch {
       this.#edges = new IntList();
       return trapped === undefined ? undefined : this.#report(trapped);
     } catch (error) {
-      if (error instanceof SearchLimitError && !(error instanceof DivisionByZeroError))
+      if (error instanceof SearchLimitError && !(error instanceof FormulaError))
         error.causes = describeBusiestFlows(this.#machine.program, this.#states);
       if (!(error instanceof EndlessWorkError)) throw error;
       const violation = this.#report(current);
