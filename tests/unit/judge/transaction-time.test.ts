@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 
 const judge = async (id: string, text: string) =>
-  judgeDesign((await loadJudgedProblem(id)).specification, text);
+  judgeDesign((await loadJudgedProblem(id))!.specification, text);
 
 const judgeDeposits = (text: string) =>
   judge('tutorial-3-transactions', `db: postgres, 4 vCPUs, standby\n${text}`);

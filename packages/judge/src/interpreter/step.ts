@@ -62,25 +62,41 @@ export function advance(frame: Frame): boolean {
 }
 
 export function injectFault(frame: Frame, kind: RunFault): void {
-  const { program, environment, world, layout, run, before } = frame;
+  const { environment, world, run, before } = frame;
   frame.events.push({ kind, run: before });
   if (environment.maxFaults === 1) ruleOutFailovers(frame, world);
-  if (kind === 'duplicate') deliverTwice(frame);
-  else if (kind === 'lose lease') {
-    releaseLease(frame, 'lost');
-    frame.runs.push(run);
-  } else {
-    if (kind === 'time out' || kind === 'time out and retry')
+  switch (kind) {
+    case 'duplicate':
+      deliverTwice(frame);
+      break;
+    case 'lose lease':
+      releaseLease(frame, 'lost');
+      frame.runs.push(run);
+      break;
+    case 'time out':
+    case 'time out and retry':
       frame.runs.push(abandonAttempt(before, frame.now + TIMING.lateCallSeconds));
-    closeTransaction(frame);
-    // Otherwise the clock stands still between steps, which spares the search many states.
-    if (program.hasTimeInKey) world.set(layout.clock, '', frame.now + CLOCK_TICK_SECONDS);
-    // A workflow tries only the one step again.
-    if (run.execution) return void frame.runs.push(before);
-    if (kind === 'crash and retry' || kind === 'time out and retry') redeliver(frame, QUEUED);
-    else sendReply(frame, { status: NO_REPLY, values: [] });
-    finish(frame);
+      endAttempt(frame, kind === 'time out and retry');
+      break;
+    case 'crash':
+    case 'crash and retry':
+      endAttempt(frame, kind === 'crash and retry');
+      break;
+    default:
+      kind satisfies never;
   }
+}
+
+function endAttempt(frame: Frame, isRetried: boolean): void {
+  const { program, world, layout, run } = frame;
+  closeTransaction(frame);
+  // Otherwise the clock stands still between steps, which spares the search many states.
+  if (program.hasTimeInKey) world.set(layout.clock, '', frame.now + CLOCK_TICK_SECONDS);
+  // A workflow tries only the one step again.
+  if (run.execution) return void frame.runs.push(frame.before);
+  if (isRetried) redeliver(frame, QUEUED);
+  else sendReply(frame, { status: NO_REPLY, values: [] });
+  finish(frame);
 }
 
 /** Aborts the run's transaction, which then starts again. */
