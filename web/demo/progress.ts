@@ -31,6 +31,7 @@ const stepSchema = z.object({
   line: z.optional(z.int()),
   cause: optionalText,
   isDecisive: z.optional(z.boolean()),
+  isImplied: z.optional(z.boolean()),
   values: optionalText,
   event: z.optional(
     z.object({

@@ -1,6 +1,5 @@
 import './player.css';
 import { type Brief, readFlowDesign } from '@quorum/judge/notation';
-import { formatStepText } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { type KeyboardEvent, useEffect, useMemo, useState } from 'react';
@@ -101,7 +100,7 @@ export function CounterexamplePlayback({ brief, text, verdict }: PlaybackProps) 
           <strong>
             Step {index + 1} of {steps.length}.
           </strong>{' '}
-          <InlineCode text={formatStepText(step.text)} />
+          <InlineCode text={step.text} />
           {step.cause && <Cause text={step.cause} />}
         </p>
         {isAtEnd ? (

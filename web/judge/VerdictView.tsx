@@ -8,7 +8,6 @@ import {
   describeCapacity,
   describeFoldedSteps,
   describeUtilization,
-  formatStepText,
   formatVerdictTitle,
   hasHeadroom,
   listKeySteps,
@@ -318,7 +317,7 @@ export function Steps({
           <>
             <span className="number">{number ?? i + 1}</span>
             <span className="text">
-              <InlineCode text={formatStepText(text)} />
+              <InlineCode text={text} />
               {cause && isCauseShown && <Cause text={cause} />}
             </span>
           </>
@@ -362,7 +361,7 @@ function FoldedSteps({ verdict }: { readonly verdict: Verdict }) {
         {verdict.foldedSteps.map(({ text, after }, i) => (
           <li key={i}>
             <span className="hint">{after === 0 ? 'Before step 1' : `After step ${after}`}:</span>{' '}
-            <InlineCode text={formatStepText(text)} />
+            <InlineCode text={text} />
           </li>
         ))}
       </ul>

@@ -8,7 +8,6 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { readFlowDesign } from '@quorum/judge/notation';
 import { listDecisions } from '@quorum/judge/readback';
 /** Plays the real server's results in its MCP App, in a real browser. */
-import { formatStepText } from '@quorum/judge/report';
 import type { Browser } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { PLAYABLE_KEY, PUZZLE_MOVE_TOOL } from '../../../adapters/mcp/wire.ts';
@@ -72,8 +71,8 @@ it('plays a confirmed design’s counterexample, whose every step is also in the
   await view.getByText('Translated from words').waitFor();
   for (const [index, step] of counterexample.verdict.counterexample.entries()) {
     if (index > 0) await click('Next step');
-    await view.getByRole('status').getByText(formatStepText(step.text).replaceAll('`', '')).waitFor();
-    expect(getResultText(result)).toContain(formatStepText(step.text));
+    await view.getByRole('status').getByText(step.text.replaceAll('`', '')).waitFor();
+    expect(getResultText(result)).toContain(step.text);
   }
   await view.locator('.component.active').first().waitFor();
   await page.evaluate("bridge.setHostContext({ theme: 'dark' })");

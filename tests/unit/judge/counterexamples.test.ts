@@ -78,7 +78,7 @@ describe('the step at which things went wrong', () => {
     ['food-delivery', 'refuse-the-retry', 'no row matches', 'An equal request got past'],
     ['digital-wallet', 'two-commits', 'crashes', 'the rest of this run never does'],
     ['leaderboard', 'only-redis', 'fails over', 'is lost'],
-    ['error-alerts', 'each-host-alone', 'is true', 'never reaches `call page'],
+    ['error-alerts', 'each-host-alone', 'takes the branch', 'never reaches `call page'],
     ['product-search', 'last-write-wins', 'insert into products', 'replaces what step'],
     ['product-search', 'no-tombstone', 'insert into products', 'too early to delete'],
     ['proximity-search', 'own-cell-only', 'gets the reply', 'is based on step'],

@@ -1,7 +1,7 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
 import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
-import { isEqual, partition, uniq } from 'es-toolkit';
+import { isEqual, omit, partition, uniq } from 'es-toolkit';
 import { listCacheChain } from '../interpreter/caches.ts';
 import type { Event } from '../interpreter/events.ts';
 import type { StoredData } from '../interpreter/layout.ts';
@@ -181,6 +181,7 @@ class Narrator {
       step && {
         text: step.text,
         line,
+        ...(event.kind === 'statement' && event.statement.verb === 'if' && { isImplied: true }),
         event: step.event && { from: actor.flow.service, client: actor.client, ...step.event },
       }
     );
@@ -450,7 +451,8 @@ class Narrator {
     }
     if (statement.verb === 'compute')
       return { text: `${name} runs \`${statement.text}\` and gets ${details}.` };
-    if (!isTableStatement(statement)) return { text: `In ${name}, \`${statement.text}\` is ${isFound}.` };
+    if (!isTableStatement(statement))
+      return { text: `${name} ${isFound ? 'takes' : 'skips'} the branch \`${statement.text}\`.` };
 
     const { verb, table } = statement;
     const isMiss = verb === 'select' && findCache(design, table) !== undefined;
@@ -655,11 +657,14 @@ export function describeViolation(violation: Violation): TestFailure {
     requirement: broken.rule.requirement,
     ...describeKind(cause?.kind ?? (isOnlyLate ? 'long-interval' : undefined)),
     counterexample: [
-      ...addRowChanges(steps).map((step, index) =>
-        cause && index + 1 === getNumber(cause.at)
-          ? { ...step, cause: cause.explain(...cause.cited.map(getNumber)) }
-          : step,
-      ),
+      ...addRowChanges(steps).map((step, index) => {
+        if (!cause || !cited.map(getNumber).includes(index + 1)) return step;
+        const isCause = index + 1 === getNumber(cause.at);
+        return {
+          ...omit(step, ['isImplied']),
+          ...(isCause && { cause: cause.explain(...cause.cited.map(getNumber)) }),
+        };
+      }),
       ...lateTimers,
     ],
     ...(foldedSteps.length > 0 && { foldedSteps }),

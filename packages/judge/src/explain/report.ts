@@ -31,9 +31,6 @@ const MAX_UNABRIDGED_STEPS = 7;
 /** The catalog's figures are approximate, so a design below this multiple of the peak has nothing to spare. */
 const MIN_HEADROOM_FACTOR = 1.1;
 
-/** Matches the step that tells how an `if` turned out. It is recognized by its text, which stored verdicts have too. */
-const BRANCH_STEP_PATTERN = /^In (.+?), (`.+`) is (true|false)\.$/;
-
 export interface VerdictTextOptions {
   /** The text that was judged. With it, each mistake quotes its line. */
   readonly designText?: string;
@@ -58,31 +55,15 @@ export const canAbridge = ({ counterexample: steps }: Verdict): boolean =>
   steps.some(({ cause, isDecisive }) => cause && isDecisive) &&
   steps.some(({ isDecisive }) => !isDecisive);
 
-/** Returns a step's sentence. A condition becomes the branch that was taken, so nobody has to read "`not found` is false". */
-export const formatStepText = (text: string): string =>
-  text.replace(
-    BRANCH_STEP_PATTERN,
-    (_, actor, condition, result) =>
-      `${actor} ${result === 'true' ? 'takes' : 'skips'} the branch ${condition}.`,
-  );
-
 /** A step with its place in the whole counterexample, counting from 1. */
 type NumberedStep = CounterexampleStep & { readonly number: number };
 
-/**
- * Lists the steps to read first: the decisive ones of a long race, or else all. The test of a condition is left out, because
- * the next step shows its result, unless the cause is there or refers to it.
- */
+/** Lists the steps to read first: the decisive ones of a long race, or else all, without those that the next one implies. */
 export function listKeySteps(verdict: Verdict): NumberedStep[] {
   const isAbridged = canAbridge(verdict);
-  const cited: readonly string[] =
-    verdict.counterexample.find(({ cause }) => cause)?.cause?.match(/\d+/g) ?? [];
-  return verdict.counterexample.flatMap((step, index) => {
-    const number = index + 1;
-    if (isAbridged && !step.isDecisive) return [];
-    const isSkipped = BRANCH_STEP_PATTERN.test(step.text) && !step.cause && !cited.includes(String(number));
-    return isSkipped ? [] : { ...step, number };
-  });
+  return verdict.counterexample.flatMap((step, index) =>
+    step.isImplied || (isAbridged && !step.isDecisive) ? [] : { ...step, number: index + 1 },
+  );
 }
 
 /** The steps keep their numbers, which a chat client would change in a numbered list. */
@@ -206,7 +187,7 @@ export function formatNotationErrors(errors: readonly NotationError[], designTex
 export const CAUSE_LABEL = 'This is where it goes wrong.';
 
 const describeStep = ({ text, line, cause }: CounterexampleStep): string =>
-  `${formatStepText(text)}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
+  `${text}${line === undefined ? '' : ` (line ${line})`}${cause ? ` ← **${CAUSE_LABEL}** ${cause}` : ''}`;
 
 /** Returns an item of a numbered Markdown list. */
 export const formatStep = (step: CounterexampleStep, index: number): string =>

@@ -107,7 +107,7 @@ function simplify({ kind, operands }: Extract<Condition, { kind: 'and' | 'or' }>
 /** Normalizes any part of a design whose own parts are normal already. */
 function normalizeNode(node: Condition | Expression): Condition | Expression {
   if (node.kind === 'comparison') return orient(node);
-  if ('operands' in node) return simplify(node);
+  if (node.kind === 'and' || node.kind === 'or') return simplify(node);
   return 'left' in node ? foldConstants(node) : node;
 }
 

@@ -1,6 +1,5 @@
 /** Decides what the sequence diagram of a counterexample shows. `sequence-layout.ts` positions it. */
 
-import { formatStepText } from '@quorum/judge/report';
 import type { CounterexampleStep, SequenceEvent, Verdict } from '@quorum/judge/verdict';
 import { joinWithAnd } from '@quorum/util';
 import { partition, uniq } from 'es-toolkit';
@@ -68,7 +67,7 @@ function toRow(step: CounterexampleStep, index: number): SequenceRow[] {
   };
   const number = index + 1;
   if (!cause) return event ? [{ ...event, number }] : [];
-  const shown = event ?? { kind: 'time', label: removeBackticks(formatStepText(text)) };
+  const shown = event ?? { kind: 'time', label: removeBackticks(text) };
   return [{ ...shown, number, cause: removeBackticks(cause) }];
 }
 

@@ -6,7 +6,6 @@ import {
   type PuzzlePlay,
   type PuzzleView,
 } from '@quorum/judge/puzzle-play';
-import { formatStepText } from '@quorum/judge/report';
 import { expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adapters/slack/encode.ts';
@@ -125,8 +124,7 @@ it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tag
         const shown = toPlainText(pages.flat());
         expect(shown.includes(puzzle.takeaway)).toBe(view.stage === 'done');
         for (const { label } of view.attack?.choices ?? []) expect(toPlainText(pages[0]!)).toContain(label);
-        for (const { text } of view.lastFix?.verdict.counterexample ?? [])
-          expect(shown).toContain(formatStepText(text));
+        for (const { text } of view.lastFix?.verdict.counterexample ?? []) expect(shown).toContain(text);
       }
 });
 
