@@ -5,12 +5,20 @@ import { acceptAssignment, returnEachCase } from './sql/procedures.ts';
 import {
   hoistSubquery,
   lowerQuery,
+  ONE,
   readSelect,
   type StatementReader,
   toExistenceTest,
 } from './sql/queries.ts';
 import { readWith, readWrite } from './sql/writes.ts';
-import { ISOLATION_LEVELS, type Statement, type StatementBody, type StatementOf } from './syntax.ts';
+import {
+  type Expression,
+  ISOLATION_LEVELS,
+  listTerms,
+  type Statement,
+  type StatementBody,
+  type StatementOf,
+} from './syntax.ts';
 import { findWord, isWord, markAsSql, type TokenReader } from './tokens.ts';
 import { WORKFLOW_FORMS, WORKFLOW_READERS } from './workflows.ts';
 
@@ -58,7 +66,11 @@ function readSelectStep(reader: StatementReader): Statement[] {
     reader.failUnexpected([], 'Without `from`, a `select` names each value, as in `select uuid() as id`.');
   if (reader.isAt('else')) reader.fail('A `select` without `from` always succeeds, so it has no `else`.');
   const results = query.items.map((item) => ({ ...item, name: item.name || reader.createName('result') }));
-  return finishStep(reader, { verb: 'compute', results });
+  const steps = finishStep(reader, { verb: 'compute', results });
+  // Unlike an assignment, `SELECT … INTO` sets `FOUND`, and without `FROM` it always has a row.
+  if (query.items[0]?.isVariable)
+    reader.scope.outcome = { kind: 'comparison', left: ONE, operator: '=', right: [ONE] };
+  return steps;
 }
 
 /** `PERFORM` is a query whose results nothing reads. */
@@ -158,6 +170,10 @@ function acceptTransactionEnd(reader: TokenReader): StatementBody | undefined {
   return verb && { verb };
 }
 
+/** A quoted constant such as `'7'` or `'t'` is no reply, and takes its type from the other results of its `CASE`. */
+const isConvertible = (value: Expression): boolean =>
+  value.kind === 'literal' && typeof value.value === 'string' && /^(-?\d|[tf]$)/.test(value.value);
+
 /** Returns a statement that reads no table, after the steps of its subquery. */
 function finishStep(reader: StatementReader, body: StatementBody): Statement[] {
   assertOwnQualifiers(reader);
@@ -169,7 +185,7 @@ function finishStep(reader: StatementReader, body: StatementBody): Statement[] {
   const [value, other] = body.verb === 'return' ? body.values : [];
   return [
     ...query,
-    ...(value?.kind === 'case' && !other && !('casts' in value)
+    ...(value?.kind === 'case' && !other && !('casts' in value) && !listTerms([value]).some(isConvertible)
       ? returnEachCase(value, statement.line)
       : [statement]),
   ];
