@@ -255,7 +255,7 @@ on cancel:
   delete from jobs where job_id = :job_id`,
     );
 
-  it.each(['run_at >= now and run_at < now + 5 min', '(run_at - now) / 1 min between 0 and 1'])(
+  it.each(['run_at >= now and run_at < now + 5 min', 'abs(run_at - now - 5 min) / 1 min < 2'])(
     'fires while `%s`',
     async (window) => {
       expect(await judgeWindow(window)).toMatchObject(ACCEPTED);
@@ -266,4 +266,19 @@ on cancel:
     const { counterexample } = await judgeWindow('run_at >= now and run_at < now + 20 s');
     expect(counterexample.at(-1)?.text).toContain('by then the row no longer matches');
   });
+});
+
+it('fires a timer whose cutoff has a name', { tags: 'slow' }, async () => {
+  const design = `
+table jobs in postgres, key (job_id), index (run_at)
+on create:
+  insert into jobs (:job_id, run_at = :first_run) on conflict do nothing
+every 1 s:
+  select now as cutoff
+  select job_id, run_at from jobs where run_at < :cutoff limit 1 else return
+  call launch
+  delete from jobs where job_id = :job_id
+on cancel:
+  delete from jobs where job_id = :job_id`;
+  expect(await judge('job-scheduler', /^B's job is due/, design)).toMatchObject(ACCEPTED);
 });

@@ -3,6 +3,7 @@
 import { range, uniq, uniqBy } from 'es-toolkit';
 import { listStatements } from '../notation/names.ts';
 import {
+  type ArithmeticOperator,
   type Condition,
   type Expression,
   type FlowDesign,
@@ -40,6 +41,36 @@ const isAboutTime = (expressions: readonly Expression[], named: NamedTimes) =>
     (term) => (term.kind === 'literal' && term.isDuration) || (term.kind === 'name' && named.has(term.name)),
   );
 
+function combineLines(kind: ArithmeticOperator | 'case', one: Line, other: Line): Line[] {
+  if (kind === 'case') return [one, other];
+  if (one.slope === 0 && other.slope === 0)
+    return [{ slope: 0, offset: OPERATIONS[kind](one.offset, other.offset) }];
+  switch (kind) {
+    case '+':
+    case '-':
+      return [
+        {
+          slope: OPERATIONS[kind](one.slope, other.slope),
+          offset: OPERATIONS[kind](one.offset, other.offset),
+        },
+      ];
+    case '*':
+      return [
+        { slope: one.slope * other.offset + one.offset * other.slope, offset: one.offset * other.offset },
+      ];
+    case '/':
+    case 'floor':
+      return [{ slope: one.slope / other.offset, offset: one.offset / other.offset }];
+    case 'abs':
+      return [one, { slope: -one.slope, offset: -one.offset }];
+    case 'round':
+    case '%':
+      return [one];
+    default:
+      return [one, other];
+  }
+}
+
 /** Lists the lines that an expression can follow. An unknown value adds 0, or multiplies by a small count. */
 function listLines(expression: Expression, named: NamedTimes, ifUnknown: readonly number[] = [0]): Line[] {
   if (expression.kind === 'now') return [{ slope: 1, offset: 0 }];
@@ -55,17 +86,7 @@ function listLines(expression: Expression, named: NamedTimes, ifUnknown: readonl
   const [lefts = [], rights = []] = [left, right].map((part) =>
     listLines(part, named, hasNow([part]) ? [0] : isScaling ? LIKELY_FACTORS : ifUnknown),
   );
-  const lines = lefts.flatMap((one) =>
-    rights.flatMap((other) => {
-      const isMoving = one.slope !== 0 || other.slope !== 0;
-      if (kind === 'case' || (isMoving && ['min', 'max', 'coalesce'].includes(kind))) return [one, other];
-      const operate = OPERATIONS[isMoving && kind === 'floor' ? '/' : kind];
-      const offset = operate(one.offset, other.offset);
-      if (!isScaling) return { slope: operate(one.slope, other.slope), offset };
-      const slope = operate(one.slope, other.offset) + (kind === '*' ? one.offset * other.slope : 0);
-      return { slope, offset };
-    }),
-  );
+  const lines = lefts.flatMap((one) => rights.flatMap((other) => combineLines(kind, one, other)));
   return uniqBy(
     lines.filter(({ offset }) => Number.isFinite(offset)),
     ({ slope, offset }) => `${slope} ${offset}`,

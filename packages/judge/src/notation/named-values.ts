@@ -112,16 +112,18 @@ export function inlineNamedValues(brief: Pick<Brief, 'calls'>, design: FlowDesig
 const hasNow = (expressions: readonly Expression[]) =>
   listTerms(expressions).some(({ kind }) => kind === 'now');
 
-/** Whether a value is `now`, perhaps with something added or subtracted. */
-const movesWithClock = (value: Expression): boolean =>
-  value.kind === 'now' ||
-  (value.kind === '+' && [value.left, value.right].some(movesWithClock)) ||
-  (value.kind === '-' && movesWithClock(value.left) && !hasNow([value.right]));
-
-const listClockReadings = (statements: readonly Statement[]): string[] =>
-  statements
-    .flatMap((one) => (one.verb === 'compute' ? one.results : []))
-    .flatMap(({ name, value }) => (movesWithClock(value) ? name : []));
+/** Lists the names for `now`, perhaps with something added or subtracted. */
+function listClockReadings(statements: readonly Statement[]): string[] {
+  const names: string[] = [];
+  const movesWithClock = (value: Expression): boolean =>
+    value.kind === 'now' ||
+    (value.kind === 'name' && names.includes(value.name)) ||
+    (value.kind === '+' && [value.left, value.right].some(movesWithClock)) ||
+    (value.kind === '-' && !movesWithClock(value.right) && movesWithClock(value.left));
+  for (const { name, value } of statements.flatMap((one) => (one.verb === 'compute' ? one.results : [])))
+    if (movesWithClock(value)) names.push(name);
+  return names;
+}
 
 /**
  * A comparison takes `now` to be a moment later than a stored time that equals it. This marks the named times for which
