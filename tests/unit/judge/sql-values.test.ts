@@ -6,7 +6,7 @@ import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { createRule, judgeScenario } from '../../support/judge-scenarios.ts';
 import { createEmptyProblem } from '../../support/servers/sequences.ts';
 
-const SCHEMA = `CREATE TABLE t (k INT PRIMARY KEY, value BIGINT, cents INT DEFAULT '25', price NUMERIC(8, 2), note TEXT, tag UUID);`;
+const SCHEMA = `CREATE TABLE t (k INT PRIMARY KEY, value BIGINT CHECK (value IN (10,200)), cents INT DEFAULT '25', price NUMERIC(8, 2), note TEXT, tag UUID);`;
 
 /** Judges statements that follow two inserts, in a request whose `:value` is 7. */
 function judge(statements: string, onReply: (values: readonly Value[]) => void = () => {}) {
@@ -29,6 +29,7 @@ it.each([
   ['SELECT value INTO n FROM t WHERE k = 9; RETURN CASE WHEN 1 NOT IN (n) THEN 1 ELSE 2 END;', [2]],
   ['SELECT COUNT(*) FROM t WHERE NOT (value IS NOT DISTINCT FROM 10);', [1]],
   ['SELECT COUNT(*) FROM t WHERE value <> ALL (ARRAY[1, NULL]);', [0]],
+  ['SELECT COUNT(*) FROM t WHERE value IN (10,200);', [1]],
   ['SELECT note INTO v FROM t ORDER BY note; RETURN v;', ['a']],
   ["SELECT MIN(note), MAX(note) FROM t WHERE note < 'c';", ['a', 'b']],
   ["SELECT k FROM t WHERE (note, k) > ('a', 2);", [1]],

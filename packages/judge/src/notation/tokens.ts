@@ -130,8 +130,27 @@ function tokenizeLines(sources: readonly string[], hasSchema = false): Token[][]
     kind: 'word',
     value: token.value.toLowerCase(),
   });
-  return lines.map((tokens) =>
+  return splitNumberLists(lines).map((tokens) =>
     tokens.map((one) => (one.kind === 'string' && isQuoted(one) ? toIdentifier(one) : one)),
+  );
+}
+
+/** In SQL's lists, as in `IN (100,200)`, a comma separates two numbers, and not the thousands of one. */
+function splitNumberLists(lines: readonly Token[][]): Token[][] {
+  let depth = 0;
+  return lines.map((tokens) =>
+    tokens.flatMap((token, index): Token | Token[] => {
+      depth = Math.max(0, depth + Number(isWord(token, '(', '[')) - Number(isWord(token, ')', ']')));
+      if (token.kind !== 'number' || !token.value.includes(',')) return token;
+      const isInList = depth > 0 || isWord(tokens[0], 'return');
+      if (!isInList || isWord(tokens[index - 1], 'limit')) return token;
+      return token.source.split(/(,)/).map((source, part) => ({
+        ...(part === 0 ? token : { line: token.line }),
+        kind: source === ',' ? 'symbol' : 'number',
+        value: source.trim(),
+        source,
+      }));
+    }),
   );
 }
 

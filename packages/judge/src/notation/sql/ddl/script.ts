@@ -15,6 +15,8 @@ const SQL_TOKEN = new RegExp(
     String.raw`(?:"\w+"\.)?"(?<call>\w+(?="\(\))|nextval|timezone)"(?=\()`,
     String.raw`["“](?<quoted>[^"”\n]{0,200})["”]|‘(?<curly>[^'’\n]{0,200})['’]`,
     `(?<operator>#[>-]|['"‘“])`,
+    // In a list such as `(100,200)`, a comma doesn't separate thousands.
+    String.raw`(?<listed>\d+(?=,\d[^();]{0,200}\)))`,
     TOKEN.source,
   ].join('|'),
   'giu',
@@ -67,7 +69,8 @@ function toToken({ groups = {} }: RegExpExecArray): Pick<Token, 'kind' | 'value'
     identifier,
     word,
     name,
-    number,
+    listed,
+    number = listed,
     operator,
     symbol,
   } = groups;
