@@ -178,6 +178,13 @@ async function explain(
   server: Server,
 ): Promise<string | undefined> {
   if (TYPE_ERRORS.includes(real.error ?? '')) return 'types are not checked';
+  const asText = ({ rows, ...rest }: Outcome) => ({
+    ...rest,
+    rows: rows.map((row) =>
+      row.map((value, index) => (text.schema.columns[index]?.type === 'text' ? String(value) : value)),
+    ),
+  });
+  if (isSame(asText(judge), asText(real))) return 'types are not checked';
   const exact = edit(text, /\b(floor|ceil|round)\(/gi, (call) => `${call}0.0 + `);
   if (isSame(judge, await server.run(exact))) return 'there is no floating point';
   const typed = readDesign(
@@ -229,6 +236,8 @@ export interface TextComparison {
 }
 
 async function compareOn(client: pg.Client, seeds: readonly number[]): Promise<TextComparison> {
+  // A plan for particular values would compute `a / b` in advance, and could fail in a branch that is never taken.
+  await client.query('SET plan_cache_mode = force_generic_plan');
   const server = new Server(client);
   const [refusals, explanations, unexplained]: [string[], string[], string[]] = [[], [], []];
   const endings: string[] = [];

@@ -30,6 +30,10 @@ it.each([
   ['SELECT COUNT(*) FROM t WHERE NOT (value IS NOT DISTINCT FROM 10);', [1]],
   ['SELECT COUNT(*) FROM t WHERE value <> ALL (ARRAY[1, NULL]);', [0]],
   ['SELECT COUNT(*) FROM t WHERE value IN (10,200);', [1]],
+  [
+    'SELECT k AS note INTO v FROM t ORDER BY note; SELECT k AS note INTO w FROM t ORDER BY t.note; RETURN v, w;',
+    [1, 2],
+  ],
   ['SELECT note INTO v FROM t ORDER BY note; RETURN v;', ['a']],
   ["SELECT MIN(note), MAX(note) FROM t WHERE note < 'c';", ['a', 'b']],
   ["SELECT k FROM t WHERE (note, k) > ('a', 2);", [1]],

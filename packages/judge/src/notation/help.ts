@@ -245,7 +245,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     ].join('\n'),
     'The judge differs from PostgreSQL in these ways:',
     [
-      '- **Types are not checked.** A value of the wrong type, or one that is too large or too long, is no error.',
+      '- **Types are not checked.** A value of the wrong type, or one that is too large or too long, is stored as it is.',
       '- **A parameter has no type.** It is taken to fit any cast, and to be an integer in a formula, unless you write `:price::numeric`. A variable without `DECLARE` has the type of its values.',
       '- **There is no floating point.** Numbers are decimal, with ten places, and halves round away from zero.',
       '- Text sorts by its characters, as in the `C` collation. A month is 30 days, a year is 365, and there are no time zones.',

@@ -145,7 +145,7 @@ function splitNumberLists(lines: readonly Token[][]): Token[][] {
       const isInList = depth > 0 || isWord(tokens[0], 'return');
       if (!isInList || isWord(tokens[index - 1], 'limit')) return token;
       return token.source.split(/(,)/).map((source, part) => ({
-        ...(part === 0 ? token : { line: token.line }),
+        ...(part === 0 ? token : { line: token.line, column: token.column }),
         kind: source === ',' ? 'symbol' : 'number',
         value: source.trim(),
         source,

@@ -114,8 +114,9 @@ export function acceptAllColumns(reader: TokenReader): boolean {
 }
 
 /** Reads the columns of an `order by`. */
-export function readOrder(reader: TokenReader): Order {
+export function readOrder(reader: TokenReader, resolve = (name: string) => name): Order {
   function readKey(): Order {
+    const isQualified = reader.isAt('.', 1);
     const column = reader.peek()?.kind === 'number' || reader.isAt('(') ? undefined : readColumn(reader);
     if (!column || isWord(reader.peek(), '(', '+', '-', '*', '/', '='))
       reader.fail(
@@ -124,7 +125,7 @@ export function readOrder(reader: TokenReader): Order {
     const isDescending = reader.acceptOneOf(['asc', 'desc']) === 'desc';
     // This only restates that null sorts after every value.
     reader.acceptSql(isDescending ? 'nulls first' : 'nulls last');
-    return { column, isDescending };
+    return { column: isQualified ? column : resolve(column), isDescending };
   }
   const first = readKey();
   return reader.acceptSql(',') ? { ...first, thenBy: reader.readList(readKey) } : first;

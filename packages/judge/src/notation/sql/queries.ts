@@ -10,7 +10,6 @@ import {
   type Condition,
   type Expression,
   listReferences,
-  type Order,
   type Output,
   type Statement,
   type StatementBody,
@@ -46,6 +45,8 @@ export type Item = StatementOf<'compute'>['results'][number];
 /** A select list, or the list of a `RETURNING`. */
 export interface Items {
   readonly items: readonly Item[];
+  /** The items under the names that `ORDER BY` can use, which `INTO` doesn't change. */
+  readonly sortable?: readonly Item[];
   /** The aggregates that the items use, each under the name that stands for it. */
   readonly aggregates: readonly Output[];
   readonly text: string;
@@ -418,10 +419,16 @@ function readInto(reader: StatementReader, items: readonly Item[]): readonly Ite
 export function readItems(reader: StatementReader, start = reader.position - 1): Items {
   const aggregates: Output[] = [];
   reader.aggregates = aggregates;
-  const listed = reader.readList(() => readItem(reader, aggregates));
+  const sortable: Item[] = [];
+  const listed = reader.readList(() => {
+    const item = readItem(reader, aggregates);
+    // In SQL, `COALESCE(n, 0)` doesn't have the name of its column.
+    if (item.value.kind !== 'coalesce' || !reader.isAt(')', -1)) sortable.push(item);
+    return item;
+  });
   reader.aggregates = undefined;
   const items = readInto(reader, listed);
-  return { items, aggregates, text: reader.getTextFrom(start) };
+  return { items, sortable, aggregates, text: reader.getTextFrom(start) };
 }
 
 /** Whether the `select` has no `from`, and isn't an unfinished query, which begins with a column or an aggregate. */
@@ -450,17 +457,19 @@ export function readComputedItems(reader: StatementReader): Items {
 }
 
 /** As in SQL, `ORDER BY` means an item before it means a column. */
-function resolveOrder(reader: TokenReader, order: Order, items: readonly Item[]): Order {
-  const { value } = items.find(({ name, isVariable }) => name === order.column && !isVariable) ?? {};
-  if (value && value.kind !== 'column' && !listReferences('column', [value]).includes(order.column))
-    reader.fail(
-      `\`ORDER BY\` takes plain columns, and \`${order.column}\` is a formula. Store its value in a column.`,
+function findSortColumn(reader: TokenReader, name: string, items: readonly Item[] = []): string {
+  const columns = items
+    .filter((item) => item.name === name)
+    .map(({ value }) =>
+      value.kind === 'column' && !value.casts
+        ? value.name
+        : reader.fail(
+            `\`ORDER BY\` takes plain columns, and \`${name}\` is a formula. Store its value in a column.`,
+          ),
     );
-  return {
-    ...order,
-    ...(value?.kind === 'column' && { column: value.name }),
-    ...(order.thenBy && { thenBy: order.thenBy.map((one) => resolveOrder(reader, one, items)) }),
-  };
+  if (uniq(columns).length > 1)
+    reader.fail(`\`ORDER BY ${name}\` is ambiguous, because two results have that name.`);
+  return columns[0] ?? name;
 }
 
 /** Reads what follows `select`. */
@@ -476,7 +485,9 @@ export function readSelect(reader: StatementReader): Query {
     );
   const table = readTableName(reader);
   const where = readWhere(reader);
-  const orderBy = reader.accept('order by') ? resolveOrder(reader, readOrder(reader), list.items) : undefined;
+  const orderBy = reader.accept('order by')
+    ? readOrder(reader, (name) => findSortColumn(reader, name, list.sortable))
+    : undefined;
   let limit = readLimit(reader);
   const lock = readLock(reader);
   if (lock.isForUpdate && limit === undefined && reader.acceptSql('limit')) limit = readCount(reader);
