@@ -27,8 +27,9 @@ import type { VariantViolation } from '../search/bounds/index.ts';
 import type { Deadlock, Violation } from '../search/index.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type { CounterexampleStep, SequenceEvent, TestFailure, VerdictWarning } from '../verdict/index.ts';
-import { findCause, findRepeatedError, listDecisiveEvents } from './cause.ts';
-import { describeKind } from './cause-kinds.ts';
+import { findRepeatedError } from './causes/faults.ts';
+import { findCause, listDecisiveEvents } from './causes/index.ts';
+import { describeKind } from './causes/kinds.ts';
 import { findRelevantEvents, type Relevance } from './relevance.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
 import { createTrace, type TraceEvent } from './trace.ts';
@@ -632,7 +633,7 @@ export function describeViolation(violation: Violation): TestFailure {
 
   const disturbances = trace.filter((one) => narrator.summarizeDisturbance(one));
   const relevance = findRelevantEvents(machine, broken, trace, disturbances);
-  const cause = findCause(machine, broken.rule, relevance, disturbances);
+  const cause = findCause({ ...relevance, machine, rule: broken.rule, disturbances });
   const told = new Set(narrator.omitRepeats(trace).filter((one) => narrator.isTold(one)));
   const relevant = new Set(relevance.events);
   const cited = cause ? [cause.at, ...cause.cited] : [];

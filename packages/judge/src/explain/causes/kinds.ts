@@ -1,7 +1,7 @@
 /** Tells apart the bugs that leave the same pattern in a trace, by what the design's statements are. */
 
-import { listManualFills } from '../notation/manual-caches.ts';
-import { findCache, findStore } from '../notation/names.ts';
+import { listManualFills } from '../../notation/manual-caches.ts';
+import { findCache, findStore } from '../../notation/names.ts';
 import {
   type Flow,
   type FlowDesign,
@@ -11,10 +11,10 @@ import {
   listReferences,
   type Statement,
   type StatementOf,
-} from '../notation/syntax.ts';
-import type { CauseKind } from '../verdict/bugs.ts';
-import type { DesignMistake, TestFailure } from '../verdict/index.ts';
-import type { StatementEvent, TraceEvent } from './trace.ts';
+} from '../../notation/syntax.ts';
+import type { CauseKind } from '../../verdict/bugs.ts';
+import type { DesignMistake, TestFailure } from '../../verdict/index.ts';
+import type { StatementEvent, TraceEvent } from '../trace.ts';
 
 const CLASSES: readonly (readonly [DesignMistake, readonly CauseKind[]])[] = [
   ['race', ['check-then-act', 'lost-update', 'missing-row-lock', 'write-skew', 'read-skew']],

@@ -1,0 +1,210 @@
+import { isEqual } from 'es-toolkit';
+import { findContract } from '../../catalog/contracts.ts';
+import { restrictToInstance } from '../../interpreter/instances.ts';
+import type { Machine } from '../../interpreter/machine.ts';
+import { describeRows, executeStatement, getTableName, type View } from '../../interpreter/storage.ts';
+import { type Cell, getContents, toRecord, type World } from '../../interpreter/world.ts';
+import { isLocalTable } from '../../notation/memory.ts';
+import { getTable, listColumns } from '../../notation/names.ts';
+import {
+  flattenStatements,
+  isTableStatement,
+  listAssignments,
+  listExpressions,
+  listReferences,
+  listTestedColumns,
+  type StatementOf,
+} from '../../notation/syntax.ts';
+import type { Fields, Rule } from '../../problem/specification.ts';
+import type { CauseKind } from '../../verdict/bugs.ts';
+import type { Relevance } from '../relevance.ts';
+import { isStatementEvent, listWrittenCells, type StatementEvent, type TraceEvent } from '../trace.ts';
+import { classifyDisturbance, isRequest } from './kinds.ts';
+
+/** A counterexample, with the part of it that the broken rule could have seen. */
+export interface Evidence extends Relevance {
+  readonly machine: Machine;
+  readonly rule: Rule;
+  readonly disturbances: readonly TraceEvent[];
+}
+
+export interface Cause {
+  readonly at: TraceEvent;
+  readonly kind?: CauseKind;
+  /** The events that the explanation refers to. */
+  readonly cited: readonly TraceEvent[];
+  /** Returns a sentence, given the step numbers of the cited events. */
+  readonly explain: (...numbers: number[]) => string;
+}
+
+export type Read = StatementEvent & { readonly event: { readonly statement: StatementOf<'select'> } };
+
+export type Delete = StatementEvent & { readonly event: { readonly statement: StatementOf<'delete'> } };
+
+export const isRead = (one: TraceEvent): one is Read =>
+  isStatementEvent(one) && one.event.statement.verb === 'select';
+
+export const isTableWrite = (one: TraceEvent): one is StatementEvent =>
+  isStatementEvent(one) && isTableStatement(one.event.statement) && !isRead(one) && one.event.isFound;
+
+export const findTableName = ({ event: { statement } }: StatementEvent): string | undefined =>
+  isTableStatement(statement) ? statement.table : undefined;
+
+export const isNewCall = (one: TraceEvent): boolean =>
+  isStatementEvent(one) && one.event.statement.verb === 'call' && one.event.isFound && !one.event.note;
+
+export const takesExit = ({ event: { statement, isFound } }: StatementEvent): boolean =>
+  statement.exit !== undefined && statement.verb !== 'loop' && isFound === (statement.verb === 'if');
+
+export const isSameWork = ({ attempt: a }: TraceEvent, { attempt: b }: TraceEvent): boolean =>
+  a !== b && a?.work === b?.work;
+
+/** Whether two events belong to different runs of equal requests, which a server can't tell from a retry. */
+const isCopy = (a: TraceEvent, b: TraceEvent): boolean =>
+  a.attempt !== b.attempt &&
+  isRequest(a) &&
+  a.attempt?.flow === b.attempt?.flow &&
+  'run' in a.event &&
+  'run' in b.event &&
+  isEqual(a.event.run.start, b.event.run.start);
+
+/** Whether anything later in the flow can depend on a read. Calls and messages take names without listing them. */
+export function isResultUsed({ event: { statement }, attempt }: Read): boolean {
+  const all = flattenStatements(attempt?.flow.statements ?? []);
+  const later = all.slice(all.indexOf(statement) + 1);
+  const names = listReferences('name', later.flatMap(listExpressions));
+  return (
+    statement.exit !== undefined ||
+    statement.outputs.some(({ name }) => names.includes(name)) ||
+    later.some(({ verb }) => ['if', 'loop', 'call', 'send', 'lease'].includes(verb))
+  );
+}
+
+export function listWrittenRows(evidence: Evidence, one: TraceEvent): Cell[] {
+  const tables = [...evidence.machine.layout.tables.values()];
+  return listWrittenCells(one).filter(({ part }) => tables.some((table) => table === part));
+}
+
+/** Returns the event at which others can see a write: itself, or the end of its transaction if it has one yet. */
+export function findCommit(evidence: Evidence, write: StatementEvent): TraceEvent | undefined {
+  const { locked } = evidence.machine.layout;
+  if (!listWrittenCells(write).some(({ part }) => part === locked)) return write;
+  return evidence.events.find(
+    ({ event, attempt, index }) =>
+      index > write.index && attempt === write.attempt && ['commit', 'rollback'].includes(event.kind),
+  );
+}
+
+/** Lists the rows of its table that a write has changed for good. */
+export function listCommittedRows(evidence: Evidence, write: StatementEvent): Cell[] {
+  const { statement } = write.event;
+  const commit = findCommit(evidence, write);
+  if (!commit || !isTableStatement(statement)) return [];
+  return listWrittenRows(evidence, commit).filter(({ key }) => getTableName(key) === statement.table);
+}
+
+export function hasEffect(evidence: Evidence, one: TraceEvent): boolean {
+  return isTableWrite(one) ? listCommittedRows(evidence, one).length > 0 : isNewCall(one);
+}
+
+/** Returns the last write before an event, or in its move, that changed one of these rows. */
+export function findWriter(
+  evidence: Evidence,
+  rows: readonly Cell[],
+  { index, move }: TraceEvent,
+): TraceEvent | undefined {
+  return evidence.events.findLast(
+    (one) =>
+      (one.index < index || one.move === move) &&
+      isTableWrite(one) &&
+      listCommittedRows(evidence, one).some((row) => rows.includes(row)),
+  );
+}
+
+export function classifyFault(evidence: Evidence, ...kinds: readonly CauseKind[]): CauseKind | undefined {
+  return evidence.disturbances.map(classifyDisturbance).find((kind) => kind && kinds.includes(kind));
+}
+
+export function listStatements(evidence: Evidence, { attempt }: TraceEvent): StatementEvent[] {
+  return evidence.events.filter(isStatementEvent).filter((one) => one.attempt === attempt);
+}
+
+export function isRefused(evidence: Evidence, { attempt }: TraceEvent): boolean {
+  return evidence.observed.some(
+    (one) => one.attempt === attempt && one.event.kind === 'reply' && one.event.reply.status !== 'ok',
+  );
+}
+
+/** Whether the rule looks only at two equal requests. Those that it merely counts, as against a quota, aren't retries. */
+export function comparesPair(evidence: Evidence, a: TraceEvent, b: TraceEvent): boolean {
+  return (
+    isCopy(a, b) &&
+    evidence.rule.checked === 'at the end' &&
+    evidence.observed.every(({ attempt }) => attempt === a.attempt || attempt === b.attempt)
+  );
+}
+
+/** Returns what a read would get from the committed rows of a world, without caches, replicas or locks. */
+export function readCommitted(
+  evidence: Evidence,
+  { event: { statement, run } }: Read | Delete,
+  world: World,
+) {
+  const { program, layout } = evidence.machine;
+  const table = getTable(program.design, statement.table);
+  const committed: Record<string, Fields> = toRecord(getContents(world, layout.getRows(table.name)).entries);
+  const view: View = {
+    contract: findContract(program.design, table.name),
+    findRow: (address) => committed[address],
+    listRows: () => Object.values(committed),
+    listColumns: () => listColumns(program.design, table.name),
+    findParent: () => undefined,
+    isLocked: () => false,
+    isWritten: () => false,
+    isDeleted: () => false,
+    listContestedRows: () => [],
+  };
+  const { instance } = run;
+  const visible =
+    instance && isLocalTable(program.design, table.name) ? restrictToInstance(view, instance) : view;
+  const result = executeStatement(visible, table, statement, {
+    now: layout.getTime(world),
+    names: run.names,
+  });
+  const { isFound, values } = describeRows(
+    program.design,
+    statement,
+    typeof result === 'string' ? [] : result.rows,
+  );
+  return { isFound, values };
+}
+
+/** Lists the moves of others that change the result of a read, each by its last event. */
+export function listChanges(evidence: Evidence, read: Read): TraceEvent[] {
+  return evidence.events.filter(
+    (one, index, all) =>
+      one.move !== all[index + 1]?.move &&
+      one.attempt !== read.attempt &&
+      !isEqual(readCommitted(evidence, read, one.world), readCommitted(evidence, read, one.move.state.world)),
+  );
+}
+
+/** A commit is cited by its write to the table that was read. */
+export function findChangingStep(evidence: Evidence, read: Read, change: TraceEvent): TraceEvent {
+  const table = getTable(evidence.machine.program.design, read.event.statement.table).name;
+  const rows = listWrittenRows(evidence, change).filter(({ key }) => getTableName(key) === table);
+  return (change.attempt && findWriter(evidence, rows, change)) || change;
+}
+
+/** Whether a write tests a column that is not part of its table's key. */
+export function isConditional(evidence: Evidence, { event: { statement } }: StatementEvent): boolean {
+  if (!isTableStatement(statement)) return false;
+  const { key } = getTable(evidence.machine.program.design, statement.table);
+  return listTestedColumns(statement.where).some((column) => !key.includes(column));
+}
+
+/** Whether a write neither tests nor uses what the row holds. */
+export function isBlind(evidence: Evidence, write: StatementEvent): boolean {
+  const values = listAssignments(write.event.statement).map(({ value }) => value);
+  return !isConditional(evidence, write) && listReferences('column', values).length === 0;
+}

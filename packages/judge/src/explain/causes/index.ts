@@ -1,0 +1,123 @@
+import { uniq } from 'es-toolkit';
+import type { Relevance } from '../relevance.ts';
+import { isStatementEvent, type TraceEvent } from '../trace.ts';
+import { type Cause, type Evidence, findTableName, isNewCall, isRead, isTableWrite } from './evidence.ts';
+import {
+  findAbandonedRepeat,
+  findDisturbance,
+  findInterruption,
+  findLateEffect,
+  findLateOverwrite,
+  findLostWrite,
+  findRefusedCopy,
+  findRepeatedCopy,
+  findRepeatedEffect,
+  findRepeatedError,
+  findSeparateMemory,
+} from './faults.ts';
+import {
+  findIgnoredRefusal,
+  findIgnoredResult,
+  findMissingReturn,
+  findMissingRow,
+  findPartialRefusal,
+  findSharedKey,
+  findSkippedCall,
+  findSymptom,
+} from './omissions.ts';
+import {
+  findEarlyCall,
+  findEarlyDelete,
+  findEarlyPublication,
+  findEarlyUpdate,
+  findLateTimestamp,
+  findOvertakenMessage,
+  findOverwrite,
+  findSkippedRow,
+} from './ordering.ts';
+import {
+  findDoubleCall,
+  findOutdatedCheck,
+  findOutdatedPick,
+  findOutdatedRefusal,
+  findReadSkew,
+  findStaleEntry,
+  findStaleRead,
+  findWriteSkew,
+} from './stale-reads.ts';
+
+/**
+ * A fault explains more than the order of steps does, so the patterns that need one come first.
+ *
+ * @returns Undefined if nothing in the trace stands out.
+ */
+export function findCause(evidence: Evidence): Cause | undefined {
+  return (
+    findRepeatedEffect(evidence) ??
+    findLateEffect(evidence) ??
+    findAbandonedRepeat(evidence) ??
+    findLostWrite(evidence) ??
+    findInterruption(evidence) ??
+    findSeparateMemory(evidence) ??
+    findMissingRow(evidence, 'never created') ??
+    findOutdatedCheck(evidence, 'fill cache') ??
+    findStaleRead(evidence) ??
+    findSkippedRow(evidence) ??
+    findEarlyPublication(evidence) ??
+    findEarlyUpdate(evidence) ??
+    findOutdatedCheck(evidence) ??
+    findOutdatedPick(evidence) ??
+    findWriteSkew(evidence) ??
+    findDoubleCall(evidence) ??
+    findSkippedCall(evidence) ??
+    findRepeatedError(evidence.events) ??
+    findLateOverwrite(evidence) ??
+    findDisturbance(evidence) ??
+    findOverwrite(evidence) ??
+    findOutdatedRefusal(evidence) ??
+    findRefusedCopy(evidence) ??
+    findEarlyDelete(evidence) ??
+    findMissingReturn(evidence) ??
+    findStaleEntry(evidence) ??
+    findRepeatedCopy(evidence) ??
+    findReadSkew(evidence) ??
+    findOvertakenMessage(evidence) ??
+    findSharedKey(evidence) ??
+    findPartialRefusal(evidence) ??
+    findLateTimestamp(evidence) ??
+    findMissingRow(evidence) ??
+    findIgnoredResult(evidence) ??
+    findIgnoredRefusal(evidence) ??
+    findEarlyCall(evidence) ??
+    findSymptom(evidence)
+  );
+}
+
+const MAX_DECISIVE_WRITES = 6;
+
+/** Lists the events that explain a cause: those that it cites, the reads behind their writes, and the faults. */
+export function listDecisiveEvents(
+  { at, cited }: Cause,
+  { events, observed }: Relevance,
+  disturbances: readonly TraceEvent[],
+): TraceEvent[] {
+  const listEarlier = ({ attempt, index }: TraceEvent) =>
+    events.filter(isStatementEvent).filter((one) => one.attempt === attempt && one.index < index);
+  const reads = [at, ...cited]
+    .filter(isTableWrite)
+    .flatMap(
+      (write) =>
+        listEarlier(write).findLast((one) => isRead(one) && findTableName(one) === findTableName(write)) ??
+        [],
+    );
+  const decisive = uniq([at, ...cited, ...reads, ...disturbances]);
+  // One or two steps say too little without what led to them and what came of them.
+  const context =
+    decisive.length > 2
+      ? []
+      : [...decisive.flatMap((one) => listEarlier(one).slice(-1)), ...observed.slice(-1)];
+  // A pause or a wrong reply only exposes a mistake, which is then among the writes.
+  const hasEffect = decisive.some((one) => isTableWrite(one) || isNewCall(one));
+  const writes = hasEffect ? [] : events.filter(isTableWrite).slice(-MAX_DECISIVE_WRITES);
+  return [...decisive, ...context, ...writes];
+}

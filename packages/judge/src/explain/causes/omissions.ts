@@ -1,0 +1,250 @@
+/** The causes that need no race, because the design leaves something out or ignores a result. */
+import { joinWithAnd } from '@quorum/util';
+import { isEqual } from 'es-toolkit';
+import { getContents } from '../../interpreter/world.ts';
+import { endsFlow } from '../../notation/branches.ts';
+import { findStore } from '../../notation/names.ts';
+import { flattenStatements, isTableStatement } from '../../notation/syntax.ts';
+import { readsFrom } from '../relevance.ts';
+import { isStatementEvent, type StatementEvent, type TraceEvent } from '../trace.ts';
+import {
+  type Cause,
+  type Evidence,
+  findTableName,
+  hasEffect,
+  isConditional,
+  isNewCall,
+  isRead,
+  isRefused,
+  isTableWrite,
+  listStatements,
+  takesExit,
+} from './evidence.ts';
+import { isEffect, isUnconditional, listLaterStatements } from './kinds.ts';
+
+/** A run takes an exit before a call that the rule looks for, and nothing else makes that call for its client. */
+export function findSkippedCall(evidence: Evidence): Cause | undefined {
+  if (evidence.rule.checked !== 'at the end') return undefined;
+  for (const at of evidence.events.filter(isStatementEvent).filter(takesExit).toReversed()) {
+    const { statement } = at.event;
+    if (!endsFlow(statement.exit)) continue;
+    const all = flattenStatements(at.attempt?.flow.statements ?? []);
+    const skipped = all.slice(all.indexOf(statement) + flattenStatements([statement]).length);
+    const made = evidence.observed
+      .filter(isStatementEvent)
+      .filter(({ attempt, event }) => attempt?.client === at.attempt?.client && event.isFound);
+    const call = skipped.find(
+      (one) =>
+        one.verb === 'call' &&
+        evidence.callNames.has(one.name) &&
+        !made.some(({ event }) => event.statement.verb === 'call' && event.statement.name === one.name),
+    );
+    if (call && at.phase === 'clients')
+      return {
+        at,
+        kind: lacksCompensation(evidence, at) ? 'missing-compensation' : undefined,
+        cited: [],
+        explain: () => `The run takes this exit, so it never reaches \`${call.text}\`.`,
+      };
+  }
+  return undefined;
+}
+
+/** Whether a step fails after a call that the rule looks at, and its exit only ends the run. */
+function lacksCompensation(evidence: Evidence, failed: StatementEvent): boolean {
+  const { statement } = failed.event;
+  return (
+    isEffect(statement) &&
+    !flattenStatements(statement.exit ?? []).some(isEffect) &&
+    listStatements(evidence, failed).some(
+      (one) => one.index < failed.index && isNewCall(one) && evidence.observed.includes(one),
+    )
+  );
+}
+
+/** A call is taken for a repeat of one that another request made with different arguments. */
+export function findSharedKey(evidence: Evidence): Cause | undefined {
+  const calls = evidence.observed.filter(isStatementEvent);
+  for (const at of calls.filter(({ event }) => event.note === 'repeated')) {
+    const { statement, values } = at.event;
+    const first = calls.find(
+      (one) =>
+        isNewCall(one) && one.event.statement === statement && isEqual(one.event.values?.key, values?.key),
+    );
+    if (first && values?.key !== undefined && !isEqual(first.event.values, values))
+      return {
+        at,
+        kind: 'shared-key',
+        cited: [first],
+        explain: (step) => `This is a different call from the one in step ${step}, but it has the same key.`,
+      };
+  }
+  return undefined;
+}
+
+/** A request is refused halfway, and a later one reads what it had written by then. */
+export function findPartialRefusal(evidence: Evidence): Cause | undefined {
+  const statements = evidence.events.filter(isStatementEvent);
+  for (const reply of evidence.events) {
+    if (reply.event.kind !== 'reply' || reply.event.reply.status === 'ok') continue;
+    const own = listStatements(evidence, reply);
+    const at = own.findLast(takesExit);
+    const write = own.filter(isTableWrite).findLast((one) => hasEffect(evidence, one));
+    if (
+      !at ||
+      !write ||
+      write.index > at.index ||
+      !isEffect(at.event.statement) ||
+      !isTableStatement(at.event.statement)
+    )
+      continue;
+    const { design } = evidence.machine.program;
+    const isSameStore =
+      findStore(design, at.event.statement.table) === findStore(design, findTableName(write) ?? '');
+    if (
+      statements.some(
+        (one) =>
+          one.attempt !== reply.attempt && one.index > at.index && readsFrom(evidence.machine, one, write),
+      )
+    )
+      return {
+        at,
+        kind: isSameStore ? 'partial-write' : 'missing-compensation',
+        cited: [write],
+        explain: (step) => `The request is refused here, but nothing undoes step ${step}.`,
+      };
+  }
+  return undefined;
+}
+
+/** Whether the flow goes on in the same way however a statement turns out. */
+function isUnchecked({ attempt, event: { statement } }: StatementEvent): boolean {
+  return !statement.exit && listLaterStatements(attempt?.flow, statement)[0]?.verb !== 'if';
+}
+
+/** An update matches nothing, because its table has no rows at all, or none with its key. */
+export function findMissingRow(evidence: Evidence, scope?: 'never created'): Cause | undefined {
+  const { program, layout } = evidence.machine;
+  const all = program.design.flows.flatMap((flow) => flattenStatements(flow.statements));
+  const statements = evidence.events.filter(isStatementEvent);
+  const at = statements.find((one) => {
+    const { statement, isFound, violation } = one.event;
+    if (statement.verb !== 'update' || isFound || violation) return false;
+    const { table } = statement;
+    if (scope)
+      return (
+        getContents(one.world, layout.getRows(table)).entries.length === 0 &&
+        !all.some((other) => other.verb === 'insert' && other.table === table)
+      );
+    const isCreatedLater = statements.some(
+      (other) => other.index > one.index && isTableWrite(other) && findTableName(other) === table,
+    );
+    return isUnchecked(one) && !isConditional(evidence, one) && !isCreatedLater;
+  });
+  return (
+    at && {
+      at,
+      kind: 'missing-row',
+      cited: [],
+      explain: () =>
+        scope
+          ? `No flow ever inserts into \`${findTableName(at)}\`, so this update has no row to change.`
+          : 'The row doesn’t exist, so this update changes nothing.',
+    }
+  );
+}
+
+/** A run's last write is refused because of another client's, and the run goes on as if it had succeeded. */
+export function findIgnoredResult(evidence: Evidence): Cause | undefined {
+  // Nothing may depend on such a write, which is the bug, so it need not be among the relevant events.
+  const statements = evidence.trace.filter(isStatementEvent);
+  const isImmediate = evidence.rule.checked === 'at every step';
+  // An operation that never refuses may well mean its write to be skipped, as for an old version.
+  const canRefuse = ({ attempt }: TraceEvent) =>
+    attempt?.flow.trigger.kind === 'operation' &&
+    evidence.machine.program.specification.operations[attempt.flow.trigger.operation]?.refusals?.length;
+  for (const result of isImmediate ? evidence.observed.slice(-1) : evidence.observed.filter(canRefuse)) {
+    const own = statements.filter(({ attempt, index }) => attempt === result.attempt && index < result.index);
+    // An insert that finds its key taken is often meant to do nothing, so it is blamed only for an immediate violation.
+    const verbs = isImmediate ? ['insert', 'update'] : ['update'];
+    const at = own.findLast(({ event }) => verbs.includes(event.statement.verb) && !event.isFound);
+    if (!at || !isUnchecked(at) || isRefused(evidence, result)) continue;
+    // A run may create a row if it is missing, and only then use it.
+    const isUsed = own.some((one) => one.index > at.index && findTableName(one) === findTableName(at));
+    const isContested = statements
+      .filter(isTableWrite)
+      .some(
+        (one) => one.event.statement === at.event.statement && one.attempt?.client !== at.attempt?.client,
+      );
+    if (isContested && !isUsed)
+      return {
+        at,
+        kind: 'ignored-result',
+        cited: [],
+        explain: () => 'This write changes nothing, but the run goes on as if it had succeeded.',
+      };
+  }
+  return undefined;
+}
+
+/** A third party refuses a call that the rule looks at, and the run goes on as if it had accepted. */
+export function findIgnoredRefusal(evidence: Evidence): Cause | undefined {
+  const at = evidence.observed
+    .filter(isStatementEvent)
+    .find(
+      (one) =>
+        !one.event.isFound &&
+        !one.event.note &&
+        isUnchecked(one) &&
+        isUnconditional(one.attempt?.flow, one.event.statement),
+    );
+  return (
+    at && {
+      at,
+      kind: 'ignored-result',
+      cited: [],
+      explain: () => 'The call is refused, but the run goes on as if it had succeeded.',
+    }
+  );
+}
+
+/** The rule looks at the reply of a flow that ends with a read and does nothing with it. */
+export function findMissingReturn(evidence: Evidence): Cause | undefined {
+  for (const at of evidence.observed) {
+    const last = at.attempt?.flow.statements.at(-1);
+    if (at.event.kind !== 'reply' || at.event.reply.values.length > 0) continue;
+    if (last?.verb !== 'select' || last.exit || last.outputs.length === 0) continue;
+    const names = last.outputs.map(({ name }) => `:${name}`).join(', ');
+    return {
+      at,
+      cited: [],
+      explain: () => `This reply has no value, because no \`return ${names}\` follows line ${last.line}.`,
+    };
+  }
+  return undefined;
+}
+
+/**
+ * No pattern fits a design that is wrong in any order of events. What is left is the reply or the call that breaks
+ * the rule, if only one can be to blame.
+ */
+export function findSymptom(evidence: Evidence): Cause | undefined {
+  const answers = evidence.observed.filter(
+    ({ event }) => event.kind === 'reply' && event.reply.values.length > 0,
+  );
+  const isImmediate = evidence.rule.checked === 'at every step';
+  const at = isImmediate ? evidence.observed.at(-1) : answers.length === 1 ? answers[0] : undefined;
+  if (!at) return undefined;
+  if (at.event.kind !== 'reply') return { at, cited: [], explain: () => 'This call breaks the requirement.' };
+  const reads = evidence.events.filter(
+    (one) => isRead(one) && one.attempt === at.attempt && one.index < at.index,
+  );
+  return {
+    at,
+    cited: reads,
+    explain: (...steps) =>
+      steps.length === 0
+        ? 'This reply breaks the requirement.'
+        : `This reply breaks the requirement, and is based on ${steps.length > 1 ? 'steps' : 'step'} ${joinWithAnd(steps.map(String))}.`,
+  };
+}
