@@ -195,6 +195,16 @@ const fileSync = {
       rules: [neverLost, neverPartial, oneSaveWins],
     },
     {
+      title: 'A and B create the same file.',
+      shared: ['folder', 'file'],
+      clients: [
+        ['A', 'save'],
+        ['B', 'save'],
+      ],
+      later: [['C', 'open']],
+      rules: [neverLost, oneSaveWins],
+    },
+    {
       title: 'C edits a file twice while A is offline, and then A uploads an edit of the first version.',
       ...syncedFile,
       before: [['C', 'save', saveAgain('C', 1), saveAgain('C', 2)]],

@@ -242,7 +242,7 @@ describe('the length of a promise', () => {
 describe('a `limit` or `newest`', () => {
   const limitFanOut = (rows: number): Edit => [
     ', for each row in followers where author = :author:',
-    `:\n  select reader from followers where author = :author limit ${rows} else return`,
+    `:\n  select reader from followers where author = :author limit ${rows}`,
   ];
   const trimMessages: Edit = ['key (conversation, seq)', '$&, newest 1000'];
 

@@ -706,7 +706,10 @@ function describeEndlessWork(
   trace: readonly TraceEvent[],
 ): TestFailure {
   const told = narrator.describeAll(trace.filter((one) => one.phase !== 'before' || narrator.isTold(one)));
-  const steps = addRowChanges(introduceLaterSteps(told.slice(0, MAX_ENDLESS_STEPS), scenario));
+  const cause = findRepeatedError(trace);
+  const causeIndex = told.findIndex(({ events }) => cause && events.includes(cause.at));
+  const shown = told.slice(0, Math.max(MAX_ENDLESS_STEPS, causeIndex + 1));
+  const steps = addRowChanges(introduceLaterSteps(shown, scenario));
   const lastState = [...moves, ...later].at(-1)?.state;
   const recent = moves
     .slice(-20)
@@ -714,9 +717,8 @@ function describeEndlessWork(
   const looping = moves.length > 100 ? recent : (lastState?.runs.map(({ value }) => value) ?? []);
   const triggers = new Set(looping.map(({ flow }) => `\`${machine.program.flows[flow]?.flow.text}\``));
   const summaries = narrator.summarizeDisturbances(trace);
-  const cause = findRepeatedError(trace);
   const marked = steps.map((step, index) =>
-    cause && told[index]?.events.includes(cause.at) ? { ...step, cause: cause.explain() } : step,
+    cause && index === causeIndex ? { ...step, cause: cause.explain() } : step,
   );
   const error = cause?.at.event;
   const reason =

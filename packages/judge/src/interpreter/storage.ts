@@ -31,6 +31,7 @@ import {
   evaluate,
   evaluateAssignments,
   findExtreme,
+  isEmptyList,
   isList,
   isTrue,
   type Scope,
@@ -229,13 +230,18 @@ const hasTooManyRows = ({ verb, isSubquery, outputs }: TableStatement, rows: rea
 
 const NO_ROWS: StatementResult = { rows: [], changes: {} };
 
-/** A list in the key makes this a batch, with a row for each value. It is one step, as a multi-row `INSERT` is. */
+/** A list in the key makes this a batch, with a row for each value, and none for an empty list. It is one step, as a multi-row `INSERT` is. */
 function insertRows(
   view: View,
   table: Table,
   statement: StatementOf<'insert'>,
   scope: Scope,
 ): Fields[] | StatementResult | Interruption {
+  const isEmptyBatch = statement.values.some(
+    ({ column, value }) =>
+      value.kind === 'name' && table.key.includes(column) && isEmptyList(scope.names[value.name]),
+  );
+  if (isEmptyBatch) return NO_ROWS;
   const row: Fields = { ...evaluateAssignments(statement.values, scope), ...getExpiry(statement, scope) };
   const lists = table.key.flatMap((column) => {
     const values = row[column] ?? null;

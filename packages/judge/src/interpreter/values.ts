@@ -33,7 +33,7 @@ export const isList = (value: Value): value is readonly Value[] => Array.isArray
 const NO_VALUES: readonly Value[] = [];
 
 /** A query that finds no rows gives an empty list. It counts as null, except that every value is `not in` it. */
-const isEmptyList = (value: Value = null): boolean => isList(value) && value.length === 0;
+export const isEmptyList = (value: Value = null): boolean => isList(value) && value.length === 0;
 
 const toList = (value: Value): readonly Value[] => (isList(value) ? value : [value]);
 

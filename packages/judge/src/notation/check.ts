@@ -457,7 +457,7 @@ class ReferenceChecker {
           message: `This problem has no call \`${name}\`.${describeOptions(name, Object.keys(this.#brief.calls))}`,
         };
       if (call && statement.arguments && xor(statement.arguments, call.fields).length > 0)
-        yield `\`${name}\` always takes ${joinWithAnd(quoteAll(call.fields, ':'))}, so write \`call ${name}\`. To make a repeat harmless, add \`idempotency key :name\`.`;
+        yield `\`${name}\` always takes ${joinWithAnd(quoteAll(call.fields, ':'))}, so write \`call ${name}\`. To pass another value, give it that name first, as in \`select :other as ${call.fields.at(-1)}\`. To make a repeat harmless, add \`idempotency key :name\`.`;
       yield* this.#checkNames(known, call?.fields ?? [], `, which \`call ${name}\` needs`);
     } else if (statement.verb === 'return' && flow.trigger.kind === 'operation') {
       const { operation } = flow.trigger;

@@ -3,6 +3,7 @@
  * name must not hide it, so this puts the formula back wherever that means the same. A time keeps its name, but is
  * compared as it would be without one.
  */
+
 import { cloneDeepWith } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { endsFlow, listBranches } from './branches.ts';
@@ -11,6 +12,7 @@ import {
   type Expression,
   type Flow,
   type FlowDesign,
+  flattenExpression,
   flattenStatements,
   listAssignments,
   listExpressions,
@@ -19,15 +21,20 @@ import {
   listReferences,
   listTerms,
   type Statement,
+  usesFound,
 } from './syntax.ts';
 
 /** A chain of names that each use the last one twice would otherwise double with every statement. */
 const MAX_TERMS = 20;
 
-/** The value of a time or a new ID depends on where it is computed, so it keeps its name. */
+/** The value of a time, a new ID or `found` depends on where it is computed, so it keeps its name. */
 function canInline(value: Expression): boolean {
   const terms = listTerms([value]);
-  return terms.length <= MAX_TERMS && terms.every(({ kind }) => kind === 'name' || kind === 'literal');
+  return (
+    terms.length <= MAX_TERMS &&
+    terms.every(({ kind }) => kind === 'name' || kind === 'literal') &&
+    !flattenExpression(value).some((part) => part.kind === 'case' && usesFound(part.condition))
+  );
 }
 
 /** Drops the formulas of these names, and those that use them. */

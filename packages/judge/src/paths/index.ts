@@ -34,6 +34,7 @@ import {
   listColumns,
   listStatements,
 } from '../notation/names.ts';
+import type { Expression } from '../notation/syntax.ts';
 import {
   type Assignment,
   addsToColumn,
@@ -437,6 +438,25 @@ function recognizeTransaction(
   };
 }
 
+/** Lists the values of each statement's partition key. A name that an earlier one read from its own key stands for that value. */
+function listPartitions(design: FlowDesign, accesses: readonly TableStatement[]) {
+  const known = new Map<string, Expression>();
+  return accesses.map((statement) => {
+    const partition = findStatementPath(getTable(design, statement.table), statement).partition?.map(
+      ({ column, values }) => ({
+        column,
+        values: values.map((value) => (value.kind === 'name' && known.get(value.name)) || value),
+      }),
+    );
+    for (const { name, column, aggregate } of statement.outputs) {
+      const [value, other] = partition?.find((one) => one.column === column)?.values ?? [];
+      if (value && !other && !aggregate) known.set(name, value);
+      else known.delete(name);
+    }
+    return partition?.map(({ values }) => values);
+  });
+}
+
 function findUnsupportedTransaction(
   design: FlowDesign,
   flow: Flow,
@@ -479,9 +499,7 @@ function findUnsupportedTransaction(
     };
   if (accesses.some((one) => one.verb === 'select' && one.isOnReplica))
     return { text: 'A transaction runs on the primary, so it cannot read from a replica.' };
-  const partitions = accesses.map((one) =>
-    findStatementPath(getTable(design, one.table), one).partition?.map(({ values }) => values),
-  );
+  const partitions = listPartitions(design, accesses);
   if (
     getSize(store, 'shards') > 1 &&
     partitions.some((partition) => !partition || !isEqual(partition, partitions[0]))
