@@ -2,7 +2,7 @@
  * Gives the same SQL text to the judge and to PostgreSQL, and compares the reply, the error and the rows that are left.
  * It tests what a text means to one connection. `compare.ts` tests what two connections see of each other.
  */
-import { createBrief, type FlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, type FlowDesign, normalizeDesign, readFlowDesign } from '@quorum/judge/notation';
 import { type Specification, START_TIME } from '@quorum/judge/problem';
 import {
   compileProgram,
@@ -59,7 +59,9 @@ const formatDesign = ({ schema, flow }: SqlText) => `${schema.text}\non run:\n${
 /** Returns the reason if the judge refuses the text. */
 function readDesign(text: SqlText): FlowDesign | string {
   const { design, errors } = readFlowDesign(BRIEF, formatDesign(text));
-  return errors[0]?.message ?? [...findUnsupportedUses(design)][0]?.headline ?? design;
+  return (
+    errors[0]?.message ?? [...findUnsupportedUses(design)][0]?.headline ?? normalizeDesign(BRIEF, design)
+  );
 }
 
 /** Returns the reason if the judge gives no verdict. */

@@ -396,3 +396,37 @@ on receipts:
     expect(judge('payments', edit(GUARDED, '(reader, book)', columns)).headline).toContain('`owned`');
   });
 });
+
+describe('a value that a query has read', () => {
+  const createDeposits = (size: string, steps: string) => `db: postgres, 4 vCPUs, standby${size}
+CREATE TABLE accounts (account TEXT PRIMARY KEY, balance BIGINT NOT NULL DEFAULT 0);
+CREATE TABLE deposits (account TEXT, deposit_id TEXT, amount BIGINT, PRIMARY KEY (account, deposit_id));
+on deposit:
+${steps}
+on balance:
+  SELECT balance FROM accounts WHERE account = :account;`;
+
+  it('stays the same after another query has found nothing', () => {
+    const steps = `
+  BEGIN;
+  SELECT balance + :amount INTO total FROM accounts WHERE account = :account FOR UPDATE;
+  IF EXISTS (SELECT 1 FROM deposits WHERE account = :account AND deposit_id = :deposit_id) THEN COMMIT; RETURN ok; END IF;
+  UPDATE accounts SET balance = total WHERE account = :account;
+  INSERT INTO deposits VALUES (:account, :deposit_id, :amount);
+  COMMIT;`;
+    expect(judge('tutorial-3-transactions', createDeposits('', steps)).verdict).toBe('accepted');
+  });
+
+  it.each([
+    ['account', 'accepted'],
+    ['deposit_id', 'rejected'],
+  ])('leads to the same shard only if it is the partition key: %s', (column, verdict) => {
+    const steps = `
+  WITH added AS (INSERT INTO deposits VALUES (:account, :deposit_id, :amount) ON CONFLICT DO NOTHING RETURNING ${column}, amount)
+  UPDATE accounts a SET balance = a.balance + added.amount FROM added WHERE a.account = added.${column};`;
+    expect(judge('tutorial-3-transactions', createDeposits(', 4 shards', steps))).toMatchObject({
+      verdict,
+      ...(verdict === 'rejected' && { causeKind: 'cross-shard' }),
+    });
+  });
+});
