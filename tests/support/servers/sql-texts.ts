@@ -13,7 +13,7 @@ interface Column {
   isRequired?: boolean;
 }
 
-export interface SqlSchema {
+interface SqlSchema {
   readonly text: string;
   readonly key: readonly Column[];
   readonly columns: readonly Column[];
@@ -42,7 +42,7 @@ export const PARAMETER_TYPES = {
   label: 'text',
 } as const;
 
-export const TEXTS_PER_SCHEMA = 25;
+const TEXTS_PER_SCHEMA = 25;
 
 const COLUMN_TYPES: Readonly<Record<string, Type>> = {
   amount: 'integer',

@@ -159,7 +159,6 @@ on receipts:
 );
 
 it.each([
-  ['no `return :count` follows', RIGHT_DESIGN.replace('return :count', '')],
   ['has no `idempotency key`', RIGHT_DESIGN.replace(' idempotency key :purchase_id', '')],
   ['as in `postgres: postgres, standby`', RIGHT_DESIGN.replace(/^.*\n/, '').replace('in db', 'in postgres')],
   [

@@ -50,7 +50,7 @@ function createCacheEntry(
 }
 
 /** Whether a `delete` from a cache removes an entry, which it does if the entry's key or rows match the condition. */
-export const isInvalidated = (
+const isInvalidated = (
   { cache, key, rows }: CacheEntry,
   statement: StatementOf<'delete'>,
   scope: Scope,

@@ -42,7 +42,7 @@ export const toSingle = (value: Value | undefined): Value =>
   value !== undefined && isList(value) ? toSingle(value[0]) : (value ?? null);
 
 /** Rounds half away from zero, as PostgreSQL's `numeric` does. Shifting in decimal keeps 1.005 from counting as 1.00499…. */
-export function roundTo(value: number, places: number): number {
+function roundTo(value: number, places: number): number {
   const shifted = Number((Math.abs(value) * 10 ** places).toPrecision(15));
   return (Math.sign(value) * Math.round(shifted)) / 10 ** places + 0;
 }

@@ -18,7 +18,6 @@ import {
 import {
   findIgnoredRefusal,
   findIgnoredResult,
-  findMissingReturn,
   findMissingRow,
   findPartialRefusal,
   findSharedKey,
@@ -77,7 +76,6 @@ export function findCause(evidence: Evidence): Cause | undefined {
     findOutdatedRefusal(evidence) ??
     findRefusedCopy(evidence) ??
     findEarlyDelete(evidence) ??
-    findMissingReturn(evidence) ??
     findStaleEntry(evidence) ??
     findRepeatedCopy(evidence) ??
     findReadSkew(evidence) ??

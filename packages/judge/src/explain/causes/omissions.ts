@@ -208,22 +208,6 @@ export function findIgnoredRefusal(evidence: Evidence): Cause | undefined {
   );
 }
 
-/** The rule looks at the reply of a flow that ends with a read and does nothing with it. */
-export function findMissingReturn(evidence: Evidence): Cause | undefined {
-  for (const at of evidence.observed) {
-    const last = at.attempt?.flow.statements.at(-1);
-    if (at.event.kind !== 'reply' || at.event.reply.values.length > 0) continue;
-    if (last?.verb !== 'select' || last.exit || last.outputs.length === 0) continue;
-    const names = last.outputs.map(({ name }) => `:${name}`).join(', ');
-    return {
-      at,
-      cited: [],
-      explain: () => `This reply has no value, because no \`return ${names}\` follows line ${last.line}.`,
-    };
-  }
-  return undefined;
-}
-
 /**
  * No pattern fits a design that is wrong in any order of events. What is left is the reply or the call that breaks
  * the rule, if only one can be to blame.
