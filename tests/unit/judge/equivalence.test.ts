@@ -115,6 +115,15 @@ describe('a number in a design', { tags: 'slow' }, () => {
     expect(judgeDesign(reword(specification), capped).headline).toContain('scales the number 90');
   });
 
+  it.each(['min(units + :quantity, 100)', 'case when units < 100 then units + :quantity else units end'])(
+    'is scaled down if it caps a counter as %s',
+    (value) => {
+      const { specification, text } = findDesign('best-sellers/accepted/1');
+      const capped = text.replace('units + :quantity', value);
+      expect(judgeDesign(specification, capped).headline).toContain('scales the number 100');
+    },
+  );
+
   it('stays as it is if a rule has the same limit, although no scenario reaches it', () => {
     const parsed = parseProblem(`problem "Tips"
 field amount: tested with 5

@@ -143,7 +143,7 @@ on send, routed by :conversation one at a time:
 
 steps reload:
   select seq from messages where conversation = :conversation order by seq desc limit 1
-  insert into latest (:conversation, seq = :seq + 0) ttl 1 h on conflict do update
+  insert into latest (:conversation, seq = coalesce(:seq, 0)) ttl 1 h on conflict do update
   return retry
 
 on change in messages:

@@ -148,3 +148,12 @@ on seen:
     expect(judgeDesign(specification, text)).toMatchObject({ errors: [], verdict: 'accepted' });
   });
 });
+
+it('keeps the test for null in a check, which would otherwise pass as unknown', async () => {
+  const { specification } = (await loadJudgedProblem('tutorial-2-conditions'))!;
+  const text = `CREATE TABLE names (username TEXT PRIMARY KEY, owner TEXT, price INT CHECK (price IS NOT NULL AND price > 0));
+on claim:
+  INSERT INTO names (username, owner) VALUES (:username, :user) ON CONFLICT DO NOTHING;
+  IF NOT FOUND THEN RETURN taken; END IF;`;
+  expect(judgeDesign(specification, text).headline).toContain('violates `CHECK');
+});

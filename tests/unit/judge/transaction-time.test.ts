@@ -43,6 +43,17 @@ on balance:
   it.each([
     ['now()', 'rejected'],
     ['clock_timestamp()', 'accepted'],
+  ])('gets the same verdict with %s in microseconds', async (time, verdict) => {
+    const ledger = createLedger(KEYS[0]!, `EXTRACT(EPOCH FROM ${time}) * 1000000`).replace(
+      'TIMESTAMPTZ',
+      'BIGINT',
+    );
+    expect((await judgeDeposits(ledger)).verdict).toBe(verdict);
+  });
+
+  it.each([
+    ['now()', 'rejected'],
+    ['clock_timestamp()', 'accepted'],
   ])('gets the same verdict if %s has a name', async (time, verdict) => {
     const ledger = createLedger(KEYS[1]!, 'stamp', `SELECT ${time} INTO stamp;`);
     expect((await judgeDeposits(ledger)).verdict).toBe(verdict);
@@ -58,6 +69,26 @@ on balance:
   SELECT COALESCE(SUM(amount), 0) AS total FROM entries WHERE account = :account;`);
   expect(verdict).toMatchObject({ verdict: 'rejected', test: 'Races' });
   expect(verdict.headline).toContain('Two timestamps are equal.');
+});
+
+it('accepts a timestamp as the version of an optimistic lock', async () => {
+  const { verdict } = await judgeDeposits(`
+CREATE TABLE accounts (account TEXT PRIMARY KEY, balance BIGINT NOT NULL DEFAULT 0, updated_at TIMESTAMPTZ NOT NULL DEFAULT now());
+CREATE TABLE deposits (deposit_id TEXT PRIMARY KEY, account TEXT NOT NULL, amount BIGINT NOT NULL);
+
+on deposit:
+  BEGIN;
+  INSERT INTO deposits VALUES (:deposit_id, :account, :amount) ON CONFLICT DO NOTHING;
+  IF NOT FOUND THEN ROLLBACK; RETURN ok; END IF;
+  SELECT balance, updated_at INTO b, t FROM accounts WHERE account = :account;
+  UPDATE accounts SET balance = b + :amount, updated_at = clock_timestamp() WHERE account = :account AND updated_at = t;
+  IF NOT FOUND THEN ROLLBACK; RETURN retry; END IF;
+  COMMIT;
+  RETURN ok;
+
+on balance:
+  SELECT balance FROM accounts WHERE account = :account;`);
+  expect(verdict).toBe('accepted');
 });
 
 describe('a row that refers to another, which its transaction then locks', () => {

@@ -12,7 +12,7 @@ import type { CounterexampleStep, RowChange } from '../verdict/index.ts';
 /** Formats a value. A time is given relative to the scenario's start, such as `5 seconds after the start`. */
 export function formatValue(value: Value): string {
   if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
-  if (typeof value !== 'number' || value <= START_TIME / 2) return String(value);
+  if (typeof value !== 'number' || value <= START_TIME / 2 || value >= START_TIME * 10) return String(value);
   const clockTime = toClockTime(value);
   const microseconds = Math.round((value - clockTime) * 1e6);
   if (microseconds > 1)

@@ -163,7 +163,7 @@ function needsSeparateCommit(
     .map(({ value }) => value);
   const isLateTimestamp = (value: Expression) =>
     value.kind === 'now' && timestamps.has(value) && (value.isCurrent || workflow);
-  return usesSequence(values) || values.some(isLateTimestamp);
+  return usesSequence(values) || listTerms(values).some(isLateTimestamp);
 }
 
 function isIndependent(design: FlowDesign, statement: Statement, following: Statement | undefined): boolean {
@@ -249,7 +249,7 @@ function compileFlow(design: FlowDesign, flow: Flow, timestamps: ReadonlySet<Exp
 
   /** A timestamp exists before its statement takes effect, except that an update calls `clock_timestamp()` once it has the row. */
   function addEarlyTimestamp(statement: Statement, transaction?: number): void {
-    const inNewRow = statement.verb === 'insert' ? statement.values.map(({ value }) => value) : [];
+    const inNewRow = statement.verb === 'insert' ? listTerms(statement.values.map(({ value }) => value)) : [];
     const reads = listClockReads(statement).filter(
       (read) =>
         !earlyTimes.has(read) && (!read.isCurrent || statement.verb === 'compute' || inNewRow.includes(read)),

@@ -6,6 +6,7 @@
  * microseconds after the one before. It is taken before its row commits, so timestamps can commit out of order, and two
  * that are taken together can be equal.
  */
+import { union } from 'es-toolkit';
 import { type Contract, findContract } from '../catalog/contracts.ts';
 import { listInTransaction } from '../notation/branches.ts';
 import { findTable, listStatements } from '../notation/names.ts';
@@ -17,6 +18,7 @@ import {
   hasSqlMeaning,
   isTableStatement,
   listAssignments,
+  listComparisons,
   listExpressions,
   listOperands,
   listReferences,
@@ -48,17 +50,13 @@ export function findSharedClock(design: FlowDesign, statement: Statement): Contr
 }
 
 /** Lists the columns that a condition compares with another moment, as opposed to with a deadline that it computes. */
-function listComparedColumns(condition: Condition | undefined): string[] {
-  if (condition && 'operands' in condition) return condition.operands.flatMap(listComparedColumns);
-  if (condition?.kind !== 'comparison' || condition.operator === '=' || condition.operator === '!=')
-    return [];
-  const operands = listOperands(condition);
-  return operands.every(({ kind }) => kind === 'column' || kind === 'name')
-    ? listReferences('column', operands)
-    : [];
-}
+const listComparedColumns = (condition: Condition | undefined): string[] =>
+  listComparisons(condition)
+    .map(listOperands)
+    .filter((operands) => operands.every(({ kind }) => kind === 'column' || kind === 'name'))
+    .flatMap((operands) => listReferences('column', operands));
 
-/** Whether it matters to some key or statement which of two values in a column is the later. */
+/** Whether it matters to some key or statement whether two values in a column differ, or which is the later. */
 function isOrderedColumn(design: FlowDesign, name: string, column: string): boolean {
   const table = findTable(design, name);
   if (!table || !findContract(design, name)?.clock?.isFixedInTransaction) return false;
@@ -78,25 +76,32 @@ function isOrderedColumn(design: FlowDesign, name: string, column: string): bool
   ].includes(column);
 }
 
+/** Lists each `now` that a value can be, in any unit. One that has something added to it is a deadline. */
+function listMoments(
+  value: Expression,
+  named: ReadonlyMap<string, readonly Expression[]>,
+): readonly Expression[] {
+  if (value.kind === 'now') return [value];
+  if (value.kind === 'name') return named.get(value.name) ?? [];
+  if (!('left' in value) || ['+', '-', '%', 'floor'].includes(value.kind)) return [];
+  return [value.left, value.right].flatMap((part) => listMoments(part, named));
+}
+
 /** Returns each `now` that is a timestamp. Those of timers are not, or a timer that writes the time would never be done. */
 export function findTimestamps(design: FlowDesign): Set<Expression> {
-  return new Set(
-    design.flows.flatMap(({ trigger, statements }) => {
-      const all = trigger.kind === 'timer' ? [] : flattenStatements(statements);
-      const results = all.flatMap((one) => (one.verb === 'compute' ? one.results : []));
-      return all
-        .filter(isTableStatement)
-        .flatMap((one) =>
-          listAssignments(one).filter(({ column }) => isOrderedColumn(design, one.table, column)),
-        )
-        .flatMap(({ value }) =>
-          value.kind === 'name'
-            ? results.filter(({ name }) => name === value.name).map((one) => one.value)
-            : value,
-        )
-        .filter(({ kind }) => kind === 'now');
-    }),
-  );
+  const timestamps = new Set<Expression>();
+  for (const { statements } of design.flows.filter(({ trigger }) => trigger.kind !== 'timer')) {
+    const named = new Map<string, readonly Expression[]>();
+    for (const statement of flattenStatements(statements)) {
+      for (const { name, value } of statement.verb === 'compute' ? statement.results : [])
+        named.set(name, union(named.get(name) ?? [], listMoments(value, named)));
+      if (!isTableStatement(statement)) continue;
+      for (const { column, value } of listAssignments(statement))
+        for (const moment of listMoments(value, named))
+          if (isOrderedColumn(design, statement.table, column)) timestamps.add(moment);
+    }
+  }
+  return timestamps;
 }
 
 /** The counter of the timestamps so far. */

@@ -119,5 +119,8 @@ export function normalizeDesign(brief: Pick<Brief, 'calls'>, design: FlowDesign)
     if (Array.isArray(node)) return node.map((one) => visit(one));
     return normalizeNode(mapValues(node, (one) => visit(one)) as Condition | Expression);
   });
-  return visit(markClockReadings(inlineNamedValues(brief, design))) as FlowDesign;
+  const normal = visit(markClockReadings(inlineNamedValues(brief, design))) as FlowDesign;
+  // A `CHECK` passes if it is unknown, so it needs the tests for null that a `WHERE` can do without.
+  const tables = normal.tables.map((table, index) => ({ ...table, checks: design.tables[index]?.checks }));
+  return { ...normal, tables };
 }

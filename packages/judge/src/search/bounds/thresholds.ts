@@ -10,6 +10,7 @@ import { cloneDeepWith, maxBy, partition, sumBy, uniq } from 'es-toolkit';
 import { RETRY_DELAY_SECONDS } from '../../interpreter/frame.ts';
 import { GENERATED, type Lineage } from '../../notation/lineage.ts';
 import { getTable, listStatements } from '../../notation/names.ts';
+import type { Condition } from '../../notation/syntax.ts';
 import {
   type ComparisonOperator,
   type Expression,
@@ -102,6 +103,12 @@ const listAddends = (part: Expression, sign: number): { part: Expression; sign: 
 const getNumber = (part: Expression): number =>
   part.kind === 'literal' && typeof part.value === 'number' ? part.value : 0;
 
+/** Lists the values that a `min`, a `max` or a `CASE` chooses between, or else the value itself. */
+const listAlternatives = (value: Expression): Expression[] =>
+  value.kind === 'min' || value.kind === 'max' || value.kind === 'case'
+    ? [value.left, value.right].flatMap(listAlternatives)
+    : [value];
+
 const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
   ...tables.flatMap(({ name, initialRows, line }) =>
     (initialRows?.values ?? []).map(({ column, value }) => ({
@@ -115,9 +122,9 @@ const listWrites = ({ tables, flows }: FlowDesign): Write[] => [
     flattenStatements(flow.statements)
       .filter(isTableStatement)
       .flatMap((statement) =>
-        listAssignments(statement).map(({ column, value }) => {
+        listAssignments(statement).flatMap(({ column, value }) => {
           const { table, line } = statement;
-          return { expression: value, flow, table, column, line };
+          return listAlternatives(value).map((expression) => ({ expression, flow, table, column, line }));
         }),
       ),
   ),
@@ -251,7 +258,24 @@ class ThresholdFinder {
         checks.map((where) => ({ where, table: name, line, flow: undefined })),
       ),
     ];
-    const compared = conditions.flatMap(({ where, flow, table, line }) =>
+    // To store `min(n + 1, 100)` is to test `n + 1 > 100`.
+    const caps = flows.flatMap((flow) =>
+      flattenStatements(flow.statements)
+        .filter(isTableStatement)
+        .flatMap((statement) =>
+          listAssignments(statement).flatMap(({ value }) => {
+            if (value.kind !== 'min') return [];
+            const where: Condition = {
+              kind: 'comparison',
+              left: value.left,
+              operator: '>',
+              right: [value.right],
+            };
+            return { where, flow, table: statement.table, line: statement.line };
+          }),
+        ),
+    );
+    const compared = [...conditions, ...caps].flatMap(({ where, flow, table, line }) =>
       listComparisons(where).flatMap(({ left, operator, right }) =>
         right.flatMap((one) =>
           this.#listComparedUses(
