@@ -48,7 +48,7 @@ type UnlistedFields =
   | Unlisted<StatementOf<'call'>, 'name arguments idempotencyKey'>
   | Unlisted<StatementOf<'lease'>, 'name'>
   | Unlisted<StatementOf<'return'>, 'status values'>
-  | Unlisted<Output, 'name column aggregate isDistinct ifNull isVariable type'>;
+  | Unlisted<Output, 'name column aggregate isDistinct ifNull isVariable spelling type'>;
 
 it('reads back every field of the syntax tree', () => {
   assertType<never[]>([] as UnlistedFields[]);

@@ -1,6 +1,6 @@
 /** SQL's statements that become several of the judge's, and those that are refused. */
 import { judgeDesign } from '@quorum/judge';
-import { createBrief, formatFlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 
@@ -8,14 +8,11 @@ const { specification } = (await loadJudgedProblem('ticket-sales'))!;
 const brief = createBrief(specification);
 const indent = (statements: string) => statements.replace(/^/gm, '  ');
 
-const read = (statements: string) =>
-  readFlowDesign(
-    brief,
-    `CREATE TABLE t (seat INT PRIMARY KEY, n INT, note TEXT);
+const write = (statements: string) => `CREATE TABLE t (seat INT PRIMARY KEY, n INT, note TEXT);
 CREATE TABLE u (fan TEXT, seat INT, n INT, PRIMARY KEY (fan, seat));
 on hold:
-${indent(statements)}`,
-  );
+${indent(statements)}`;
+const read = (statements: string) => readFlowDesign(brief, write(statements));
 
 function format(statements: string): string {
   const { design, errors } = read(statements);
@@ -69,11 +66,49 @@ it.each([
     ['INSERT INTO t (seat) VALUES (1), (2)', 'BEGIN; INSERT INTO t (seat) VALUES (1), (2); COMMIT;'],
   ],
   [
-    'select n into n_4 from t limit 1 / select case when found then coalesce(:n_4, 0) else null end as x',
+    'select n into n_4 from t limit 1 / x := case when found then coalesce(:n_4, 0) else null end',
     ['SELECT COALESCE(n, 0) INTO x FROM t'],
+  ],
+  ['if :seat = 1: return ok / delete from t', ['IF :seat = 1 THEN\n  RETURN\nEND IF\n  DELETE FROM t']],
+  ['delete from t', ['DECLARE v INT;\n  w t.n%TYPE;\n  DELETE FROM t;']],
+  ['select n into r_n from t limit 1 / return :r_n', ['SELECT n INTO r FROM t;\nRETURN r.n;']],
+  ['select n into :fan from t limit 1 / return :fan', ['SELECT n INTO :fan FROM t;\nRETURN :fan;']],
+  [
+    'select n into n_4_2 from t where seat = 1 / select case when found then :n_4_2 + 1 else null end as t.fan / n_4 := :fan',
+    ['SELECT n + 1 AS fan FROM t WHERE seat = 1;\nn_4 := :fan;'],
   ],
 ])('reads every spelling of %s', (meaning, spellings) => {
   for (const spelling of spellings) expect(format(spelling), spelling).toBe(meaning);
+});
+
+it.each([
+  'DECLARE v INT := 0;\nIF :seat = 1 THEN v := 2; END IF;\nUPDATE t SET n = v WHERE seat = :seat;',
+  'SELECT n + 1, n - 1 INTO a, b FROM t WHERE seat = :seat;\nIF FOUND THEN UPDATE t SET n = a + b; END IF;',
+  'INSERT INTO t AS x (seat, n) VALUES (:seat, 1) ON CONFLICT (seat) DO UPDATE SET n = x.n + EXCLUDED.n WHERE x.n < 5',
+])('writes %j so that it reads the same', (statements) => {
+  const text = formatFlowDesign(parseFlowDesign(write(statements)).design);
+  const { design, errors } = readFlowDesign(brief, text);
+  expect(errors).toEqual([]);
+  expect(formatFlowDesign(design).replaceAll('; ', '\n  ')).toBe(
+    formatFlowDesign(read(statements).design).replaceAll('; ', '\n  '),
+  );
+});
+
+it.each([
+  [
+    "CREATE TYPE e AS ENUM ('a');\nCREATE TABLE v (k e PRIMARY KEY);",
+    "SELECT k FROM v WHERE k <> 'b'",
+    'not a label',
+  ],
+  ['CREATE TABLE v (k TIMESTAMP(0) PRIMARY KEY);', 'SELECT k FROM v ORDER BY k', '`timestamp(0)` rounds'],
+  [
+    'CREATE TABLE v (id SERIAL, seat INT PRIMARY KEY);\nINSERT INTO v (seat) VALUES (1);',
+    'SELECT id FROM v',
+    'cannot number',
+  ],
+])('refuses %j for %j', (schema, statement, reason) => {
+  const { errors } = readFlowDesign(brief, `${schema}\non hold:\n  ${statement}`);
+  expect(errors.map(({ message }) => message)).toEqual([expect.stringContaining(reason)]);
 });
 
 it('gives a variable the type that it is declared with', () => {
@@ -125,6 +160,26 @@ it.each([
     '`FOUND`',
   ],
   ['DELETE FROM t;\nVACUUM t', 'has no `VACUUM`'],
+  ['IF :seat = 1 THEN RETURN; END IF DELETE FROM t;', 'after `END IF`'],
+  ['FOR r IN SELECT n FROM t LOOP\n  DELETE FROM u;\nEND LOOP DELETE FROM t;', 'after `END LOOP`'],
+  ['DECLARE v INT\n  DELETE FROM t;', 'indented more'],
+  ["RAISE NOTICE 'seat %', :seat\n  DELETE FROM t;", 'indented more'],
+  ['SELECT n FROM t\nfor each row\n  DELETE FROM u', 'A loop must be'],
+  ['SELECT n INTO fan FROM t;\nRETURN :fan;', 'a variable and a field'],
+  ['SELECT n INTO n FROM t;\nUPDATE t SET n = n + 1;', 'a variable and a column'],
+  ['DECLARE v INT;\nIF :seat = 1 THEN v := 1; END IF;\nUPDATE t SET n = v;', '`v := NULL`'],
+  ['INSERT INTO t (seat) VALUES (1), (:seat) ON CONFLICT (seat) DO UPDATE SET n = 1', 'two rows'],
+  ['INSERT INTO t (seat) VALUES (1) ON CONFLICT DO UPDATE SET n = 1', '`ON CONFLICT (seat) DO UPDATE`'],
+  ['UPDATE t SET n = 1, n = 2', 'twice'],
+  ['UPDATE t SET t.n = 1', 'without its table'],
+  ['UPDATE t x SET n = t.n', '`x.n`'],
+  ['UPDATE t SET m = 1', 'no column `m`'],
+  ['WITH a AS (DELETE FROM t) DELETE FROM u WHERE EXISTS (SELECT 1 FROM a)', 'no `RETURNING`'],
+  [
+    'WITH a AS (DELETE FROM t RETURNING n) DELETE FROM u WHERE EXISTS (SELECT count(*) FROM a)',
+    'always true',
+  ],
+  ['PERFORM 1', 'needs a table'],
 ])('refuses %j by name', (statements, name) => {
   expect(read(statements).errors.map(({ message }) => message)).toEqual([expect.stringContaining(name)]);
 });

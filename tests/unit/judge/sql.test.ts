@@ -267,13 +267,13 @@ it.each([
     'select n into result_3 from t\n  if :result_3 > 1: return taken',
   ],
   ["SELECT CASE :seat WHEN 1 THEN 'taken' ELSE 'ok' END", 'if :seat = 1: return taken\n  return ok'],
-  ['SELECT COALESCE(MAX(n), 0) + 1 INTO next FROM t', 'select coalesce(:aggregate_3, 0) + 1 as next'],
-  ['DECLARE x INT := 1;\n  x := x + 1;\n  UPDATE t SET n = x', 'select :x + 1 as x\n  update t set n = :x'],
+  ['SELECT COALESCE(MAX(n), 0) + 1 INTO next FROM t', 'next := coalesce(:aggregate_3, 0) + 1'],
+  ['DECLARE x INT := 1;\n  x := x + 1;\n  UPDATE t SET n = x', 'x := :x + 1\n  update t set n = :x'],
   ['SELECT n FROM t WHERE seat = :seat FROM REPLICA', 'on replica'],
   ['call charge with key :order_id', 'call charge idempotency key :order_id'],
   ['SELECT n FROM public.t WHERE seat IN :seat; else return taken', 'in (:seat) else return taken'],
   ['if :seat == 1:\n    return ok\n  elif :seat = 2:\n    return (:seat, :fan)', 'return :seat, :fan'],
-  [':total = 1 + 2', 'select 1 + 2'],
+  [':total = 1 + 2', ':total := 1 + 2'],
 ])('%s is understood', (statement, meaning) => {
   const { design, errors } = readFlowDesign(brief, inFlow(statement));
   expect(errors).toEqual([]);
@@ -294,7 +294,7 @@ it.each([
   ],
   [
     `${TABLE}\nevery 1 s:\n  FOR :id, :n IN SELECT seat, n FROM t LOOP\n    DELETE FROM t WHERE seat = :id;\n  END LOOP;`,
-    'for each row in t:\n  select :seat',
+    'for each row in t:\n  id := :seat',
   ],
 ])('%j is understood', (text, meaning) => {
   const { design, errors } = readFlowDesign(brief, text);

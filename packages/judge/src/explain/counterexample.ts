@@ -1,7 +1,7 @@
 /** Tells a violation as numbered steps, in terms of the learner's own components and lines. */
 
 import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
-import { isEqual, omit, partition, uniq } from 'es-toolkit';
+import { isEqual, mapKeys, omit, partition, uniq } from 'es-toolkit';
 import { listCacheChain } from '../interpreter/caches.ts';
 import type { Event } from '../interpreter/events.ts';
 import type { StoredData } from '../interpreter/layout.ts';
@@ -20,6 +20,7 @@ import {
   flattenStatements,
   isTableStatement,
   LEASES_TABLE,
+  type Statement,
 } from '../notation/syntax.ts';
 import type { Fields, Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
@@ -46,10 +47,29 @@ const READ_SOURCES: Partial<Record<string, string>> = {
   snapshot: ' from its transaction’s snapshot',
 };
 
+const MADE_UP_SUFFIX = /(_\d+)+$/;
+
 const formatFields = (fields: Fields) =>
   `\`${Object.entries(fields)
     .map(([name, value]) => `${name} = ${formatValue(value)}`)
     .join(', ')}\``;
+
+/** A name that the parser made up, such as `balance_9`, means nothing to a reader, who is shown its column instead. */
+function formatResults(statement: Statement, values: Fields): string {
+  const outputs = isTableStatement(statement) ? statement.outputs : [];
+  return formatFields(
+    mapKeys(values, (_, key) => {
+      const name = String(key);
+      if (!MADE_UP_SUFFIX.test(name) || statement.text.toLowerCase().includes(name)) return name;
+      const output = outputs.find((one) => one.name === name);
+      return (
+        output?.aggregate ??
+        output?.column ??
+        (statement.verb === 'compute' ? name.replace(MADE_UP_SUFFIX, '') : name)
+      );
+    }),
+  );
+}
 
 const isWrite = (event: Event): boolean =>
   event.kind === 'fill cache' ||
@@ -404,7 +424,7 @@ class Narrator {
     const name = isAbandoned(run)
       ? `In the ${findLandingTime(run) ? 'attempt that timed out' : 'abandoned attempt'}, ${actor.name}`
       : actor.name;
-    const details = Object.keys(values).length > 0 ? formatFields(values) : undefined;
+    const details = Object.keys(values).length > 0 ? formatResults(statement, values) : undefined;
     if (statement.verb === 'send') {
       const { queue, command, text } = statement;
       const refusal = command === 'start' ? 'the ID is taken' : 'no workflow with that ID is running';
@@ -621,7 +641,7 @@ function markIfDecisive(told: ToldStep, decisive: readonly TraceEvent[]): ToldSt
   const event = told.events.find((one) => decisive.includes(one))?.event;
   if (!event) return told;
   const hasRow = event.kind === 'statement' && isTableStatement(event.statement) && event.isFound;
-  const values = hasRow ? formatFields(event.values ?? {}).slice(1, -1) : '';
+  const values = hasRow ? formatResults(event.statement, event.values ?? {}).slice(1, -1) : '';
   return { ...told, step: { ...told.step, isDecisive: true, ...(values ? { values } : {}) } };
 }
 

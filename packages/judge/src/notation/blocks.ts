@@ -27,6 +27,7 @@ import {
   NotationSyntaxError,
   splitIntoLines,
   startsTransaction,
+  type Token,
 } from './tokens.ts';
 
 const MAX_DEPTH = 6;
@@ -36,6 +37,16 @@ const NESTING_MESSAGE =
 
 const isEnd = (line: Line | undefined, word: string) =>
   startsWith(line, 'end') && isWord(line?.tokens[1], word);
+
+/** Removes the next line if it is `END` with this word. Nothing else may be on it. */
+function acceptEnd(pending: Line[], word: string): void {
+  const line = isEnd(pending[0], word) && pending.shift();
+  if (line && line.tokens.length > 2) fail(line, `Put a semicolon after \`END ${word.toUpperCase()}\`.`);
+}
+
+/** Whether a line below `DECLARE` is a statement, although `CALL screen` has the shape of a name and a type. */
+const isStatement = (first: Token | undefined) =>
+  isWord(first, ...VERBS, ...'with perform begin for commit rollback raise get set null declare'.split(' '));
 
 /** Returns the lines of a branch, which follow the token at this index or are indented below it. */
 function listBranch(line: Line, index: number): readonly Line[] {
@@ -204,7 +215,7 @@ class BlockReader {
     const reader = new StatementReader(line, this.#scope);
     if (startsWith(line, 'if')) {
       const others = takeWhile(pending, (one) => startsWith(one, 'else', ...ELSE_IF_WORDS));
-      if (isEnd(pending[0], 'if')) pending.shift();
+      collectError(this.#errors, () => acceptEnd(pending, 'if'));
       return this.#readIf(reader, others);
     }
     const loop = this.#acceptLoop(reader, pending);
@@ -218,7 +229,13 @@ class BlockReader {
     if (startsTransaction(line.tokens))
       return this.#acceptHandledInsert(line, pending) ?? [this.#readBegin(reader, pending)];
     if (reader.acceptSql('declare')) {
-      const others = takeWhile(pending, ({ indent }) => indent > line.indent);
+      if (isStatement(reader.peek()))
+        reader.fail('`DECLARE` takes a variable, whose name cannot start a statement.');
+      const others = takeWhile(
+        pending,
+        ({ indent, tokens }) =>
+          indent > line.indent && !isStatement(tokens[0]) && !isWord(tokens[1], ':', '='),
+      );
       const readers = [reader, ...others.map((one) => new StatementReader(one, this.#scope))];
       return readers.flatMap((one) => (one.isAtEnd ? [] : readDeclaration(one)));
     }
@@ -275,8 +292,9 @@ class BlockReader {
     const isBeforeBody =
       startsWith(second, 'for') &&
       isWord(second?.tokens[1], 'each') &&
+      second?.tokens.slice(0, 6).some((token) => isWord(token, ':') && token.line === second.number) &&
       !second?.tokens.some((token, index) => isWord(token, 'where') || (isWord(token, '(') && index > 2));
-    const isSql = startsWith(line, 'for') && isWord(tokens.at(-1), 'loop') && startsWith(second, 'end');
+    const isSql = startsWith(line, 'for') && isWord(tokens.at(-1), 'loop') && isEnd(second, 'loop');
     if (
       !isBeforeBody &&
       !isSql &&
@@ -284,7 +302,8 @@ class BlockReader {
     )
       return undefined;
     const heading = (isBeforeBody && second) || line;
-    if (isBeforeBody || isSql) pending.shift();
+    if (isBeforeBody) pending.shift();
+    else if (isSql) acceptEnd(pending, 'loop');
     markAsSql(heading.tokens[0]);
     const { query, record } = isBeforeBody
       ? { query: this.#readWithExit(reader), record: undefined }
@@ -330,7 +349,7 @@ class BlockReader {
   /** Reads `BEGIN INSERT …; EXCEPTION WHEN unique_violation THEN … END`, which does what `ON CONFLICT DO NOTHING` does. */
   #acceptHandledInsert(begin: Line, pending: Line[]): Statement[] | undefined {
     const rest = begin.tokens.slice(1);
-    const lines = [...(isWord(rest[0], 'insert') ? [withTokens(begin, rest)] : []), ...pending];
+    const lines = [...(rest.length > 0 ? [withTokens(begin, rest)] : []), ...pending];
     const middle = startsWith(lines[1], 'return') ? 2 : 1;
     const end = lines.findIndex((one) => startsWith(one, 'end') && one.tokens.length === 1);
     const [first, handler] = [lines[0], lines[middle]];

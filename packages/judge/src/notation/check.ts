@@ -23,6 +23,7 @@ import {
   type KnownNames,
   listColumns,
   listNewNames,
+  listStatements,
 } from './names.ts';
 import { checkSchema, checkSqlStatement, findQuotedString, isInPostgres } from './sql/check.ts';
 import {
@@ -48,6 +49,7 @@ import {
   listIndexedColumns,
   listOperands,
   listReferences,
+  listResults,
   listSortKeys,
   listTerms,
   listTestedColumns,
@@ -251,9 +253,17 @@ class ReferenceChecker {
       yield {
         kind: table === undefined ? 'column without a row' : 'unknown column',
         subject: column,
-        message,
+        message: this.#explainUnsetVariable(column) ?? message,
       };
     }
+  }
+
+  #explainUnsetVariable(name: string): string | undefined {
+    return listStatements(this.#design)
+      .flatMap(listResults)
+      .some((one) => one.spelling && one.name === name)
+      ? `The variable \`${name}\` has no value on some path to this line. Give it a first one, as in \`${name} := NULL\`.`
+      : undefined;
   }
 
   /** `known` is undefined in a flow that never runs, which is reported once, on its trigger. */

@@ -1,5 +1,6 @@
 /** Writes a syntax tree as text, which parses to the same tree. Comments and layout are not kept. */
 
+import { cloneDeepWith, uniq } from 'es-toolkit';
 import { SIZE_UNITS } from '../catalog/index.ts';
 import { FULL_HASH_LENGTH } from './ids.ts';
 import { UNNAMED_COLUMN } from './sql/clauses.ts';
@@ -13,8 +14,10 @@ import {
   type Flow,
   type FlowDesign,
   findRefusingKey,
+  flattenStatements,
   getPartitionKey,
   type Index,
+  listResults,
   type Order,
   type Output,
   type Statement,
@@ -168,11 +171,13 @@ function formatOutput({ name, column, aggregate, isDistinct, ifNull, isVariable 
   );
 }
 
+const formatVariable = ({ name, spelling }: Output) => (spelling === 'colon' ? `:${name}` : name);
+
 const formatOutputs = (outputs: readonly Output[]) =>
   joinClauses(
     ' into ',
     outputs.map(formatOutput).join(', '),
-    outputs[0]?.isVariable && outputs.map(({ name }) => name).join(', '),
+    outputs[0]?.isVariable && outputs.map(formatVariable).join(', '),
   );
 
 const formatReturning = (outputs: readonly Output[]) =>
@@ -181,14 +186,33 @@ const formatReturning = (outputs: readonly Output[]) =>
 const formatTtl = (seconds: number | undefined) => seconds !== undefined && `ttl ${formatSeconds(seconds)}`;
 const formatLimit = (limit: number | undefined) => limit !== undefined && `limit ${limit}`;
 
+function formatComputation({ results, source }: StatementOf<'compute'>): string {
+  const values = results.map(({ value }) => formatExpression(value));
+  if (!results[0]?.isVariable)
+    return `select ${results.map(({ name }, index) => `${values[index]} as ${name}`).join(', ')}`;
+  // Unlike `select … into`, an assignment leaves `found` as the query before it set it.
+  return source || results.length === 1
+    ? results.map((result, index) => `${formatVariable(result)} := ${values[index]}`).join('; ')
+    : `select ${values.join(', ')} into ${results.map(formatVariable).join(', ')}`;
+}
+
+/** In an upsert, a column needs its table to be told from that of the proposed row. */
+const qualifyColumns = (insert: StatementOf<'insert'>): StatementOf<'insert'> =>
+  cloneDeepWith(insert, (part) =>
+    part?.isQualified && !part.name.includes('.')
+      ? { ...part, name: `${insert.table}.${part.name}` }
+      : undefined,
+  );
+
 function listClauses(statement: Statement): Clause[] {
   switch (statement.verb) {
     case 'insert': {
-      const { table, values, isStandard, ttlSeconds, where, outputs } = statement;
+      const insert = qualifyColumns(statement);
+      const { table, values, isStandard, ttlSeconds, where, outputs } = insert;
       return [
         `insert into ${table} ${isStandard ? formatValues(values) : formatRow(values)}`,
         formatTtl(ttlSeconds),
-        formatConflictClause(statement),
+        formatConflictClause(insert),
         formatWhere(where),
         formatReturning(outputs),
       ];
@@ -224,10 +248,7 @@ function listClauses(statement: Statement): Clause[] {
       ];
     }
     case 'compute':
-      return [
-        'select',
-        statement.results.map(({ name, value }) => `${formatExpression(value)} as ${name}`).join(', '),
-      ];
+      return [formatComputation(statement)];
     case 'transaction':
       return ['transaction', statement.isolation];
     case 'send': {
@@ -349,7 +370,10 @@ function formatFlow({
     maxRunsPerSecond !== undefined && `at most ${maxRunsPerSecond}/s`,
     service !== (trigger.kind === 'operation' ? 'api' : 'worker') && `in ${service}`,
   );
-  return [`${heading}:`, ...formatBlock(statements)].join('\n');
+  const declarations = flattenStatements(statements)
+    .flatMap(listResults)
+    .flatMap(({ name, type }) => (type ? `  declare ${name} ${type}` : []));
+  return [`${heading}:`, ...uniq(declarations), ...formatBlock(statements)].join('\n');
 }
 
 function formatComponent({ name, type, size, key }: Component): string {

@@ -238,7 +238,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     [
       '- `"held"` is an identifier, and not a string.',
       '- `/` between integers drops the remainder. To keep it, write `n / 100.0`.',
-      '- A parameter keeps its value. After `SELECT amount`, `:amount` is still that of the request, and `amount` is what was read.',
+      '- A parameter keeps its value. After `SELECT amount`, `:amount` is still that of the request, and `amount` is what was read. A variable needs a name that no parameter or column has.',
       '- `now()` is the time of the database, even outside a statement on a table.',
       '- A declared column rounds what it stores, as an `INT` or a `NUMERIC(12, 2)` does.',
       '- After `ON CONFLICT (key) DO UPDATE`, a declared column needs its table or `EXCLUDED`.',

@@ -103,7 +103,7 @@ export interface Table {
   readonly pieces?: number;
   /** The `ttl` of each insert that has none of its own. `sql/resolve.ts` copies it to those inserts. */
   readonly ttlSeconds?: number;
-  /** The columns that `CREATE TABLE` declares. Others still exist once something writes them. */
+  /** The columns that `CREATE TABLE` declares. Outside PostgreSQL, others exist once something writes them. */
   readonly columns?: readonly ColumnDefinition[];
   readonly checks?: readonly Condition[];
   readonly foreignKeys?: readonly ForeignKey[];
@@ -270,9 +270,11 @@ export type StatementBody =
   /** A `select` without `from`, which gives names to values. It has no exit, and leaves `found` as it was. */
   | {
       readonly verb: 'compute';
-      readonly results: readonly (Pick<Output, 'name' | 'isVariable' | 'type'> & {
+      readonly results: readonly (Pick<Output, 'name' | 'isVariable' | 'type' | 'spelling'> & {
         readonly value: Expression;
       })[];
+      /** It finishes the results of a statement on this table. */
+      readonly source?: string;
     }
   | {
       readonly verb: 'transaction';
@@ -343,6 +345,8 @@ export interface Output {
   readonly ifNull?: string | number;
   /** `INTO` named it, so it holds one value, and can also be written without its colon. */
   readonly isVariable?: boolean;
+  /** How the text writes the variable where it sets it. One that the parser made up has no spelling. */
+  readonly spelling?: 'bare' | 'colon';
   /** The type that `DECLARE` gives the variable, in lowercase. */
   readonly type?: string;
 }
@@ -535,6 +539,11 @@ export function listAssignments(statement: Statement): readonly Assignment[] {
   const { values, onConflict } = statement;
   return [...values, ...((typeof onConflict === 'object' && onConflict.set) || [])];
 }
+
+export const listResults = (
+  statement: Statement,
+): readonly Pick<Output, 'name' | 'isVariable' | 'spelling' | 'type'>[] =>
+  isTableStatement(statement) ? statement.outputs : statement.verb === 'compute' ? statement.results : [];
 
 export const usesFound = (condition: Condition | undefined): boolean =>
   condition?.kind === 'found' ||

@@ -221,7 +221,7 @@ function lacksSet({ tokens }: Line): boolean {
   return isWord(tokens[index], 'update') && !isWord(tokens[index - 1], 'for', 'key');
 }
 
-/** @param hasEnded The line above ends with a semicolon. */
+/** @param hasEnded The line above ends with a semicolon, `END IF` or `END LOOP`. */
 function continuesLine(enclosing: readonly Line[], { indent, tokens }: Line, hasEnded: boolean): boolean {
   const previous = enclosing.at(-1);
   if (!previous) return false;
@@ -256,7 +256,7 @@ export function splitIntoLines(text: string, hasSchema = false): Line[] {
       (enclosing.at(-1)?.block ?? topLevel).push(line);
       enclosing.push(line);
     }
-    hasEnded = hasSemicolon;
+    hasEnded = hasSemicolon || (isWord(tokens.at(-2), 'end') && isWord(tokens.at(-1), 'if', 'loop'));
   }
   return topLevel;
 }

@@ -193,6 +193,9 @@ export function* checkSqlStatement(design: FlowDesign, statement: Statement): Me
   if (statement.needsOneRow && !hasOneRow(table, statement))
     yield `This statement can match several rows of \`${table.name}\`, but a formula, an \`INSERT … SELECT\` or a \`WITH\` can use only one. Give its whole key or \`LIMIT 1\`, or go through its rows with a loop.`;
   yield* checkLengths(table, listAssignments(statement));
+  for (const { column } of isInPostgres(design, table.name) ? listAssignments(statement) : [])
+    if (table.columns?.every(({ name }) => name !== column) && !table.key.includes(column))
+      yield `\`${table.name}\` has no column \`${column}\`. Add it to \`CREATE TABLE\`.`;
   if (statement.verb === 'insert')
     yield* checkRequiredColumns(
       table,

@@ -45,12 +45,14 @@ export function readTableName(reader: TokenReader): string {
 
 /** Fails if a column of the statement that has just been read is qualified with anything but its table or that table's alias. */
 export function assertOwnQualifiers(reader: TokenReader, table?: string): void {
-  const known = [table, table && reader.alias, 'excluded'];
+  const known = [table && (reader.alias ?? table), 'excluded'];
   const foreign = reader.qualifiedColumns.splice(0).find(({ qualifier }) => !known.includes(qualifier.value));
   if (!foreign) return;
   const { qualifier, column } = foreign;
   throw new NotationSyntaxError(
-    `This statement doesn't read \`${qualifier.value}\`, and there are no joins or correlated subqueries. Select \`${column}\` first, and then write \`:${column}\`.`,
+    qualifier.value === table
+      ? `The alias hides the name \`${table}\`. Write \`${reader.alias}.${column}\`.`
+      : `This statement doesn't read \`${qualifier.value}\`, and there are no joins or correlated subqueries. Select \`${column}\` first, and then write \`:${column}\`.`,
     qualifier.line,
     { column: qualifier.column },
   );

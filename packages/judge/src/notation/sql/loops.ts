@@ -35,8 +35,7 @@ export function readLoopQuery(
   reader: StatementReader,
   isSql: boolean,
 ): { query: Statement[]; record?: string } {
-  const readVariable = () => reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
-  const variables = isSql && reader.acceptSql('for') ? reader.readList(readVariable) : [];
+  const variables = isSql && reader.acceptSql('for') ? reader.readList(() => reader.readVariable()) : [];
   if (isSql) reader.expect('in');
   let depth = 0;
   while (reader.acceptSql('(')) depth++;

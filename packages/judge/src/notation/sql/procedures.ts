@@ -1,7 +1,7 @@
 /** The statements that only stored procedures have. */
 import { formatCondition, formatStep } from '../format.ts';
 import { type Expression, flattenStatements, isTableStatement, type Statement } from '../syntax.ts';
-import { findWord, isWord } from '../tokens.ts';
+import { isWord } from '../tokens.ts';
 import { assertOwnQualifiers } from './clauses.ts';
 import {
   choose,
@@ -15,9 +15,6 @@ import {
   ZERO,
 } from './queries.ts';
 import { readTypeName } from './values.ts';
-
-const readVariable = (reader: StatementReader): string =>
-  reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name');
 
 function assign(reader: StatementReader, name: string, value: Expression): Statement {
   return reader.finish({ verb: 'compute', results: [{ ...reader.scope.assign(name), value }] });
@@ -36,6 +33,7 @@ export function acceptAssignment(reader: StatementReader): Statement[] | undefin
   const isVariable = target?.kind === 'name' || reader.scope.variables.has(target?.value ?? '');
   const isWalrus = reader.isAt(':', start + 1) && reader.isAt('=', start + 2);
   if (!target || !(isWalrus || (isVariable && reader.isAt('=', start + 1)))) return undefined;
+  reader.scope.noteSpelling(target);
   reader.skipSql(start + (isWalrus ? 3 : 2));
   if (isWord(reader.peek(), 'select', 'insert', 'update', 'delete', 'call')) reader.failUnexpected();
   return readAssignedValue(reader, target.value);
@@ -43,17 +41,16 @@ export function acceptAssignment(reader: StatementReader): Statement[] | undefin
 
 /** Reads `name [type] [:= value]`. A variable needs no statement, unless it has a first value. */
 export function readDeclaration(reader: StatementReader): Statement[] {
-  const name = readVariable(reader);
+  const name = reader.readVariable();
   if (reader.isAt('cursor') || reader.isAt('handler')) reader.failUnexpected();
   reader.acceptSql('constant');
   const hasType = reader.peek()?.kind === 'word' && !reader.isAt('default');
   reader.scope.variables.set(name, hasType ? readTypeName(reader) : '');
-  const { tokens } = reader.line;
-  if (isWord(tokens.at(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
-  const sign = findWord(tokens, ['=', 'default'], reader.position);
-  if (sign === tokens.length) return [];
-  reader.skipSql(sign + 1 - reader.position);
-  const statements = readAssignedValue(reader, name);
+  reader.acceptSql('% type', '% rowtype', 'unsigned');
+  if (isWord(reader.peek(-1), 'record', 'rowtype')) reader.scope.records.set(name, `${name}_`);
+  reader.acceptSql('not null');
+  const statements = reader.acceptSql(': =', '=', 'default') ? readAssignedValue(reader, name) : [];
+  if (!reader.subquery && reader.acceptSql(',')) return [...statements, ...readDeclaration(reader)];
   reader.expectEnd();
   return statements;
 }
@@ -63,8 +60,11 @@ export function acceptSilentStatement(reader: StatementReader): boolean {
   if (reader.acceptSql('null')) return true;
   const isLogging =
     reader.isAt('raise') && isWord(reader.peek(1), 'debug', 'log', 'info', 'notice', 'warning');
-  if (isLogging) reader.skipSql(reader.findClause());
-  return isLogging;
+  if (!isLogging) return false;
+  reader.skipSql(2);
+  while (reader.peek()?.kind === 'string') reader.skipSql(1);
+  while (reader.acceptSql(',')) readValue(reader);
+  return true;
 }
 
 /**
@@ -73,7 +73,7 @@ export function acceptSilentStatement(reader: StatementReader): boolean {
  * @param earlier The statements before it in its block. If the last is a write, it is replaced by one that counts its rows.
  */
 export function readDiagnostics(reader: StatementReader, earlier: Statement[]): Statement {
-  const name = readVariable(reader);
+  const name = reader.readVariable();
   const last = earlier.at(-1);
   const write = flattenStatements(earlier.slice(-1)).findLast(isTableStatement);
   const isOneInsert = write?.verb === 'insert' && write.line === last?.line;

@@ -122,6 +122,11 @@ export class StatementReader extends TokenReader {
     return this.line.tokens[this.start]?.line ?? this.line.number;
   }
 
+  readVariable(): string {
+    this.scope.noteSpelling(this.peek());
+    return this.acceptToken('name', 'a :name') ?? this.readWord('a new name');
+  }
+
   createName(stem: string): string {
     return this.scope.createName(stem, this.firstLine);
   }
@@ -190,7 +195,12 @@ export class StatementReader extends TokenReader {
   override acceptQueryTest(): Condition | undefined {
     if (!this.isAt('select', 2) || !this.acceptSql('exists ('))
       return this.#acceptRowIn() ?? this.#acceptOutcome();
-    this.useSubquery(toExistenceTest(this.#readInnerQuery()));
+    const query = this.#readInnerQuery();
+    if (this.common && query.aggregates.length > 0)
+      this.fail(
+        'An aggregate always has a row, so this `EXISTS` is always true. Write `EXISTS (SELECT 1 …)`.',
+      );
+    this.useSubquery(toExistenceTest(query));
     this.expect(')');
     return FOUND;
   }
@@ -401,11 +411,15 @@ function readInto(reader: StatementReader, items: readonly Item[]): readonly Ite
   if (reader.isAt('strict') && reader.peek(1)?.kind !== 'symbol' && !reader.isAt('from', 1))
     reader.failUnexpected();
   const { scope } = reader;
-  const names = reader.readList(() => reader.acceptToken('name', 'a :name') ?? reader.readWord('a new name'));
+  const names = reader.readList(() => reader.readVariable());
   const [record = ''] = names;
   const fields = (names.length === 1 && scope.fields.get(record)) || [];
   const hasStar = items.some(({ name }) => name === '*');
-  if (fields.length > 0 && (hasStar || items.length > 1 || scope.records.has(record))) {
+  // A variable for one value can also have the name of a table or an alias.
+  const isOnlyField =
+    isEqual(fields, [items[0]?.name]) &&
+    !reader.qualifiedColumns.some(({ qualifier }) => qualifier.value === record);
+  if (fields.length > 0 && (hasStar || items.length > 1 || isOnlyField || scope.records.has(record))) {
     scope.records.set(record, `${record}_`);
     const known = hasStar ? fields.map((name): Item => ({ name, value: { kind: 'column', name } })) : items;
     return known.map(({ name, value }) => ({ name: `${record}_${name}`, value, isVariable: true }));
@@ -559,11 +573,12 @@ export function lowerQuery(reader: StatementReader, query: Query): Statement[] {
     name: item.name || (index > 0 ? `result_${index + 1}` : 'result'),
   }));
   const { read, results } = splitFormulas(reader, statement, { ...query, items: named });
-  if (aggregates.length > 0) return [read, { verb: 'compute', results, text, line }];
+  const formulas = { verb: 'compute', source: statement.table, text, line } as const;
+  if (aggregates.length > 0) return [read, { ...formulas, results }];
   // `INTO` takes the first row, and gives null if there is none.
   const first = read.verb === 'select' && named[0]?.isVariable ? omit(read, ['needsOneRow']) : read;
   const orNull = results.map((item) => ({ ...item, value: choose(FOUND, item.value) }));
-  return [first, { verb: 'compute', results: orNull, text, line }];
+  return [first, { ...formulas, results: orNull }];
 }
 
 /** Returns the statements that run the subquery of a statement that reads no table, which must then follow them. */

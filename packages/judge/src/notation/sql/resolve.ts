@@ -5,16 +5,18 @@ import type { Brief } from '../../problem/brief.ts';
 import { implies, listUniqueColumns } from '../access.ts';
 import { endsFlow, listBranches } from '../branches.ts';
 import { formatConflictTarget } from '../format.ts';
-import { findKnownNames, findTable, listColumns, listStatements } from '../names.ts';
+import { findKnownNames, findStore, findTable, listColumns, listStatements } from '../names.ts';
 import {
   type Assignment,
   type Expression,
+  type Flow,
   type FlowDesign,
   flattenStatements,
   hasSqlMeaning,
   isTableStatement,
   listAssignments,
   listExpressions,
+  listResults,
   listTerms,
   mapStatements,
   type NotationError,
@@ -138,6 +140,10 @@ function resolveStatement(design: FlowDesign, statement: Statement): Statement {
     return isNumberType(type) ? addCast(value, type) : value;
   }
   const { onConflict, where } = statement;
+  const isPostgres = (findStore(design, table.name)?.type ?? table.store) === 'postgres';
+  const lacksTarget = typeof onConflict === 'object' && onConflict.set && !statement.conflictTarget;
+  if (lacksTarget && statement.isStandard && columns && isPostgres)
+    fail(statement, `\`DO UPDATE\` needs a key, as in \`ON CONFLICT (${table.key.join(', ')}) DO UPDATE\`.`);
   const conflictTarget = resolveConflictTarget(table, statement);
   return {
     ...statement,
@@ -148,8 +154,33 @@ function resolveStatement(design: FlowDesign, statement: Statement): Statement {
   };
 }
 
-const listResults = (statement: Statement): readonly Pick<Output, 'name' | 'isVariable'>[] =>
-  isTableStatement(statement) ? statement.outputs : statement.verb === 'compute' ? statement.results : [];
+/** Refuses a variable that can be taken for a parameter or a column, since the judge has one name for both. */
+function assertDistinctVariables(
+  design: FlowDesign,
+  flow: Flow,
+  isParameter: (name: string) => boolean,
+): void {
+  const variables = new Set<string>();
+  for (const statement of flattenStatements(flow.statements)) {
+    const columns = isTableStatement(statement) ? listColumns(design, statement.table) : [];
+    // A new row's values cannot use columns.
+    const values = listTerms(statement.verb === 'insert' ? statement.values.map(({ value }) => value) : []);
+    for (const term of listTerms(listExpressions(statement))) {
+      if (!('name' in term && variables.has(term.name))) continue;
+      const { kind, name } = term;
+      if (
+        kind === 'name'
+          ? isParameter(name)
+          : columns.includes(name) && !term.isQualified && !values.includes(term)
+      )
+        fail(
+          statement,
+          `\`${name}\` is both a variable and ${kind === 'name' ? 'a field of the request' : 'a column'}. Give the variable another name, such as \`v_${name}\`.`,
+        );
+    }
+    for (const { name, spelling } of listResults(statement)) if (spelling === 'bare') variables.add(name);
+  }
+}
 
 /**
  * Lets a name go without its colon where no column can be meant, and a reply be quoted. Beside a table's columns, only a
@@ -248,12 +279,22 @@ function resolveTable(brief: Brief, design: FlowDesign, table: Table): Table {
   const rows = table.initialRows ?? findExistingData(brief, design, table);
   if (table.ttlSeconds && (rows || table.loadedFrom))
     fail(table, `The rows that \`${table.name}\` starts with cannot expire. Put the \`ttl\` on its inserts.`);
+  const given = rows ? matchByPosition(table, rows.values) : [];
+  const serial = table.columns?.find(
+    ({ name, defaultValue }) =>
+      defaultValue?.kind === 'nextval' && !given.some(({ column }) => column === name),
+  );
+  if (rows && serial)
+    fail(
+      table,
+      `\`${table.name}\` starts with rows, which the judge cannot number in \`${serial.name}\`. Leave that column out, and identify a row by the fields of the existing data.`,
+    );
   return {
     ...table,
     store: table.store || chooseStore(design, table),
     ...(rows && !table.initialRows && { columns: relaxUnusedColumns(design, table, rows.values) }),
     ...(rows && {
-      initialRows: { ...rows, values: completeRow(table, matchByPosition(table, rows.values), table) },
+      initialRows: { ...rows, values: completeRow(table, given, table) },
     }),
   };
 }
@@ -262,19 +303,27 @@ function resolveTable(brief: Brief, design: FlowDesign, table: Table): Table {
  * Replaces `*` with the table's columns, except for the fields of the request, which are like a query's parameters. In
  * SQL, a parameter also keeps its value if a query lists a column of its name, which then becomes `table.column`.
  */
-function resolveOutputs(brief: Brief, design: FlowDesign): FlowDesign {
+function resolveOutputs(brief: Brief, design: FlowDesign, errors: NotationSyntaxError[]): FlowDesign {
   const { fromTrigger } = findKnownNames(brief, design, 'all');
   const fields = Object.values(brief.operations).flatMap((operation) => operation.fields);
   const flows = design.flows.flatMap((flow) => {
     const isParameter = (name: string) =>
-      flow.trigger.kind !== 'change' && fields.includes(name) && fromTrigger.get(flow)?.has(name);
+      flow.trigger.kind !== 'change' && fields.includes(name) && Boolean(fromTrigger.get(flow)?.has(name));
+    const hide = <Result extends Output>(result: Result, table: string): Result =>
+      hasSqlMeaning(design) && !result.spelling && isParameter(result.name)
+        ? { ...result, name: `${table}.${result.name}` }
+        : result;
+    if (hasSqlMeaning(design)) collectError(errors, () => assertDistinctVariables(design, flow, isParameter));
     return mapStatements({ ...design, flows: [flow] }, (statement) => {
+      if (statement.verb === 'compute' && statement.source) {
+        const { results, source } = statement;
+        return { ...statement, results: results.map((result) => hide(result, source)) };
+      }
       if (!isTableStatement(statement)) return statement;
       const columns = listColumns(design, statement.table).filter((column) => !isParameter(column));
       const outputs = statement.outputs.flatMap((output): Output | Output[] => {
         if (output.name === '*') return columns.map((column) => ({ name: column, column }));
-        const isHidden = hasSqlMeaning(design) && !output.isVariable && isParameter(output.name);
-        return isHidden ? { ...output, name: `${statement.table}.${output.name}` } : output;
+        return output.isVariable ? output : hide(output, statement.table);
       });
       return { ...statement, outputs };
     }).flows;
@@ -348,6 +397,6 @@ export function resolveSql(
     (one) => collectError(errors, () => resolveStatement(withTables, one)) ?? one,
   );
   if (!usesSql) return { design: addAllReplies(design), errors };
-  const expanded = addAllReplies(resolveOutputs(brief, resolveClock(design)));
+  const expanded = addAllReplies(resolveOutputs(brief, resolveClock(design), errors));
   return { design: applySqlMeaning(resolveBareWords(brief, expanded), errors), errors };
 }

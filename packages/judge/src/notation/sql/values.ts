@@ -105,7 +105,9 @@ function readTruncation(reader: TokenReader, readValue: () => Expression): Expre
 export function acceptSqlTerm(reader: TokenReader, readValue: () => Expression): Expression | undefined {
   const seconds = acceptInterval(reader);
   if (seconds !== undefined) return { kind: 'literal', value: seconds, isDuration: true };
-  if (reader.acceptSql('current_timestamp ( )', 'transaction_timestamp ( )')) return { kind: 'now' };
+  if (reader.acceptSql('current_timestamp ( )', 'transaction_timestamp ( )', 'localtimestamp'))
+    return { kind: 'now' };
+  if (reader.acceptSql('current_date')) return addCast({ kind: 'now' }, 'date');
   if (reader.acceptSql('clock_timestamp ( )')) return { kind: 'now', isCurrent: true };
   if (reader.isAt('(', 1) && reader.isAt(')', 3) && reader.acceptSql(CURRENT_TIMESTAMP)) {
     reader.skipSql(3);

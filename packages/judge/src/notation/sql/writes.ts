@@ -37,6 +37,7 @@ import {
   choose,
   FOUND,
   findResult,
+  type Item,
   type Items,
   lowerQuery,
   NO_ITEMS,
@@ -83,6 +84,7 @@ const readReturning = (reader: StatementReader): Items =>
 
 function readAssignments(reader: StatementReader): Assignment[] {
   const assignments = reader.readList(() => {
+    if (reader.isAt('.', 1)) reader.fail('`SET` takes a column without its table or alias.');
     if (!reader.isAt('(')) return [readAssignment(reader)];
     const columns = readColumnList(reader);
     reader.expect('=');
@@ -91,6 +93,8 @@ function readAssignments(reader: StatementReader): Assignment[] {
   });
   if (assignments.flat().some(({ value }) => value.kind === 'column' && value.name === 'default'))
     reader.fail('`SET` cannot use `DEFAULT`. Write the value itself.');
+  const columns = assignments.flat().map(({ column }) => column);
+  if (uniq(columns).length < columns.length) reader.fail('`SET` lists a column twice.');
   return assignments.flat();
 }
 
@@ -277,6 +281,8 @@ export function readWith(reader: StatementReader): Statement[] {
   // A query that nothing uses never runs, but a write does.
   if (!query.statement || query.otherRows || query.guard || reader.subquery?.statement !== query.statement)
     refuse();
+  if (query.statement?.verb !== 'select' && query.items.length === 0)
+    reader.fail(`The write in \`${name}\` has no \`RETURNING\`, so it has no rows to use.`);
   return lowerWrite(reader, write);
 }
 
@@ -292,8 +298,8 @@ const joinConjuncts = (operands: readonly Condition[]): Condition | undefined =>
 function guardWrite(reader: StatementReader, condition: Condition, write: Write): Statement {
   const { line } = write;
   const exit = lowerQuery(reader, write);
-  const results = write.items.flatMap(({ name }) =>
-    name && name !== '*' ? { name, value: NULL, isVariable: true } : [],
+  const results = write.items.flatMap((item): Item | [] =>
+    item.name && item.name !== '*' ? { ...item, value: NULL, isVariable: true } : [],
   );
   // If the condition is `FOUND` itself, that is already false when the write is skipped.
   if (!isEqual(condition, FOUND)) {
@@ -308,7 +314,9 @@ function guardWrite(reader: StatementReader, condition: Condition, write: Write)
     results.push({ name, value: ZERO, isVariable: true });
     reader.scope.outcome = { kind: 'comparison', left: toName(name), operator: '=', right: [ONE] };
   }
-  const otherwise: Statement[] = [{ verb: 'compute', results, text: 'no row', line }];
+  const otherwise: Statement[] = [
+    { verb: 'compute', results, source: write.statement.table, text: 'no row', line },
+  ];
   const text = `if ${formatCondition(condition)}`;
   return { verb: 'if', condition, exit, ...(results.length > 0 && { otherwise }), text, line };
 }
@@ -424,6 +432,10 @@ function lowerWrite(reader: StatementReader, write: Write): Statement[] {
     if (write.items.length > 0)
       reader.fail(
         'An insert of several rows cannot have `RETURNING`. Write one insert for each, between `BEGIN` and `COMMIT`.',
+      );
+    if (typeof statement.onConflict === 'object' && statement.conflictTarget !== 'any key')
+      reader.fail(
+        '`DO UPDATE` fails if two rows of one insert have the same key. Write one insert for each, between `BEGIN` and `COMMIT`.',
       );
     if (statement.onConflict) scope.outcome = 'lost';
     return runAtomically(reader, [statement, ...otherRows.map((values) => ({ ...statement, values }))]);

@@ -134,6 +134,13 @@ function readType(reader: TokenReader, relation: Relation, column: Column, types
   if (labeled) setEnum(reader, column, labeled);
   else if (types.domains.has(column.type)) applyDomain(reader, relation, column, types, name);
   else if (column.type === 'citext') limitEquality(reader, column, '`CITEXT`');
+  else if (/^(timestamp(tz)?|datetime) ?\( ?[0-2] ?\)/.test(column.type))
+    column.limitations.type = createLimitation(
+      reader,
+      `The judge doesn’t model how \`${column.type}\` rounds, which can change the order of \`${column.name}\`. Leave out the precision.`,
+      isOrdered,
+      [column.name],
+    );
   if (reader.acceptSql('unsigned'))
     addConstraint(reader, relation, {
       kind: 'check',

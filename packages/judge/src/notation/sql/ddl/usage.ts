@@ -10,6 +10,7 @@ import {
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listComparisons,
   listExpressions,
   listOperands,
   listSortKeys,
@@ -188,6 +189,27 @@ function listErrors(relation: Relation, usage: Usage, schema: Schema): NotationS
   return limitations.flatMap((one) => (one?.matters(usage, one.columns, relation) ? one.error : []));
 }
 
+/** PostgreSQL refuses to compare an enum with a string that is none of its labels. */
+function listLabelErrors({ columns }: Relation, { where, line }: TableStatement): NotationSyntaxError[] {
+  return listComparisons(where)
+    .map(listOperands)
+    .flatMap((sides) => {
+      const column = columns.find(({ name }) =>
+        sides.some((one) => one.kind === 'column' && !one.casts && one.name === name),
+      );
+      return sides.flatMap((one) =>
+        one.kind === 'literal' &&
+        typeof one.value === 'string' &&
+        column?.enum?.labels.includes(one.value) === false
+          ? new NotationSyntaxError(
+              `\`'${one.value}'\` is not a label of the enum in \`${column.name}\`.`,
+              line,
+            )
+          : [],
+      );
+    });
+}
+
 /** Gives a key to a table that declares none: a unique constraint that allows no nulls, or else a hidden column. */
 function addMissingKey(table: Table): Table {
   const { key, columns, uniqueKeys } = table;
@@ -324,11 +346,15 @@ export function selectTables(
   const sequenceErrors = listTerms([...defaults, ...statements.flatMap(listExpressions)]).flatMap(
     (term) => (term.kind === 'nextval' && schema.sequenceErrors.get(term.sequence ?? '')) || [],
   );
+  const labelErrors = [...used].flatMap((relation) =>
+    listOwn(relation).flatMap((one) => listLabelErrors(relation, one)),
+  );
   errors.push(
-    ...uniq([...[...kept].flatMap((one) => listErrors(one, getUsage(one), schema)), ...sequenceErrors]).slice(
-      0,
-      MAX_ERRORS,
-    ),
+    ...uniq([
+      ...[...kept].flatMap((one) => listErrors(one, getUsage(one), schema)),
+      ...labelErrors,
+      ...sequenceErrors,
+    ]).slice(0, MAX_ERRORS),
   );
   const unusedTables = schema.relations.filter((one) => !kept.has(one)).map((one) => schema.getName(one));
   return { tables, ...(unusedTables.length > 0 && { unusedTables }) };
