@@ -180,6 +180,7 @@ it.each([
     'always true',
   ],
   ['PERFORM 1', 'needs a table'],
+  ['PERFORM pg_advisory_xact_lock(1)', 'no advisory locks'],
 ])('refuses %j by name', (statements, name) => {
   expect(read(statements).errors.map(({ message }) => message)).toEqual([expect.stringContaining(name)]);
 });

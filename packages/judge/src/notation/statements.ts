@@ -75,9 +75,8 @@ function readSelectStep(reader: StatementReader): Statement[] {
 
 /** `PERFORM` is a query whose results nothing reads. */
 function readPerform(reader: StatementReader): Statement[] {
-  if (!reader.isAt('from', reader.findClause('from')))
-    reader.fail('`PERFORM` needs a table, as in `PERFORM 1 FROM t WHERE … FOR UPDATE`.');
-  const query = readSelect(reader);
+  const query = reader.peek(1) && readSelect(reader);
+  if (!query?.statement) reader.fail('`PERFORM` needs a table, as in `PERFORM 1 FROM t WHERE … FOR UPDATE`.');
   reader.scope.outcome = 'statement';
   return lowerQuery(reader, toExistenceTest(query));
 }
