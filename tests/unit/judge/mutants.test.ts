@@ -22,7 +22,7 @@ function findDesign(path: string) {
 it('writes every listed design as text that parses to the same tree', { tags: 'slow' }, () => {
   const describeTree = (text: string) =>
     JSON.parse(
-      JSON.stringify(parseFlowDesign(text), (key, value) =>
+      JSON.stringify(parseFlowDesign(text).design, (key, value) =>
         key === 'text' || key === 'line' ? undefined : value,
       ),
     );
