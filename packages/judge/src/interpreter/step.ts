@@ -244,16 +244,24 @@ function followOutcome(
   frame: Frame,
   instruction: Instruction,
   statement: Statement,
-  { outputs, rows, ...reported }: Outcome,
+  { isFound, values, note, violation, refusedBy, outputs, rows }: Outcome,
 ): number {
   const { run } = frame;
-  const { isFound, violation, refusedBy } = reported;
   const isTest = statement.verb === 'if';
   if (statement.verb === 'call' || (isFound && statement.verb !== 'select' && !isTest))
     run.unusedDraws = undefined;
   // The event of the write already tells which key refused it.
   if (!findRefusingKey(statement))
-    frame.events.push({ kind: 'statement', run: frame.before, statement, ...reported });
+    frame.events.push({
+      kind: 'statement',
+      run: frame.before,
+      statement,
+      isFound,
+      values,
+      note,
+      violation,
+      refusedBy,
+    });
 
   const refusal = refusedBy ? getKeyId(refusedBy) : 0;
   const exit = statement.exit?.map(findRefusingKey).some((key) => !key || getKeyId(key) === refusal)

@@ -7,6 +7,7 @@ import { groupBy, isEqual, omit, pick, range } from 'es-toolkit';
 import type { Contract } from '../catalog/contracts.ts';
 import { findContract } from '../catalog/contracts.ts';
 import { getTable } from '../notation/names.ts';
+import type { Expression, IdExpression } from '../notation/syntax.ts';
 import {
   type Condition,
   type FlowDesign,
@@ -47,19 +48,33 @@ export function getAddress(table: Pick<Table, 'name' | 'key'>, row: Fields): str
 
 export const getTableName = (address: string): string => address.slice(0, address.indexOf('|'));
 
-/** Returns the scope in which a store evaluates expressions. */
-export function toStoreScope(contract: Contract | undefined, scope: Scope): Scope {
-  if (!contract?.nulls?.doPropagate) return scope;
-  return {
-    get now() {
-      return scope.now;
-    },
-    names: scope.names,
-    doNullsPropagate: true,
-    generateId: scope.generateId?.bind(scope),
-    readClock: scope.readClock?.bind(scope),
-  };
+/** A run's scope, in which nulls propagate. It is a class because V8 is slow to create an object literal that has a getter. */
+class PropagatingScope implements Scope {
+  readonly doNullsPropagate = true;
+  readonly names: Fields;
+  readonly #scope: Scope;
+
+  constructor(scope: Scope) {
+    this.names = scope.names;
+    this.#scope = scope;
+  }
+
+  get now(): number {
+    return this.#scope.now;
+  }
+
+  readClock(read: Expression): number {
+    return this.#scope.readClock?.(read) ?? this.now;
+  }
+
+  generateId(id: IdExpression, inputs: readonly Value[]): Value {
+    return this.#scope.generateId?.(id, inputs) ?? null;
+  }
 }
+
+/** Returns the scope in which a store evaluates expressions. */
+export const toStoreScope = (contract: Contract | undefined, scope: Scope): Scope =>
+  contract?.nulls?.doPropagate ? new PropagatingScope(scope) : scope;
 
 /** Lists the matching rows in the order of their keys. */
 export function listRows(

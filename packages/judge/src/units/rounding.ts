@@ -1,12 +1,19 @@
 /** Rounds the judge's estimates as people say them. One scan can make a figure astronomical. */
+
 import { DAY_MS, formatDesignDuration, formatDollars } from '@quorum/util';
+import { memoize } from 'es-toolkit';
 
 const SCALES = ['million', 'billion', 'trillion', 'quadrillion', 'quintillion'];
+
+/** Creating a formatter costs far more than using one. */
+const getFormatter = memoize(
+  (digits: number) => new Intl.NumberFormat('en-US', { maximumSignificantDigits: digits }),
+);
 
 /** Returns `2.5`, `12,300`, `1.25 million` or `24 quadrillion`. */
 export function formatAmount(amount: number): string {
   const digits = amount < 10 || amount >= 1e9 ? 2 : 3;
-  const format = (value: number) => value.toLocaleString('en-US', { maximumSignificantDigits: digits });
+  const format = getFormatter(digits).format;
   const rounded = Number(amount.toPrecision(digits));
   const index = Number.isFinite(amount) ? SCALES.findLastIndex((_, i) => rounded >= 1000 ** (i + 2)) : -1;
   return index === -1 ? format(amount) : `${format(rounded / 1000 ** (index + 2))} ${SCALES[index]}`;
