@@ -250,7 +250,7 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
       '- **There is no floating point.** Numbers are decimal, with ten places, and halves round away from zero.',
       '- Text sorts by its characters, as in the `C` collation. A month is 30 days, a year is 365, and there are no time zones.',
       '- Rows without an order, and ties, come in the order of their keys.',
-      '- A query without `INTO` makes its columns names, which hold lists if it finds several rows.',
+      '- A query without `INTO` makes its columns names, which hold lists if it finds several rows. A subquery that should have one row takes the first of several.',
       '- A key column cannot be updated, and a run that divides by zero is not judged.',
     ].join('\n'),
   ),
