@@ -2,6 +2,7 @@
  * Lists the ways in which things can go wrong in a state: faults of a run, an instance or a store, and the accidents that
  * need no failure, such as clock skew. `injectFault` in `step.ts` says what a run's fault does, and `clock.ts` has pauses.
  */
+
 import { getElementOrThrow } from '@quorum/util';
 import { partition, uniq } from 'es-toolkit';
 import { getContract } from '../catalog/contracts.ts';
@@ -21,7 +22,7 @@ import { type Machine, replaceRun } from './machine.ts';
 import type { Move, State } from './move.ts';
 import { getInstruction } from './program.ts';
 import { ruleOutFailovers } from './replication.ts';
-import { hasStarted, type InternedRun, isAbandoned, type Run } from './run.ts';
+import { hasStarted, hasStepInFlight, type InternedRun, isAbandoned, type Run } from './run.ts';
 import { injectFault } from './step.ts';
 import { getTableName } from './storage.ts';
 import { TIMESTAMP_COUNT, TIMESTAMP_STEP_SECONDS } from './timestamps.ts';
@@ -37,8 +38,7 @@ function callsThirdParty({ program }: Machine, run: Run): boolean {
 function findWorkflowFault(machine: Machine, run: Run): RunFault | undefined {
   if (isAbandoned(run)) return 'crash';
   const { isWorkflowStep, onCancel } = getInstruction(machine.program, run);
-  const isInFlight =
-    run.phase.kind === 'scheduled' || run.phase.kind === 'backing off' || onCancel === undefined;
+  const isInFlight = hasStepInFlight(run) || onCancel === undefined;
   return isWorkflowStep && isInFlight ? 'time out and retry' : undefined;
 }
 

@@ -8,6 +8,7 @@ import {
   type Expression,
   type FlowDesign,
   flattenExpression,
+  hasNow,
   listComparisons,
   listExpressions,
   listFlowConditions,
@@ -31,9 +32,6 @@ const NO_NAMES: NamedTimes = new Map();
 /** A scenario is too small for a count, such as the attempts in a backoff, to go further. */
 const LIKELY_FACTORS = [1, 2, 3];
 const MAX_LINES = 8;
-
-const hasNow = (expressions: readonly Expression[]) =>
-  listTerms(expressions).some(({ kind }) => kind === 'now');
 
 const isAboutTime = (expressions: readonly Expression[], named: NamedTimes) =>
   hasNow(expressions) ||

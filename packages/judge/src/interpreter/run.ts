@@ -87,6 +87,10 @@ export const isRetrying = ({ phase }: Run): boolean =>
 export const isAsleep = ({ phase, execution }: Run): boolean =>
   phase.kind === 'waiting' && phase.wakesAt !== undefined && !execution;
 
+/** Whether a workflow has handed its next step to a worker, for the first time or again. */
+export const hasStepInFlight = ({ phase }: Run): boolean =>
+  phase.kind === 'scheduled' || phase.kind === 'backing off';
+
 export const isAbandoned = ({ phase }: Run): boolean => phase.kind === 'abandoned';
 
 /** Returns the time by which a call or a step that has timed out takes effect, or undefined for any other run. */

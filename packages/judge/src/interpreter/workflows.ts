@@ -1,4 +1,5 @@
 /** The engine of durable workflows. Owns the record of each execution, and a run's `execution`. */
+
 import { requireDefined } from '@quorum/util';
 import {
   type Flow,
@@ -12,7 +13,7 @@ import type { WorldAccess } from './access.ts';
 import { createRun, type Frame, RETRY_DELAY_SECONDS } from './frame.ts';
 import { findWait, type Instruction } from './instruction.ts';
 import { EXPIRES, getExecutionTable, type WorldLayout } from './layout.ts';
-import { abandonAttempt, RUNNING, type Run } from './run.ts';
+import { abandonAttempt, hasStepInFlight, RUNNING, type Run } from './run.ts';
 import { getAddress, getTableName } from './storage.ts';
 import { toSingle } from './values.ts';
 
@@ -134,7 +135,7 @@ export function runEngine(frame: Frame): boolean {
   const instruction = frame.getInstruction();
   const { onCancel } = instruction;
   const wait = findWait(instruction);
-  const isInFlight = run.phase.kind === 'scheduled' || run.phase.kind === 'backing off';
+  const isInFlight = hasStepInFlight(run);
   const isCanceledAtOnce = flow.workflow?.cancellation === 'at once';
   const canStop = onCancel !== undefined && (!isInFlight || isCanceledAtOnce);
   if (canStop && getExecution(frame).isCanceled) {

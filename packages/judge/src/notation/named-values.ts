@@ -14,6 +14,7 @@ import {
   type FlowDesign,
   flattenExpression,
   flattenStatements,
+  hasNow,
   listAssignments,
   listExpressions,
   listFlowConditions,
@@ -115,9 +116,6 @@ export function inlineNamedValues(brief: Pick<Brief, 'calls'>, design: FlowDesig
     flows: flows.map((flow) => ({ ...flow, statements: dropUnused(flow.statements, used) })),
   };
 }
-
-const hasNow = (expressions: readonly Expression[]) =>
-  listTerms(expressions).some(({ kind }) => kind === 'now');
 
 /** Lists the names for `now`, perhaps with something added or subtracted. */
 function listClockReadings(statements: readonly Statement[]): string[] {

@@ -562,6 +562,10 @@ export const listComparisons = (condition: Condition | undefined): Comparison[] 
       ? [condition]
       : [];
 
+/** Lists the comparisons that depend on the order of their values, such as `<`. */
+export const listOrderComparisons = (condition: Condition | undefined): Comparison[] =>
+  listComparisons(condition).filter(({ operator }) => operator !== '=' && operator !== '!=');
+
 /** Lists a flow's conditions, each with the table whose columns it names. */
 export const listFlowConditions = ({ trigger, forEachRow, statements, line }: Flow) => [
   ...(trigger.kind === 'change' ? [{ ...trigger, line }] : []),
@@ -624,6 +628,9 @@ export const listStatementConditions = (statement: Statement): Condition[] =>
 /** Lists the terms of expressions, without the arithmetic that combines them. A hash is followed by the terms of its inputs. */
 export const listTerms = (expressions: readonly Expression[]): Expression[] =>
   flattenAll(expressions).filter((part) => !('left' in part));
+
+export const hasNow = (expressions: readonly Expression[]): boolean =>
+  listTerms(expressions).some(({ kind }) => kind === 'now');
 
 /** Lists an expression and all its parts. */
 export const flattenExpression = (expression: Expression): Expression[] => flattenAll([expression]);

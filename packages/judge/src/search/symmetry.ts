@@ -1,4 +1,5 @@
 /** Decides whether a search may take a state and its mirror image, in which clients A and B are exchanged, for one. */
+
 import { isEqual } from 'es-toolkit';
 import type { Machine } from '../interpreter/machine.ts';
 import type { State } from '../interpreter/move.ts';
@@ -6,7 +7,6 @@ import { isCode } from '../notation/ids.ts';
 import { traceLineage } from '../notation/lineage.ts';
 import { listStatements } from '../notation/names.ts';
 import {
-  type Condition,
   type Expression,
   type Flow,
   type FlowDesign,
@@ -16,6 +16,7 @@ import {
   isTableStatement,
   listExpressions,
   listFlowConditions,
+  listOrderComparisons,
 } from '../notation/syntax.ts';
 import { CLIENT_SUFFIX } from '../problem/history.ts';
 import type { Scenario, Script } from '../problem/specification.ts';
@@ -27,17 +28,12 @@ interface Ordering {
   readonly values: readonly Expression[];
 }
 
-function listOrderedPairs(condition: Condition | undefined): Expression[][] {
-  if (condition && 'operands' in condition) return condition.operands.flatMap(listOrderedPairs);
-  return condition?.kind === 'comparison' && /[<>]/.test(condition.operator)
-    ? condition.right.map((right) => [condition.left, right])
-    : [];
-}
-
 const listOrderings = ({ flows }: FlowDesign): Ordering[] =>
   flows.flatMap((flow) => [
     ...listFlowConditions(flow).flatMap(({ table, where }) =>
-      listOrderedPairs(where).map((values) => ({ flow, table, values })),
+      listOrderComparisons(where).flatMap(({ left, right }) =>
+        right.map((one) => ({ flow, table, values: [left, one] })),
+      ),
     ),
     ...flattenStatements(flow.statements).flatMap((statement) => {
       const { table, outputs } = isTableStatement(statement) ? statement : { table: '', outputs: [] };

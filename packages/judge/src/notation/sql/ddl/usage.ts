@@ -1,4 +1,5 @@
 /** Turns the relations that a design's flows use into its tables, and reports the limitations that matter to those flows. */
+
 import { difference, isSubset, memoize, sortBy, uniq, xor } from 'es-toolkit';
 import {
   type ColumnDefinition,
@@ -13,6 +14,7 @@ import {
   listComparisons,
   listExpressions,
   listOperands,
+  listOrderComparisons,
   listSortKeys,
   listStatementConditions,
   listTerms,
@@ -93,10 +95,8 @@ const listSortColumns = (statements: readonly Statement[]): string[] =>
     .flatMap((one) => ('orderBy' in one ? listSortKeys(one.orderBy) : []))
     .map(({ column }) => column);
 
-function listOrderedOperands(condition: Condition | undefined): Expression[] {
-  if (condition && 'operands' in condition) return condition.operands.flatMap(listOrderedOperands);
-  return condition?.kind === 'comparison' && /[<>]/.test(condition.operator) ? listOperands(condition) : [];
-}
+const listOrderedOperands = (condition: Condition | undefined): Expression[] =>
+  listOrderComparisons(condition).flatMap(listOperands);
 
 /** Goes by spelling, whatever the table, because a value keeps its column's name as it passes through a flow. */
 function findValueUses(statements: readonly Statement[]): Pick<Usage, 'read' | 'ordered'> {
