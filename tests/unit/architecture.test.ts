@@ -130,7 +130,7 @@ describe('the judge', () => {
     ['puzzle', 'stress', 'audit', 'probes'],
     ['judge.ts'],
     ['explain', 'readback', 'forms'],
-    ['paths', 'search', 'capacity', 'load'],
+    ['paths', 'search', 'simulation', 'capacity', 'load'],
     ['interpreter'],
     ['notation', 'problem', 'catalog', 'verdict'],
     ['units'],
