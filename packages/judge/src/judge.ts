@@ -30,6 +30,8 @@ export interface JudgeOptions {
   readonly shouldStop?: (searchBytes?: number) => boolean;
   /** Replaces the catalog's figures, to see whether a verdict depends on them. */
   readonly catalog?: Catalog;
+  /** Simulates ten times the seeds. */
+  readonly isDeep?: boolean;
 }
 
 type TestFindings = Partial<CapacityResult> &
@@ -119,6 +121,7 @@ function runWithinLimits(test: TestName, run: () => TestFindings): TestResult {
 function addFailure(verdict: Verdict, test: TestName, failure: TestFailure): Verdict {
   const {
     isUndecided,
+    trigger,
     headline,
     scenario,
     requirement = null,
@@ -131,6 +134,7 @@ function addFailure(verdict: Verdict, test: TestName, failure: TestFailure): Ver
     ...verdict,
     verdict: isUndecided ? 'not-judged' : 'rejected',
     test,
+    ...(trigger && { trigger }),
     headline,
     ...(scenario && { scenario }),
     requirement,

@@ -34,6 +34,7 @@ import { describeKind } from './causes/kinds.ts';
 import { findRelevantEvents, type Relevance } from './relevance.ts';
 import { addRowChanges, formatValue } from './stored-values.ts';
 import { createTrace, type TraceEvent } from './trace.ts';
+import { describeTrigger } from './trigger.ts';
 
 /** This many steps are enough to show a loop. */
 const MAX_ENDLESS_STEPS = 14;
@@ -649,7 +650,8 @@ export function describeViolation(violation: Violation): TestFailure {
   const { scenario, machine, broken, before, moves, later } = violation;
   const narrator = new Narrator(machine);
   const trace = createTrace(machine, { before, clients: moves, later });
-  if (!broken) return describeEndlessWork(violation, narrator, trace);
+  const trigger = `This bug takes ${describeTrigger(violation)}.`;
+  if (!broken) return { trigger, ...describeEndlessWork(violation, narrator, trace) };
 
   const disturbances = trace.filter((one) => narrator.summarizeDisturbance(one));
   const relevance = findRelevantEvents(machine, broken, trace, disturbances);
@@ -673,6 +675,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const isOnlyLate =
     disturbances.length === 0 && (lateTimers.length > 0 || hasLateBatch(violation, relevance));
   return {
+    trigger,
     headline: [scenario.title, ...summaries, broken.message].join(' '),
     scenario: scenario.title,
     requirement: broken.rule.requirement,
@@ -774,6 +777,18 @@ export function describeDeadlock({ scenario, machine, before, moves }: Deadlock)
     kind: 'deadlock',
     headline: `Transactions can deadlock. ${scenario.title} The database aborts one transaction, and the judge assumes that your service runs it again.`,
     trace: [...narrator.describeAll(told).map(({ step }) => step), ...waits],
+  };
+}
+
+/** Tells a violation that takes more faults than a design has to survive. Its last step says what went wrong. */
+export function describeSeveralFaults(violation: Violation): VerdictWarning {
+  const { requirement, counterexample } = describeViolation(violation);
+  const { broken } = violation;
+  return {
+    kind: 'several-faults',
+    headline: `A rare bug takes ${describeTrigger(violation)} in one run.`,
+    requirement,
+    trace: [...counterexample, ...(broken ? [{ text: broken.message }] : [])],
   };
 }
 

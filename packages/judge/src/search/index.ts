@@ -63,6 +63,8 @@ export interface Violation {
   readonly before: readonly Move[];
   readonly moves: readonly Move[];
   readonly later: readonly Move[];
+  /** A client sends an earlier request again, which is a retry although no event says so. */
+  readonly hasLateRetry?: boolean;
 }
 
 /** The moves to a state in which transactions wait for each other's locks. */

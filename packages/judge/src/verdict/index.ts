@@ -41,6 +41,8 @@ export interface Verdict {
   /** The test that failed or could not be completed. */
   readonly test: TestName | null;
   readonly passedTests: readonly TestName[];
+  /** For a rejection by the Races test, a sentence such as "This bug takes one crash." Older stored verdicts have none. */
+  readonly trigger?: string;
   /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
   readonly headline: string;
   /** For a rejection by the Races test, the title of the problem's scenario. Older stored verdicts have none. */
@@ -101,11 +103,13 @@ export interface SearchBounds {
   readonly variants?: readonly string[];
 }
 
-/** Something that the design survives, but that its author should know of. It never changes the verdict. */
+/** Something that the design survives, or that is too rare to reject it for. It never changes the verdict. */
 export interface VerdictWarning {
-  readonly kind: 'deadlock';
+  readonly kind: 'deadlock' | 'several-faults';
   readonly headline: string;
-  /** The shortest sequence of events that leads to it, in the first scenario in which it was found. */
+  /** The requirement that several faults can break, as the problem states it. */
+  readonly requirement?: string;
+  /** A short sequence of events that leads to it. */
   readonly trace: readonly CounterexampleStep[];
 }
 
@@ -238,6 +242,7 @@ export interface ComponentUsage {
 export interface TestFailure {
   /** The test ran out of time or cannot model the design, so the verdict is `not-judged`. */
   readonly isUndecided?: boolean;
+  readonly trigger?: string;
   readonly headline: string;
   readonly scenario?: string;
   readonly requirement?: string;

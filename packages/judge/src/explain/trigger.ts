@@ -1,0 +1,57 @@
+/** Says what it takes to trigger a bug, which tells a reader how much the bug matters. */
+
+import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
+import { uniq } from 'es-toolkit';
+import type { Event } from '../interpreter/events.ts';
+import type { Violation } from '../search/index.ts';
+
+const RETRY = 'retry';
+
+function nameFault(event: Event): string | undefined {
+  switch (event.kind) {
+    case 'crash':
+    case 'crash and retry':
+    case 'instance crash':
+      return 'crash';
+    case 'time out':
+    case 'time out and retry':
+      return 'timeout';
+    case 'lose last write':
+    case 'lose all writes':
+      return 'failover';
+    case 'lose lease':
+      return 'lost lease';
+    case 'rebalance':
+      return 'rebalance';
+    case 'duplicate':
+      return event.run.request ? RETRY : 'duplicate delivery';
+    default:
+      return undefined;
+  }
+}
+
+/** Slow work has no name here, because it stays within its normal bounds. */
+function nameAccident(event: Event): string | undefined {
+  if (event.kind === 'time' && event.delay?.cause === 'pause')
+    return event.delay.holdsWork ? 'a long pause' : 'a spike in replication lag';
+  if (event.kind === 'slow clock') return 'ordinary clock skew';
+  if (event.kind === 'collision' || event.kind === 'equal timestamp') return 'a chance collision';
+  return undefined;
+}
+
+function countFault(name: string, count: number): string {
+  if (count === 1) return name === RETRY ? 'a retry' : `one ${name}`;
+  return formatCountWithNoun(count, name, name.replace(/y$/, 'ie').replace(/sh$/, 'she').concat('s'));
+}
+
+/** Returns a phrase such as `nothing unusual`, `a retry` or `one crash and a long pause`. */
+export function describeTrigger({ before, moves, later, hasLateRetry }: Violation): string {
+  const events = [...before, ...moves, ...later].flatMap((move) => move.events);
+  const faults = events.flatMap((event) => nameFault(event) ?? []);
+  if (hasLateRetry) faults.push(RETRY);
+  const phrases = [
+    ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),
+    ...uniq(events.flatMap((event) => nameAccident(event) ?? [])),
+  ];
+  return phrases.length > 0 ? joinWithAnd(phrases) : 'nothing unusual';
+}
