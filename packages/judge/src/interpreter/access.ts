@@ -77,7 +77,7 @@ export class WorldAccess {
     return this.#log.filter(
       (entry, index) =>
         this.#log.findLastIndex(({ cell }) => cell === entry.cell) === index &&
-        findEntry(this.#world, entry.cell) !== (entry.value === undefined ? undefined : entry),
+        !this.#store.isSameEntry(findEntry(this.#world, entry.cell), entry.value === undefined ? undefined : entry),
     );
   }
 }

@@ -132,7 +132,7 @@ export function callThirdParty(frame: Frame, statement: StatementOf<'call'>): Ou
   return {
     isFound: isAccepted,
     outputs,
-    values: { ...known, ...(key !== null && { key }) },
+    values: { ...known, ...(key !== null && { ['key' in known ? 'idempotency key' : 'key']: key }) },
     note: outcome === 'repeated' || outcome === 'ignored' ? outcome : undefined,
   };
 }

@@ -20,6 +20,9 @@ import type { Run } from './run.ts';
 /** Counting further would let a loop of calls make new states forever, and no rule needs more. */
 const MAX_CALL_COUNT = 3;
 
+/** No scenario uses up more copies of a row than this, and no request of a long run does. */
+const MAX_COPIES = 8;
+
 /** What a third party knows of the calls so far. `callStartTime` and `history` may be getters that record the read. */
 export interface CallLog {
   readonly callStartTime: number;
@@ -36,13 +39,16 @@ export class Environment {
   /** Time passes between the scripts that come before the concurrent ones. */
   readonly hasTimedSetup: boolean;
   readonly maxFaults: number;
+  /** The most copies of a row that a table starts with. */
+  readonly maxCopies: number;
   /** The time at which the first of a scenario's promises ends. A visit has no rules, so for it this is `Infinity`. */
   readonly firstPromiseEnd: number;
   readonly #scripts = new Map<string, Script>();
-  readonly #fields: Map<Client, Fields>;
+  readonly #fields: Map<Script[0], Fields>;
 
   constructor(specification: Specification, situation: Situation & Pick<Scenario, 'maxFaults'>) {
     this.maxFaults = situation.maxFaults ?? 1;
+    this.maxCopies = MAX_COPIES * (situation.isLong ? situation.clients.length : 1);
     this.specification = specification;
     this.situation = situation;
     const { rules = [] }: Partial<Scenario> = situation;
@@ -68,9 +74,8 @@ export class Environment {
     ]);
   }
 
-  /** The reader has no values but those of its request. */
-  readonly getFields = (client: Script[0]): Fields =>
-    client === READER ? {} : getOrThrow(this.#fields, client);
+  /** The clients that the judge adds have no values but those of their requests. */
+  readonly getFields = (client: Script[0]): Fields => this.#fields.get(client) ?? {};
 
   createHistory(observations: Observations): History {
     return new History(observations, this.getFields);
@@ -143,7 +148,7 @@ export class Environment {
     if (!isAccepted && !isKeyed && this.situation.observer)
       log.recordCall(`${id} refused`, { name, subject, fields: known, isAccepted, count: 1 });
     if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { outcome, isAccepted };
-    const count = Math.min(MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
+    const count = Math.min(this.situation.isLong ? Infinity : MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
     log.recordCall(id, { name, subject, fields: known, isAccepted, count, at });
     return { outcome, isAccepted };
   }

@@ -20,6 +20,7 @@ import { INSTANCE, WorldLayout } from './layout.ts';
 import type { Move, State } from './move.ts';
 import { getInstruction, type Program } from './program.ts';
 import { findLandingTime, hasStarted, type InternedRun, isAsleep, type Run, RunStore } from './run.ts';
+import { SingleRunStore, SingleRunWorldStore } from './single-run.ts';
 import { advance, breakDeadlock, injectFault } from './step.ts';
 import { getAddress, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
@@ -36,9 +37,6 @@ import {
 
 /** A timer whose period is exactly as long as a requirement allows, such as a minute, still meets it. */
 const TICK_TOLERANCE_SECONDS = 1;
-
-/** No scenario uses up more copies of a row than this. */
-const MAX_COPIES = 8;
 
 const BYTES_PER_TRANSITION = 900;
 
@@ -114,13 +112,19 @@ export class Machine {
   readonly writeLosses: readonly { store: Component; kind: WriteLoss; memo: ReadMemo<readonly Entry[]> }[];
   readonly #histories = new Map<Contents, Map<Contents, Map<Contents, History>>>();
 
-  /** @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose. */
-  constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean) {
+  readonly #isSingleRun: boolean;
+
+  /**
+   * @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose.
+   * @param isSingleRun Nothing is interned or memoized, which is faster if no state is visited twice.
+   */
+  constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean, isSingleRun = false) {
+    this.#isSingleRun = isSingleRun;
     this.program = program;
     this.budget = budget;
     this.environment = new Environment(program.specification, situation);
-    this.worlds = new WorldStore(budget);
-    this.runs = new RunStore(budget);
+    this.worlds = isSingleRun ? new SingleRunWorldStore(budget) : new WorldStore(budget);
+    this.runs = isSingleRun ? new SingleRunStore(budget) : new RunStore(budget);
     this.layout = new WorldLayout(program.design, this.worlds);
     this.clock = new Clock(this);
     this.writeLosses = program.failovers.flatMap(({ store, losses }) =>
@@ -154,7 +158,7 @@ export class Machine {
       ]);
       for (const existing of this.environment.listExistingRows(names)) {
         const scope = { now: START_TIME, names: existing, createUuid: () => `row${++uuidCount}` };
-        for (const copy of range(copies ? Math.min(MAX_COPIES, Number(evaluate(copies, scope)) || 0) : 1)) {
+        for (const copy of range(copies ? Math.min(this.environment.maxCopies, Number(evaluate(copies, scope)) || 0) : 1)) {
           const row = {
             ...evaluateAssignments(values, scope),
             ...(copies && { [COPY_NUMBER_COLUMN]: copy + 1 }),
@@ -291,7 +295,7 @@ export class Machine {
       runs: frame.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
       events: frame.events.slice(),
     }));
-    return this.#getMemo(run, action).add(world, reads, effects);
+    return this.#isSingleRun ? effects : this.#getMemo(run, action).add(world, reads, effects);
   }
 
   /** Lists a run on each instance on which it can take its next step. */
@@ -315,7 +319,8 @@ export class Machine {
   }
 
   #getEffects(world: World, run: InternedRun, action: Action): readonly Effect[] {
-    return this.#getMemo(run, action).find(world) ?? this.#computeEffects(world, run, action);
+    const known = this.#isSingleRun ? undefined : this.#getMemo(run, action).find(world);
+    return known ?? this.#computeEffects(world, run, action);
   }
 
   /** Whether a ready run can go on, as opposed to waiting for a lock or a lease. */

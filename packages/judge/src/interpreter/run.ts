@@ -185,11 +185,16 @@ export class RunStore {
     let interned = this.#byJson.get(json);
     if (!interned) {
       this.#budget.spend(BYTES_PER_RUN + json.length);
-      const id = this.#byId.length;
-      interned = { id, hash: mixBits(~id), value, mirror: undefined };
+      interned = this.add(value);
       this.#byJson.set(json, interned);
-      this.#byId.push(interned);
     }
+    return interned;
+  }
+
+  protected add(value: Run): InternedRun {
+    const id = this.#byId.length;
+    const interned = { id, hash: mixBits(~id), value, mirror: undefined };
+    this.#byId.push(interned);
     return interned;
   }
 

@@ -85,9 +85,9 @@ function findFirstStep(machine: Machine, state: State): Move | undefined {
 export const finishRuns = (machine: Machine, state: State): Move[] => runUntilStuck(machine, state);
 
 /** A timer that only polls, or copies the same rows again, changes nothing. */
-function isUseful(machine: Machine, state: State, tick: Move): boolean {
+export function isUseful(machine: Machine, state: State, tick: Move): boolean {
   const { world, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
-  return world !== state.world || runs.length !== state.runs.length;
+  return !machine.worlds.isSameWorld(world, state.world) || runs.length !== state.runs.length;
 }
 
 export const findUsefulTick = (machine: Machine, state: State): Move | undefined =>

@@ -196,7 +196,7 @@ function selectRows(
   statement: Exclude<TableStatement, { verb: 'insert' }>,
   scope: Scope,
 ): Fields[] {
-  const newest = statement.verb === 'select' ? statement.newest : undefined;
+  const newest = statement.verb === 'select' ? (statement.newest ?? table.newest) : undefined;
   const address = newest ? undefined : findOnlyAddress(table, statement.where, scope);
   const visible = view.snapshot ?? view;
   const found = address === undefined ? undefined : visible.findRow(address);

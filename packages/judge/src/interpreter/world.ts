@@ -136,6 +136,15 @@ export class WorldStore {
     return entry;
   }
 
+  /** Equal entries are one object, and so are equal worlds, except in `single-run.ts`. */
+  isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+    return a === b;
+  }
+
+  isSameWorld(a: World, b: World): boolean {
+    return a === b;
+  }
+
   write(world: World, entries: readonly Entry[]): World {
     if (entries.length === 0) return world;
     const contents = world.contents.slice();

@@ -10,6 +10,12 @@ export type Client = 'A' | 'B' | 'C';
 /** The client that the judge adds to race with cached reads. No rule sees it, and no value belongs to it. */
 export const READER = 'R';
 
+/** The clients of a simulated run. */
+export const SIMULATED_CLIENTS = ['A', 'B', 'C', 'D', 'E', 'F'] as const;
+
+/** Whoever can send a request. */
+export type Sender = (typeof SIMULATED_CLIENTS)[number] | typeof READER;
+
 /** The status of a request whose server crashed. It may or may not have taken effect. */
 export const NO_REPLY = 'no reply';
 
@@ -41,7 +47,7 @@ export interface Observations {
 
 export const CLIENTS: readonly Client[] = ['A', 'B', 'C'];
 
-export const getReplyKey = (client: Client | typeof READER, request: string): string =>
+export const getReplyKey = (client: Sender, request: string): string =>
   `${request}-${client}`;
 
 export class History {
@@ -97,4 +103,4 @@ export class History {
 }
 
 /** Every value that belongs to a client ends in its letter, as `seat-A` does, and nothing else can. */
-export const CLIENT_SUFFIX = /-([ABCR])\b/g;
+export const CLIENT_SUFFIX = /-([A-FR])\b/g;

@@ -5,7 +5,7 @@
 import { DAY_MS } from '@quorum/util';
 import { omit } from 'es-toolkit';
 import type { TestName } from '../verdict/index.ts';
-import type { Client, Fields, History, READER, ThirdPartyCall, Value } from './history.ts';
+import type { Client, Fields, History, Sender, ThirdPartyCall, Value } from './history.ts';
 
 export type { Client, Fields, Value };
 
@@ -39,6 +39,8 @@ export interface Specification {
   readonly promiseDays?: number;
   /** The situations that the Races test explores. The simplest should come first. */
   readonly scenarios: readonly Scenario[];
+  /** What a problem's text declares, which only `getModel` in `text/model.ts` can read. One in TypeScript has none. */
+  readonly model?: object;
   /** The rules as a problem's text states them. A generated scenario may check one under fewer disturbances. */
   readonly requirements?: readonly Requirement[];
   /**
@@ -204,7 +206,7 @@ export type Request =
     };
 
 /** A client's requests. It sends each after the one before has been answered with `ok`, and otherwise stops. */
-export type Script = readonly [Client | typeof READER, ...Request[]];
+export type Script = readonly [Sender, ...Request[]];
 
 /** Lists the operations that scripts request. */
 export const listRequestedOperations = (scripts: readonly Script[]): string[] =>
@@ -246,6 +248,8 @@ export interface Situation {
   /** The values that one more reader of a cache is tried with. The default is those of the concurrent and later requests. */
   readonly readerFields?: readonly Fields[];
   readonly observer?: Observer;
+  /** It is one simulated run, so the limits that keep a search finite don't apply. */
+  readonly isLong?: boolean;
 }
 
 /** What an observer can see during a step. The step then depends on whatever it reads, so it should read little. */

@@ -14,38 +14,12 @@ import {
   START_TIME,
   type Value,
 } from '../specification.ts';
+import { addReply, createWorkLimit, type Failure, findFurthest, NO_OTHER_REFUSALS, type Obligation, RowChecker } from './checks.ts';
 import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
 import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
 import type { ProblemModel } from './model.ts';
 import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
 import { type Check, type Expression, REPLY } from './syntax.ts';
-
-/** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
-export const NO_OTHER_REFUSALS = 'no other refusals';
-export type Obligation = Check | typeof NO_OTHER_REFUSALS;
-
-/** The work for one run, in rows and expressions. It doesn't depend on the machine, so neither does the verdict. */
-const MAX_WORK = 3e6;
-
-function createWorkLimit(): () => void {
-  let work = 0;
-  return () => {
-    if (++work > MAX_WORK)
-      throw new SearchLimitError(
-        'The problem’s rules take too long to check. Fewer nested queries, or fewer rows that may lag, would help.',
-      );
-  };
-}
-
-interface Failure {
-  readonly obligation: Obligation;
-  readonly moment: Moment;
-  readonly row: Row;
-  /** How many of the requests it takes to see the failure. */
-  readonly progress: number;
-  /** The earlier rows that rule out the other orders and choices. */
-  readonly witnesses?: readonly Row[];
-}
 
 /** A call that took effect twice is two rows, each with its own `id`. */
 type CallRow = Row & { readonly id: string };
@@ -100,6 +74,7 @@ export class RunChecker {
   readonly #requests: readonly PlannedRequest[];
   readonly #calls: readonly CallRow[];
   readonly #spend = createWorkLimit();
+  readonly #rows: RowChecker;
 
   /** @param hasBegun For a run that is still going on: whether a request's turn has come. */
   constructor(
@@ -109,6 +84,7 @@ export class RunChecker {
     hasBegun: (request: PlannedRequest) => boolean = () => true,
   ) {
     this.#model = plan.model;
+    this.#rows = new RowChecker(plan.model, this.#spend);
     this.#plan = plan;
     this.#history = history;
     this.#hasFault = hasFault;
@@ -143,21 +119,9 @@ export class RunChecker {
     };
   }
 
-  /** A reply may have more than was asked for, such as the ID beside each post. */
-  #readResult({ operation: { result, returns: [field = ''] = [] } }: PlannedRequest, reply: Reply): Value {
-    const values = toList(reply.values);
-    if (result === 'value') return values;
-    const numbers = values.filter((value) => typeof value === 'number');
-    if (result === 'number') return sum(numbers);
-    return this.#model.isNumeric(field) ? numbers : values.filter((one) => this.#plan.isValueOf(field, one));
-  }
-
-  readonly #getValues = memoize((request: PlannedRequest): Fields => {
-    const reply = this.#getReply(request.key);
-    return request.operation.result && reply?.status === 'ok'
-      ? { ...request.values, [REPLY]: this.#readResult(request, reply) }
-      : request.values;
-  });
+  readonly #getValues = memoize((request: PlannedRequest) =>
+    addReply(this.#model, request, this.#getReply(request.key), this.#plan.isValueOf),
+  );
 
   #chooseOrder(choose: Choose): PlannedRequest[] {
     const { before = [], clients = [], later = [] } = groupBy(this.#requests, ({ phase }) => phase);
@@ -236,44 +200,14 @@ export class RunChecker {
     };
   }
 
-  #selectRow(evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) {
-    return evaluation.select(subject, undefined, lagSeconds, (one) => one === row)[0];
-  }
-
-  #canBe(moment: Moment, test: (evaluation: Evaluation) => boolean): boolean {
-    return canSatisfy((choose) => {
-      const evaluation = new Evaluation(this.#model, moment, choose, this.#spend);
-      return test(evaluation) || evaluation.hasReadLostReply;
-    });
-  }
-
-  #isMet(check: Check, moment: Moment, row: Row): boolean {
-    return this.#canBe(moment, (evaluation) => {
-      const scope = this.#selectRow(evaluation, check, row);
-      return !scope || evaluation.isTrue(check.condition, scope);
-    });
-  }
-
-  #isRefusalCovered(moment: Moment, row: Row): boolean {
-    const { refusals = [] } = getOrThrow(this.#model.operations, row.table);
-    return (
-      refusals.includes(row.status ?? '') &&
-      this.#model.checks.some(
-        (check) =>
-          check.subject.outcome === 'refused' &&
-          this.#canBe(moment, (evaluation) => this.#selectRow(evaluation, check, row) !== undefined),
-      )
-    );
-  }
-
   #checkRequest(obligations: readonly Obligation[], rows: readonly Row[], row: Row): Failure | undefined {
     const moment = this.#createRequestMoment(rows, row);
     const isSettled = row.seconds - (rows[row.position - 1]?.seconds ?? 0) > SETTLED_SECONDS / 2;
     const checks = this.#model.listImmediateChecks(row.table);
-    const obligation = obligations.find((one) =>
-      one === NO_OTHER_REFUSALS
-        ? row.status !== 'ok' && !this.#isRefusalCovered(moment, row)
-        : checks.includes(one) && (isSettled || !one.afterSeconds) && !this.#isMet(one, moment, row),
+    const obligation = obligations.find(
+      (one) =>
+        (one === NO_OTHER_REFUSALS || (checks.includes(one) && (isSettled || !one.afterSeconds))) &&
+        !this.#rows.isMet(one, moment, row),
     );
     return obligation && { obligation, moment, row, progress: row.position + 1 };
   }
@@ -296,7 +230,7 @@ export class RunChecker {
         .flatMap((source) => moment.listRows(source))
         .find((one) => {
           const age = (endSeconds ?? Infinity) - (dataRows.has(one.table) ? 0 : one.seconds);
-          return age === check.afterSeconds && !this.#isMet(check, moment, one);
+          return age === check.afterSeconds && !this.#rows.isMet(check, moment, one);
         });
       if (row) return { obligation: check, moment, row, progress: count + 0.5 };
     }
@@ -327,30 +261,12 @@ export class RunChecker {
       if (failure && !failures.has(failure.progress)) failures.set(failure.progress, failure);
       return !failure;
     });
-    if (canPass) return undefined;
-    const [furthest, ...others] = [...failures.values()].sort((a, b) => b.progress - a.progress);
-    return furthest && { ...furthest, witnesses: others.map(({ row }) => row) };
+    return canPass ? undefined : findFurthest(failures);
   }
 
-  #describe({ obligation, moment, row, progress, witnesses = [] }: Failure): Finding {
-    const model = this.#model;
-    const replyCount = this.#requests.slice(0, progress).filter(({ key }) => this.#getReply(key)).length;
-    const rows = new Set([row, ...witnesses]);
-    const listKeys = () => [...rows].flatMap(({ request }) => request?.key ?? []);
-    if (obligation === NO_OTHER_REFUSALS) {
-      const message = `${describeRow(model, row)}, which no requirement allows.`;
-      return { message, replyKeys: listKeys(), callNames: [], replyCount };
-    }
-    const reasons: string[] = [];
-    this.#canBe(moment, (evaluation) => {
-      const scope = this.#selectRow(evaluation, obligation, row);
-      if (scope) reasons.push(explainFailure(evaluation, obligation, scope));
-      for (const found of evaluation.foundRows) rows.add(found);
-      return false;
-    });
-    const read = witnesses.find((one) => REPLY in one.values && one.table !== row.table);
-    const message = `${read ? `${describeRow(model, read)}. ` : ''}${describeBrokenCheck(model, obligation, row, reasons)}`;
-    return { message, replyKeys: listKeys(), callNames: model.listCallNames([obligation]), replyCount };
+  #describe(failure: Failure): Finding {
+    const answered = this.#requests.slice(0, failure.progress).filter(({ key }) => this.#getReply(key));
+    return { ...this.#rows.describe(failure), replyCount: answered.length };
   }
 
   /**
@@ -374,7 +290,7 @@ export class RunChecker {
       row &&
       this.#findInevitable((rows) => {
         const moment = { ...this.#createMoment(rows, this.#calls, row.seconds, getSeconds), current: row };
-        return this.#isMet(check, moment, row) ? undefined : { obligation: check, moment, row, progress: 0 };
+        return this.#rows.isMet(check, moment, row) ? undefined : { obligation: check, moment, row, progress: 0 };
       });
     return failure && this.#describe(failure);
   }
@@ -383,7 +299,7 @@ export class RunChecker {
   isApplied(check: Check): boolean {
     const rows = this.#chooseRows(() => 0);
     return rows.some(({ position, seconds }) =>
-      this.#canBe(
+      this.#rows.canBe(
         this.#createMoment(rows.slice(0, position + 1), this.#calls, seconds),
         (evaluation) => evaluation.select(check.subject, undefined).length > 0,
       ),

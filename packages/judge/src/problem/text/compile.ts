@@ -154,6 +154,7 @@ export function compileProblem(model: ProblemModel): Specification {
     faults: settings.flatMap(({ faults = [] }) => faults),
     retentionDays: Object.assign({}, ...settings.map(({ retentionDays }) => retentionDays)),
     deepDives: deepDives.length > 0 ? deepDives : undefined,
+    model,
     fields,
     operations: mapValues(Object.fromEntries(model.operations), compileOperation),
     calls: mapValues(Object.fromEntries(model.calls), (call) => compileCall(model, call)),

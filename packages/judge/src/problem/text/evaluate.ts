@@ -90,6 +90,7 @@ const TOLERANCE = 1e-9;
 
 function areEqual(left: Value, right: Value, isOrdered: boolean): boolean {
   if (left === right) return true;
+  if (typeof left === 'string' && typeof right === 'string') return false;
   const [a, b] = [toList(left), toList(right)];
   if (a.length <= 1 && b.length <= 1) return Math.abs(compareScalars(a[0], b[0])) < TOLERANCE;
   if (a.length !== b.length) return false;

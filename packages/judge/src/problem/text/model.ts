@@ -12,7 +12,7 @@ import {
   uniqBy,
   uniqWith,
 } from 'es-toolkit';
-import type { Fields, Value } from '../specification.ts';
+import type { Fields, Specification, Value } from '../specification.ts';
 import {
   type Bodies,
   type Check,
@@ -145,7 +145,7 @@ export class ProblemModel {
   }
 
   /** Lists the functional dependencies: whoever has the same values of `key` has the same of `fields`. */
-  readonly #listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
+  readonly listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
     ...this.list('operation').flatMap(({ name, identifier, fields }) => {
       const followers = this.list('operation').filter(({ predecessor }) => predecessor === name);
       const changed = followers.flatMap((one) => this.listChangedFields(one));
@@ -161,7 +161,7 @@ export class ProblemModel {
 
   /** Adds the fields that these determine. */
   addDetermined(fields: readonly string[]): string[] {
-    const determined = this.#listDependencies().filter(({ key }) => key.every((one) => fields.includes(one)));
+    const determined = this.listDependencies().filter(({ key }) => key.every((one) => fields.includes(one)));
     const more = uniq([...fields, ...listFields(determined)]);
     return more.length > new Set(fields).size ? this.addDetermined(more) : more;
   }
@@ -169,7 +169,7 @@ export class ProblemModel {
   /** Sets the values that the others determine, as far as these actors show them. */
   addKnownValues(given: Fields, actors: readonly { readonly values: Fields }[]): Fields {
     const values = { ...given };
-    const unused = new Set(this.#listDependencies());
+    const unused = new Set(this.listDependencies());
     for (let size = Infinity; size > unused.size; ) {
       size = unused.size;
       for (const dependency of unused) {
@@ -327,6 +327,10 @@ export class ProblemModel {
     return { callNames: this.listCallNames(checks), shortestWindowSeconds: Math.min(...windows) };
   });
 }
+
+/** Returns the declarations from which a specification was compiled, unless it is written in TypeScript. */
+export const getModel = ({ model }: Specification): ProblemModel | undefined =>
+  model instanceof ProblemModel ? model : undefined;
 
 function listOwnExamples({ name, examples, sameValuesAs }: Declaration<'field'>): ExampleSet[] {
   const sets: ExampleSet[] = examples

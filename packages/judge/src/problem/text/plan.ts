@@ -250,7 +250,6 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     isWindow,
     settlingSeconds,
     hasLateRetry: outline.kind === 'late retry',
-    isValueOf: (field, value) =>
-      listValues(field).includes(value) || String(value).startsWith(`${field} of `),
+    isValueOf: (field, value) => listValues(field).includes(value),
   };
 }

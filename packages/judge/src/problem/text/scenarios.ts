@@ -11,13 +11,8 @@ import {
   START_TIME,
 } from '../specification.ts';
 import { DEFAULT_HORIZON_SECONDS } from '../timing.ts';
-import {
-  createObserver,
-  findCallViolation,
-  NO_OTHER_REFUSALS,
-  type Obligation,
-  RunChecker,
-} from './checker.ts';
+import { createObserver, findCallViolation, RunChecker } from './checker.ts';
+import { NO_OTHER_REFUSALS, type Obligation } from './checks.ts';
 import type { ProblemModel } from './model.ts';
 import {
   assertAffordable,

@@ -38,6 +38,10 @@ function listSigns(model: ProblemModel, expression: Expression, query: Query): n
   return [Number(!query.groupBy && (expression.kind === 'exists' || isCount(expression)))];
 }
 
+/** Returns how close to a window's end nothing is tested. It is more than the clocks' skew, and lets a design use either `<` or `<=`. */
+export const getMarginSeconds = (windowSeconds: number): number =>
+  Math.min(60, Math.max(0.25, windowSeconds / 60));
+
 /** A row that must be absent is tested just before it leaves its window, and one that is an excuse, just after. */
 function listWindowEnds(model: ProblemModel, check: Check, query: Query) {
   const { windowSeconds } = query;
@@ -49,8 +53,7 @@ function listWindowEnds(model: ProblemModel, check: Check, query: Query) {
     ...(where ? listSigns(model, where, query).map((sign) => -sign) : []),
     ...listSigns(model, check.condition, query),
   ];
-  // The margin is more than the clocks' skew, and lets a design use either `<` or `<=`.
-  const margin = Math.min(60, Math.max(0.25, windowSeconds / 60));
+  const margin = getMarginSeconds(windowSeconds);
   return [
     ...(signs.some((sign) => sign <= 0) ? [{ seconds: windowSeconds - margin, isWindow: true }] : []),
     ...(signs.some((sign) => sign >= 0)

@@ -1,0 +1,62 @@
+/**
+ * A search meets the same worlds and runs again and again, so it interns them. A single run never comes back to one, so
+ * these stores skip that work. The steps that they serve are the same.
+ */
+import { type InternedRun, normalizeRun, type Run, RunStore } from './run.ts';
+import { type Cell, type Contents, type Entry, type World, WorldStore } from './world.ts';
+
+/** Compares JSON values. A property that is undefined counts as absent, as it does when a value is interned. */
+function areEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false;
+  const [left, right] = [a, b] as Record<string, unknown>[] as [Record<string, unknown>, Record<string, unknown>];
+  for (const key in left) if (!areEqual(left[key], right[key])) return false;
+  for (const key in right) if (left[key] === undefined && right[key] !== undefined) return false;
+  return true;
+}
+
+/** The entries stay in the order of their cells, so that rows are listed as they are in a search. */
+function editEntries(entries: readonly Entry[], entry: Entry): readonly Entry[] {
+  let index = entries.length;
+  while (index > 0 && (entries[index - 1] as Entry).cell.id >= entry.cell.id) index--;
+  const replacedCount = Number(entries[index]?.cell === entry.cell);
+  if (entry.value !== undefined) return entries.toSpliced(index, replacedCount, entry);
+  return replacedCount > 0 ? entries.toSpliced(index, 1) : entries;
+}
+
+export class SingleRunWorldStore extends WorldStore {
+  override getEntry<Value>(cell: Cell<Value>, value: Value | undefined): Entry<Value> {
+    return { id: 0, cell, value, mirror: undefined };
+  }
+
+  override write(world: World, changes: readonly Entry[]): World {
+    if (changes.length === 0) return world;
+    const contents = world.contents.slice();
+    for (const change of changes) {
+      const { index } = change.cell.part;
+      const entries = editEntries((contents[index] as Contents).entries, change);
+      contents[index] = { id: 0, hash: 0, entries, edits: undefined, mirror: undefined };
+    }
+    return { id: 0, hash: 0, contents, collision: undefined, mirror: undefined };
+  }
+
+  override isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+    return a?.cell === b?.cell && areEqual(a?.value, b?.value);
+  }
+
+  override isSameWorld(a: World, b: World): boolean {
+    return a.contents.every(({ entries }, part) => {
+      const others = (b.contents[part] as Contents).entries;
+      return (
+        entries === others ||
+        (entries.length === others.length && entries.every((one, i) => this.isSameEntry(one, others[i])))
+      );
+    });
+  }
+}
+
+export class SingleRunStore extends RunStore {
+  override intern(run: Run): InternedRun {
+    return this.add(normalizeRun(run));
+  }
+}

@@ -1,0 +1,133 @@
+/** Makes one check of one row at one moment, and words its failure. The search and simulation each choose the moments. */
+import { getOrThrow } from '@quorum/util';
+import { sum } from 'es-toolkit';
+import { SearchLimitError } from '../budget.ts';
+import type { Reply } from '../history.ts';
+import type { Fields, Finding, Value } from '../specification.ts';
+import { canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
+import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
+import type { Operation, ProblemModel } from './model.ts';
+import { type Check, REPLY } from './syntax.ts';
+
+/** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
+export const NO_OTHER_REFUSALS = 'no other refusals';
+export type Obligation = Check | typeof NO_OTHER_REFUSALS;
+
+/** The work for one run, in rows and expressions. It doesn't depend on the machine, so neither does the verdict. */
+const MAX_WORK = 3e6;
+
+export function createWorkLimit(): () => void {
+  let work = 0;
+  return () => {
+    if (++work > MAX_WORK)
+      throw new SearchLimitError(
+        'The problem’s rules take too long to check. Fewer nested queries, or fewer rows that may lag, would help.',
+      );
+  };
+}
+
+export interface Failure {
+  readonly obligation: Obligation;
+  readonly moment: Moment;
+  readonly row: Row;
+  /** How many of the requests it takes to see the failure. */
+  readonly progress: number;
+  /** The earlier rows that rule out the other orders and choices. */
+  readonly witnesses?: readonly Row[];
+}
+
+/**
+ * Returns a request's values, with its result if it got one. A reply may have more than was asked for, such as the ID
+ * beside each post.
+ *
+ * @param isValueOf Whether some request, example or row of data has this value in this field.
+ */
+export function addReply(
+  model: ProblemModel,
+  { operation, values }: { readonly operation: Operation; readonly values: Fields },
+  reply: Reply | undefined,
+  isValueOf: (field: string, value: Value) => boolean,
+): Fields {
+  const { result, returns: [field = ''] = [] } = operation;
+  if (!result || reply?.status !== 'ok') return values;
+  const all = toList(reply.values);
+  const listNumbers = () => all.filter((value) => typeof value === 'number');
+  const isOwn = (value: Value) => isValueOf(field, value) || String(value).startsWith(`${field} of `);
+  const listOwn = () => (model.isNumeric(field) ? listNumbers() : all.filter(isOwn));
+  return { ...values, [REPLY]: result === 'value' ? all : result === 'number' ? sum(listNumbers()) : listOwn() };
+}
+
+const selectRow = (evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) =>
+  evaluation.select(subject, undefined, lagSeconds, (one) => one === row)[0];
+
+export class RowChecker {
+  readonly #model: ProblemModel;
+  readonly #spend: () => void;
+  readonly #maxExplanations: number;
+
+  /**
+   * @param spend Called for each unit of work. It throws when there has been too much.
+   * @param maxExplanations A check that may miss n rows has 2^n explanations. After this many, it passes.
+   */
+  constructor(model: ProblemModel, spend: () => void, maxExplanations = Infinity) {
+    this.#model = model;
+    this.#spend = spend;
+    this.#maxExplanations = maxExplanations;
+  }
+
+  /** Whether a test is true for some choice of the rows that are in doubt. */
+  canBe(moment: Moment, test: (evaluation: Evaluation) => boolean): boolean {
+    let count = 0;
+    return canSatisfy((choose) => {
+      if (++count > this.#maxExplanations) return true;
+      const evaluation = new Evaluation(this.#model, moment, choose, this.#spend);
+      return test(evaluation) || evaluation.hasReadLostReply;
+    });
+  }
+
+  isMet(obligation: Obligation, moment: Moment, row: Row): boolean {
+    if (obligation === NO_OTHER_REFUSALS) return row.status === 'ok' || this.#isRefusalCovered(moment, row);
+    return this.canBe(moment, (evaluation) => {
+      const scope = selectRow(evaluation, obligation, row);
+      return !scope || evaluation.isTrue(obligation.condition, scope);
+    });
+  }
+
+  #isRefusalCovered(moment: Moment, row: Row): boolean {
+    const { refusals = [] } = getOrThrow(this.#model.operations, row.table);
+    return (
+      refusals.includes(row.status ?? '') &&
+      this.#model.checks.some(
+        (check) =>
+          check.subject.outcome === 'refused' &&
+          this.canBe(moment, (evaluation) => selectRow(evaluation, check, row) !== undefined),
+      )
+    );
+  }
+
+  describe({ obligation, moment, row, witnesses = [] }: Failure): Finding {
+    const model = this.#model;
+    const rows = new Set([row, ...witnesses]);
+    const listKeys = () => [...rows].flatMap(({ request }) => request?.key ?? []);
+    if (obligation === NO_OTHER_REFUSALS) {
+      const message = `${describeRow(model, row)}, which no requirement allows.`;
+      return { message, replyKeys: listKeys(), callNames: [] };
+    }
+    const reasons: string[] = [];
+    this.canBe(moment, (evaluation) => {
+      const scope = selectRow(evaluation, obligation, row);
+      if (scope) reasons.push(explainFailure(evaluation, obligation, scope));
+      for (const found of evaluation.foundRows) rows.add(found);
+      return false;
+    });
+    const read = witnesses.find((one) => REPLY in one.values && one.table !== row.table);
+    const message = `${read ? `${describeRow(model, read)}. ` : ''}${describeBrokenCheck(model, obligation, row, reasons)}`;
+    return { message, replyKeys: listKeys(), callNames: model.listCallNames([obligation]) };
+  }
+}
+
+/** Returns the failure of the order that explains the most, given the first failure at each `progress`. */
+export function findFurthest(failures: ReadonlyMap<number, Failure>): Failure | undefined {
+  const [furthest, ...others] = [...failures.values()].sort((a, b) => b.progress - a.progress);
+  return furthest && { ...furthest, witnesses: others.map(({ row }) => row) };
+}

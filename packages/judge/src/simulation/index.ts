@@ -1,0 +1,138 @@
+/**
+ * The second part of the Races test: long random runs, as in the simulators of FoundationDB and TigerBeetle. The search
+ * tries every order of a few requests. This tries a few orders of many, with up to six clients, and so finds what needs a
+ * third client, a long history or a late retry. The seeds are fixed and work is counted in steps, so a verdict is the
+ * same on every machine.
+ *
+ *   workload.ts, values.ts   What the clients of a seed send, and when.
+ *   run.ts, log.ts           One run on the interpreter, with random delays and faults.
+ *   checker.ts               Whether some order of its requests satisfies the rules.
+ *   shrink.ts, replay.ts     The smallest run that still fails, as a counterexample.
+ *   walks.ts                 What a problem in TypeScript gets instead, because its rules know only its own scenarios.
+ */
+import type { Program } from '../interpreter/program.ts';
+import { isUndecidable } from '../interpreter/sequential.ts';
+import type { Lineage } from '../notation/lineage.ts';
+import { SearchLimitError } from '../problem/budget.ts';
+import type { Rule } from '../problem/specification.ts';
+import { getModel } from '../problem/text/model.ts';
+import type { Violation } from '../search/index.ts';
+import type { SearchBounds } from '../verdict/index.ts';
+import { LogChecker } from './checker.ts';
+import { countFaults, type RunLog } from './log.ts';
+import { countSetupRequests, createViolation } from './replay.ts';
+import { SimulatedRun } from './run.ts';
+import { isCertain, shrink, type Trial } from './shrink.ts';
+import { createDomain } from './values.ts';
+import { prepareWorkloads, type Workload } from './workload.ts';
+
+export const SEEDS = 400;
+
+/** An expression in a rule is 1, and a step is 40. A listed design needs about a tenth of this for each seed. */
+const WORK_PER_SEED = 60_000;
+const MAX_WORK_PER_RUN = 1_500_000;
+const MAX_SHRINKING_WORK = 20_000_000;
+
+/** How many placements the checker may add to a run's own, while seeds are tried and before a failure is reported. */
+const EXTRA_PLACEMENTS = { trial: 300, proof: 20_000 };
+
+/** A run that can't be decided is shrunk, in case it hides a failure. That is costly, and seldom finds one. */
+const MAX_UNDECIDED_RUNS = 2;
+
+export interface SimulationOptions {
+  readonly seeds?: number;
+  readonly shouldStop?: () => boolean;
+  /** The strengths of the rules that are checked, which by default is all. */
+  readonly strengths?: readonly Rule['holds'][];
+  /** The default is as many as each seed draws. */
+  readonly maxFaults?: number;
+}
+
+export interface SimulationResult {
+  /** A run with at most one fault and one pause that breaks a rule. */
+  readonly violation?: Violation;
+  /** One that needs more than that, even after shrinking. */
+  readonly rareViolation?: Violation;
+  /** What was run and checked to the end. It is absent if the problem has no rules in text. */
+  readonly bounds?: SearchBounds['simulation'];
+}
+
+const isOrdinary = (log: RunLog): boolean => countFaults(log) <= 1 && log.pauses <= 1;
+
+/** Leaves out the faults, retries and pauses beyond these. */
+function limitDisturbances(workload: Workload, maxFaults: number): Workload {
+  let [retries, pauses] = [0, 0];
+  const actions = workload.actions.filter((action) =>
+    action.kind === 'send' ? !action.original || ++retries <= maxFaults : action.kind !== 'pause' || ++pauses <= 1,
+  );
+  return { ...workload, actions, maxFaults: Math.min(workload.maxFaults, Math.max(0, maxFaults - retries)) };
+}
+
+/**
+ * Simulates a design that has passed the search.
+ *
+ * @throws SearchLimitError once `shouldStop` returns true.
+ */
+export function simulate(program: Program, lineage: Lineage, options: SimulationOptions = {}): SimulationResult {
+  const { seeds = SEEDS, shouldStop, strengths = ['normally', 'without faults', 'always'] } = options;
+  const model = getModel(program.specification);
+  if (!model || model.rules.length === 0) return {};
+  const drawWorkload = prepareWorkloads(createDomain(model, program.design, lineage), program.specification);
+  let work = 0;
+
+  /** Returns undefined if the run can't be followed to its end. */
+  const runOnce = (workload: Workload, extraPlacements: number, replay?: { setupCount: number }) => {
+    if (shouldStop?.()) throw new SearchLimitError('The judge ran out of time before it had finished its random runs.');
+    const maxWork = work + MAX_WORK_PER_RUN * (replay ? 10 : 1);
+    const spend = (amount = 1) => {
+      work += amount;
+      if (work > maxWork) throw new SearchLimitError('The run takes too long.');
+    };
+    try {
+      const run = new SimulatedRun(program, model, workload, spend, replay);
+      const { log } = run;
+      const result = log.isStuck ? undefined : new LogChecker(model, log, strengths, spend).check(extraPlacements);
+      return { workload, run, log, result };
+    } catch (error) {
+      if (isUndecidable(error)) return undefined;
+      throw error;
+    }
+  };
+
+  /** Shrinks a run, and then replays it on the search's own machine. Only a complete check of that counts. */
+  const prove = (found: Trial) => {
+    const startWork = work;
+    const { workload, log } = shrink(found, (one) => {
+      const trial = work - startWork < MAX_SHRINKING_WORK ? runOnce(one, EXTRA_PLACEMENTS.trial) : undefined;
+      return trial?.result?.kind === 'passes' ? undefined : trial;
+    });
+    const setupCount = countSetupRequests(log);
+    const proof = runOnce(workload, EXTRA_PLACEMENTS.proof, { setupCount });
+    if (!proof || (proof.result && proof.result.kind !== 'fails')) return undefined;
+    return { log: proof.log, violation: createViolation(model, proof.run, proof.result, setupCount) };
+  };
+
+  const bounds = { runs: 0, requests: 0, clients: 0 };
+  let { maxFaults } = options;
+  let rareViolation: Violation | undefined;
+  let unprovenCount = 0;
+  for (let seed = 0; seed < seeds && work < seeds * WORK_PER_SEED + MAX_SHRINKING_WORK * Number(Boolean(rareViolation)); seed++) {
+    const drawn = drawWorkload(seed);
+    const trial = runOnce(maxFaults === undefined ? drawn : limitDisturbances(drawn, maxFaults), EXTRA_PLACEMENTS.trial);
+    if (trial?.result?.kind === 'passes') {
+      bounds.runs++;
+      bounds.requests += trial.log.requests.length;
+      bounds.clients = Math.max(bounds.clients, Math.min(drawn.clients, trial.log.requests.length));
+    } else if (trial && (isCertain(trial) || unprovenCount < MAX_UNDECIDED_RUNS)) {
+      const proof = prove(trial);
+      if (!proof) unprovenCount++;
+      else if (isOrdinary(proof.log)) return { violation: proof.violation };
+      else {
+        // One warning is enough, so the other seeds look only for a rejection.
+        rareViolation ??= proof.violation;
+        maxFaults = 1;
+      }
+    }
+  }
+  return { rareViolation, bounds };
+}

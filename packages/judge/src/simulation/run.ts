@@ -1,0 +1,463 @@
+/**
+ * Runs one workload on the interpreter, with random delays and faults. It allows what the search does, and no more: work
+ * takes no time unless it is paused, and a timer ticks whenever it has something to do.
+ */
+import { minBy, pick, uniqBy } from 'es-toolkit';
+import type { Event } from '../interpreter/events.ts';
+import { listFailovers, listInstanceFaults, listRunFaults } from '../interpreter/faults.ts';
+import type { DelayCause } from '../interpreter/layout.ts';
+import { Machine } from '../interpreter/machine.ts';
+import type { Move, State } from '../interpreter/move.ts';
+import type { Program } from '../interpreter/program.ts';
+import { findLandingTime, type InternedRun, isRetrying } from '../interpreter/run.ts';
+import { isUseful } from '../interpreter/sequential.ts';
+import { TIMESTAMP_COUNT } from '../interpreter/timestamps.ts';
+import { findEntry, type World } from '../interpreter/world.ts';
+import { SearchLimitError } from '../problem/budget.ts';
+import { getReplyKey, NO_REPLY, type Sender, SIMULATED_CLIENTS } from '../problem/history.ts';
+import { type Script, type Situation, START_TIME } from '../problem/specification.ts';
+import { Cast } from '../problem/text/cast.ts';
+import type { ProblemModel } from '../problem/text/model.ts';
+import { TIMING } from '../problem/timing.ts';
+import type { RunLog, SentRequest, Stamp } from './log.ts';
+import { createRandom, draw, drawMagnitude, drawSeed, type Random } from './random.ts';
+import { RETRY_SECONDS, type Request, type Wait, type Workload } from './workload.ts';
+
+/** A run of a flow, with its place in the schedule. */
+interface Thread {
+  run: InternedRun;
+  readonly random: Random;
+  /** The ready thread with the lowest turn goes next. */
+  turn: number;
+  /** Its delays are this many times as long. */
+  readonly slowness: number;
+  /** When the request or the tick that it descends from began. */
+  readonly origin: Stamp;
+  /** It can't go on until the world differs from this one. */
+  blockedIn: World | undefined;
+  /** A pause or a slow call holds it until this time. */
+  heldUntil: number;
+}
+
+const FAULT_KINDS = ['duplicate', 'crash', 'crash and retry', 'time out', 'time out and retry', 'lose lease', 'server'];
+
+/** The clock moves this far for each request, so that those that don't overlap have different times. */
+const REQUEST_SECONDS = 0.0002;
+
+/** The clock stops this long after a deadline, so that those of a burst of requests pass together. */
+const OVERSHOOT_SECONDS = 0.05;
+
+/** Polling never ends, so after this many wakes in one wait, each jump is at least half of the wait so far. */
+const PROMPT_WAKES = 30;
+
+/** How long a client waits for an earlier reply before it skips its request. */
+const PATIENCE_SECONDS = 4;
+
+/** Only work that feeds itself takes this many moves for each action of the workload. */
+const MAX_MOVES_PER_ACTION = 500;
+
+/** The work of a step, where an expression in a rule is 1. */
+const WORK_PER_STEP = 40;
+
+/** A request that follows or repeats another comes from the same client. */
+function assignClients(requests: readonly Request[]): Map<Request, Sender> {
+  const clients = new Map<Request, Sender>();
+  let count = 0;
+  for (const request of requests) {
+    const earlier = request.original ?? request.after;
+    const client = (earlier && clients.get(earlier)) ?? SIMULATED_CLIENTS[count++ % SIMULATED_CLIENTS.length];
+    clients.set(request, client ?? 'A');
+  }
+  return clients;
+}
+
+/** @param setupCount The middle ones of this many first requests are left out of a counterexample. */
+function createSituation(model: ProblemModel, { actions, refusal }: Workload, setupCount: number) {
+  const requests = actions.filter((action) => action.kind === 'send');
+  const clients = assignClients(requests);
+  const identifiers = model.list('data').flatMap(({ identifier }) => identifier);
+  const actors = uniqBy(requests, ({ values }) => `${identifiers.map((field) => values[field])}`).map(
+    ({ values }) => ({ client: 'C' as const, values }),
+  );
+  return {
+    data: new Cast(model, actors).createData(),
+    clients: requests.map((request, index): Script => [
+      clients.get(request) ?? 'A',
+      {
+        operation: request.operation.name,
+        as: `${index}`,
+        fields: request.values,
+        isOmitted: index > 0 && index < setupCount - 1,
+      },
+    ]),
+    clientFields: { A: refusal?.subjects[0], B: refusal?.subjects[1] },
+    refusedCalls: refusal && { [refusal.call]: ['A', 'B'] as const },
+    // Third parties remember their refusals only for an observer.
+    observer: { observeRequest() {}, observeCall() {} },
+    maxFaults: Infinity,
+    isLong: true,
+  } satisfies Situation & { maxFaults: number };
+}
+
+export class SimulatedRun {
+  readonly machine: Machine;
+  readonly log: RunLog;
+  /** The moves, each with the order of the last stamp before it. Only a replay keeps them. */
+  readonly moves: { readonly move: Move; readonly order: number }[] = [];
+  readonly #workload: Workload;
+  readonly #spend: (work: number) => void;
+  readonly #isReplay: boolean;
+  readonly #random: Random;
+  readonly #style;
+  readonly #sentByScript = new Map<string | undefined, SentRequest>();
+  readonly #sent = new Map<Request | undefined, SentRequest>();
+  #world: World;
+  #threads: Thread[] = [];
+  #turn = 0;
+  #order = 0;
+  #pausedSeconds = 0;
+  #settles = 0;
+  #stepsLeft: number;
+  #faultCount = 0;
+  #faultsEndTime = Infinity;
+  #lastFault: { readonly flow: number; readonly next: number; readonly kind?: string } | undefined;
+  #lastWriteStart: Stamp | undefined;
+
+  /**
+   * Runs the workload to its end.
+   *
+   * @param spend Called with the work of each step. It throws when there has been too much.
+   * @param replay Asks for moves from which a counterexample can be told, which takes longer.
+   * @throws SearchLimitError or EndlessWorkError if the run can't be followed to its end.
+   */
+  constructor(
+    program: Program,
+    model: ProblemModel,
+    workload: Workload,
+    spend: (work: number) => void,
+    replay?: { readonly setupCount: number },
+  ) {
+    const random = createRandom(~workload.seed);
+    const situation = createSituation(model, workload, replay?.setupCount ?? 0);
+    const budget = { spend: (bytes: number) => spend(bytes === 0 ? 0 : WORK_PER_STEP) };
+    this.machine = new Machine(program, situation, budget, workload.maxFaults > 0, !replay);
+    this.log = { requests: [], calls: [], rests: [], faults: [], data: situation.data, pauses: 0, isStuck: false };
+    this.#workload = workload;
+    this.#spend = spend;
+    this.#isReplay = replay !== undefined;
+    this.#random = random;
+    this.#world = this.machine.initialState.world;
+    this.#stepsLeft = MAX_MOVES_PER_ACTION * (workload.actions.length + 2);
+    this.#style = {
+      // Most delays are short. A rare long one lets many steps overtake, as in PCT (Burckhardt et al. 2010).
+      stallRate: draw(random, [0, 0.05, 0.25]),
+      slowRate: draw(random, [0, 0.3]),
+      backgroundSlowness: draw(random, [0.1, 1, 1, 20]),
+      thinkTime: draw(random, [0, 0, 1, 4, 30]),
+      tickRate: draw(random, [0, 0.3]),
+      faultKinds: FAULT_KINDS.filter(() => random() < 0.7),
+      // A fault that strikes the same statement again and again is an outage.
+      isOutage: random() < 0.3,
+      // Otherwise, requests would use up the faults before any background work has run.
+      faultyFlow: random() < 0.4 ? Math.floor(random() * program.flows.length) : undefined,
+    };
+    const scripts = this.machine.environment.listScripts('clients');
+    let index = 0;
+    for (const action of workload.actions)
+      if (action.kind === 'send') this.#send(action, scripts[index++] ?? '');
+      else this.#wait(action);
+    this.#finishSteps();
+    this.#awaitReplies(() => this.log.requests.some(({ reply }) => !reply));
+  }
+
+  get #now(): number {
+    return this.machine.layout.getTime(this.#world);
+  }
+
+  get #state(): State {
+    return { world: this.#world, runs: this.#threads.map(({ run }) => run) };
+  }
+
+  #stamp(): Stamp {
+    const seconds = this.#now - START_TIME;
+    return { order: ++this.#order, seconds, unpausedSeconds: seconds - this.#pausedSeconds, settles: this.#settles };
+  }
+
+  #record(events: readonly Event[]): void {
+    if (this.#isReplay) this.moves.push({ move: { state: this.#state, events }, order: this.#order });
+  }
+
+  #drawDelay(random: Random, slowness: number): number {
+    return random() * slowness * (random() < this.#style.stallRate ? drawMagnitude(random, 300) : 1);
+  }
+
+  #addThread(run: InternedRun, parent: Pick<Thread, 'random' | 'origin'> & Partial<Thread>): void {
+    const random = createRandom(drawSeed(parent.random));
+    const slowness = run.value.request ? (parent.slowness ?? 1) : this.#style.backgroundSlowness;
+    const turn = this.#turn + this.#drawDelay(random, slowness);
+    const isLate = findLandingTime(run.value) !== undefined && random() < 0.5;
+    const heldUntil = isLate ? this.#now + Math.floor(drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
+    this.#threads.push({ run, random, turn, slowness, origin: parent.origin, blockedIn: undefined, heldUntil });
+  }
+
+  #noteReply(sent: SentRequest | undefined): void {
+    if (!sent || sent.reply) return;
+    const { worlds, layout } = this.machine;
+    sent.reply = findEntry(this.#world, worlds.getCell(layout.replies, sent.key))?.value;
+    if (sent.reply) sent.end = this.#stamp();
+  }
+
+  #noteEvent(event: Event, { origin }: Thread, move: Move): void {
+    if (!('run' in event)) return;
+    const sent = this.#sentByScript.get(event.run.request?.script);
+    if (event.kind === 'reply') this.#noteReply(sent);
+    else if (event.kind === 'commit' && sent) sent.writeOrder ??= this.#order + 0.5;
+    if (event.kind !== 'statement') return;
+    const { statement, isFound, note, values = {} } = event;
+    if (statement.verb === 'call' && !note) {
+      const { name } = statement;
+      const fields = pick(values, this.machine.program.specification.calls?.[name]?.fields ?? []);
+      const start = minBy([origin, this.#lastWriteStart ?? origin], ({ order }) => order) ?? origin;
+      this.log.calls.push({ name, fields, isAccepted: isFound, start, end: this.#stamp() });
+    } else if (sent && isFound && /insert|update|delete|send/.test(statement.verb) && !move.state.runs[0]?.value.transaction)
+      sent.writeOrder ??= ++this.#order;
+  }
+
+  /** Applies a move that was made in a state with only this thread. */
+  #advance(thread: Thread, move: Move): void {
+    this.#world = move.state.world;
+    this.#threads.splice(this.#threads.indexOf(thread), 1);
+    for (const run of move.state.runs) this.#addThread(run, thread);
+    this.#record(move.events);
+    for (const event of move.events) this.#noteEvent(event, thread, move);
+    if (!move.state.runs[0]?.value.request) this.#noteReply(this.#sentByScript.get(thread.run.value.request?.script));
+  }
+
+  /** Applies a move that was made in the whole state, and may have ended or replaced any thread. */
+  #replaceState({ state, events }: Move): void {
+    const added = [...state.runs];
+    this.#world = state.world;
+    this.#threads = this.#threads.filter(({ run }) => added.includes(run) && added.splice(added.indexOf(run), 1));
+    for (const run of added) this.#addThread(run, { random: this.#random, origin: this.#stamp() });
+    this.#record(events);
+  }
+
+  /** Returns whether a fault struck in place of the thread's next step. */
+  #strike(thread: Thread): boolean {
+    const { maxFaults, skippedFaults, faultRate } = this.#workload;
+    const chance = thread.random();
+    if (this.log.faults.length >= maxFaults || this.#now > this.#faultsEndTime) return false;
+    const { isOutage, faultKinds, faultyFlow } = this.#style;
+    const { flow, next } = thread.run.value;
+    const outage = isOutage ? this.#lastFault : undefined;
+    const rate = faultyFlow === undefined ? faultRate : flow === faultyFlow ? 2 * faultRate : 0;
+    if (outage ? outage.flow !== flow || outage.next !== next : chance >= rate) return false;
+
+    const { machine } = this;
+    const random = createRandom(drawSeed(() => chance));
+    const canFailServer = !outage && faultKinds.includes('server') && random() < 0.3;
+    const serverFaults = canFailServer
+      ? [...listFailovers(machine, this.#state), ...listInstanceFaults(machine, this.#state)]
+      : [];
+    const listOwnFaults = () =>
+      listRunFaults(machine, { world: this.#world, runs: [thread.run] }, [thread.run]).filter(({ events }) =>
+        (outage ? [outage.kind] : faultKinds).includes(events[0]?.kind),
+      );
+    const move = draw(random, serverFaults.length > 0 ? serverFaults : listOwnFaults());
+    const event = move?.events[0];
+    if (!move || !event || this.#faultCount++ < skippedFaults) return false;
+    this.#lastFault = serverFaults.length > 0 ? undefined : { flow, next, kind: event.kind };
+    this.log.faults.push(this.#stamp());
+    if (serverFaults.length > 0) this.#replaceState(move);
+    else this.#advance(thread, move);
+    for (const { request } of 'runs' in event ? event.runs : 'run' in event ? [event.run] : []) {
+      const sent = this.#sentByScript.get(request?.script);
+      if (sent) sent.faults++;
+      this.#noteReply(sent);
+    }
+    return true;
+  }
+
+  #findNextThread(): Thread | undefined {
+    const now = this.#now;
+    let next: Thread | undefined;
+    for (const thread of this.#threads) {
+      const { run, heldUntil, blockedIn, turn } = thread;
+      // A signal can end a workflow's wait, so only the machine knows whether that is ready.
+      const isAsleep = heldUntil > now || (!run.value.execution && (run.value.phase.wakesAt ?? 0) > now);
+      if (!isAsleep && blockedIn !== this.#world && !(next && next.turn <= turn)) next = thread;
+    }
+    return next;
+  }
+
+  /** Takes one step, unless none can be taken by this turn. Returns whether it did. */
+  #step(lastTurn = Infinity): boolean {
+    const { machine } = this;
+    for (let thread = this.#findNextThread(); thread; thread = this.#findNextThread()) {
+      if (thread.turn > lastTurn) return false;
+      if (--this.#stepsLeft < 0) throw new SearchLimitError('The run has too many steps.');
+      this.#spend(this.#threads.length);
+      this.#turn = Math.max(this.#turn, thread.turn);
+      const state = { world: this.#world, runs: [thread.run] };
+      const moves = machine.listSteps(state, machine.listReadyRuns(state));
+      const move = moves.length > 1 ? draw(thread.random, moves) : moves[0];
+      if (move) {
+        if (!this.#strike(thread)) this.#advance(thread, move);
+        return true;
+      }
+      thread.blockedIn = this.#world;
+      thread.turn = this.#turn + this.#random() * 2;
+    }
+    // Those that are blocked may only be waiting for one that is held.
+    const canDeadlock = this.#threads.some(({ run }) => run.value.transaction) && this.#findHoldEnd() === Infinity;
+    const victim = canDeadlock && draw(this.#random, machine.listDeadlockBreaks(this.#state));
+    if (victim) this.#replaceState(victim);
+    return Boolean(victim);
+  }
+
+  #finishSteps(): void {
+    while (this.#step());
+  }
+
+  /** Starts the timers that have something to do, and returns whether there were any. */
+  #startTicks(random: Random): boolean {
+    const { machine } = this;
+    if (machine.listDueTicks(this.#world).length === 0) return false;
+    const idle = { world: this.#world, runs: [] };
+    let hasStarted = false;
+    for (const { state, events } of machine.listTicks(this.#state)) {
+      const run = state.runs.at(-1);
+      if (!run || !isUseful(machine, idle, { state: { ...idle, runs: [run] }, events })) continue;
+      this.#addThread(run, { random, origin: this.#stamp() });
+      this.#record(events);
+      hasStarted = true;
+    }
+    return hasStarted;
+  }
+
+  #findHoldEnd(): number {
+    const now = this.#now;
+    return this.#threads.reduce((end, { heldUntil }) => (heldUntil > now ? Math.min(end, heldUntil) : end), Infinity);
+  }
+
+  /** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
+  #moveClock(time: number): number {
+    const { machine } = this;
+    const before = this.#now;
+    const move = machine.clock.waitUntil(this.#state, Math.ceil(time * 1e4) / 1e4);
+    if (!move) return 0;
+    this.#world = move.state.world;
+    if (machine.program.timestamps.size > 0)
+      this.#world = machine.changeWorld(this.#world, (access) => access.set(machine.layout.counters, TIMESTAMP_COUNT, undefined));
+    for (const [index, thread] of this.#threads.entries()) thread.run = move.state.runs[index] ?? thread.run;
+    return this.#now - before;
+  }
+
+  /** A counterexample tells time that passes without anything happening as one step. */
+  #recordTime(seconds: number, cause: DelayCause | undefined): void {
+    const last = this.moves.at(-1)?.move.events[0];
+    const isJoined = last?.kind === 'time' && last.delay?.cause === cause;
+    if (isJoined) this.moves.pop();
+    const delay = cause && { cause, holdsWork: true, holdsReplication: false };
+    this.#record([{ kind: 'time', seconds: seconds + (isJoined ? last.seconds : 0), delay }]);
+  }
+
+  /** Lets the design work until a time. Returns false if it stopped early, with work to do. */
+  #passTime(endTime: number, maxWakes = Infinity, isDone = () => false): boolean {
+    const startTime = this.#now;
+    for (let wakes = 0; ; wakes++) {
+      do this.#finishSteps();
+      while (this.#startTicks(this.#random));
+      const now = this.#now;
+      if (now >= endTime || isDone()) return true;
+      const holdEnd = this.#findHoldEnd();
+      const due = Math.min(holdEnd, (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) + OVERSHOOT_SECONDS);
+      const time = Math.min(endTime, holdEnd, wakes > PROMPT_WAKES ? Math.max(due, now + (now - startTime) / 2) : due);
+      const held = this.#threads.filter(({ heldUntil }) => heldUntil > now);
+      const isPause = held.some(({ run }) => findLandingTime(run.value) === undefined);
+      const seconds = this.#moveClock(time);
+      this.#spend(WORK_PER_STEP);
+      this.#pausedSeconds += held.length > 0 ? seconds : Math.max(0, time - due);
+      this.#recordTime(seconds, isPause ? 'pause' : held.length > 0 ? 'late call' : undefined);
+      // What a pause has held comes back a little late, so that the next requests can overtake it.
+      if (isPause && time >= endTime) {
+        for (const thread of held) thread.turn = this.#turn + drawMagnitude(thread.random, 50);
+        return false;
+      }
+      const hasWork = () => this.#startTicks(this.#random) || this.#findNextThread() !== undefined;
+      if (time < endTime && maxWakes < Infinity && hasWork() && --maxWakes === 0) return false;
+    }
+  }
+
+  #wait({ kind, seconds, maxWakes }: Wait): void {
+    const endTime = this.#now + seconds;
+    if (kind === 'pause') {
+      for (let steps = this.#random() * 8; steps > 1 && this.#step(); steps--);
+      const now = this.#now;
+      const held = this.#threads.filter(
+        ({ run: { value }, random }) =>
+          (value.phase.wakesAt ?? 0) <= now && findLandingTime(value) === undefined && random() < 0.6,
+      );
+      for (const thread of held) thread.heldUntil = endTime;
+      this.log.pauses += Math.sign(held.length);
+    }
+    // A fault at the last moment would leave no time to recover.
+    if (kind === 'settle') this.#faultsEndTime = endTime - seconds / 2;
+    const isIdle = this.#passTime(endTime, maxWakes);
+    this.#faultsEndTime = Infinity;
+    if (kind === 'settle') {
+      this.log.isStuck ||= this.#threads.some(({ run }) => isRetrying(run.value));
+      this.#settles++;
+    }
+    if (isIdle) this.log.rests.push({ at: this.#stamp(), isSettled: kind === 'settle' });
+  }
+
+  #awaitReplies(mustWait: () => boolean): void {
+    while (mustWait() && this.#step());
+    if (mustWait()) this.#passTime(this.#now + PATIENCE_SECONDS, Infinity, () => !mustWait());
+  }
+
+  #countInFlight(): number {
+    return this.log.requests.reduce((count, { reply }) => count + Number(!reply), 0);
+  }
+
+  /** A client retries a request only if it may have succeeded, and only within the retry window. */
+  #canSend({ after, original, operation }: Request): boolean {
+    if (this.#countInFlight() >= this.#workload.clients) return false;
+    if (!original) return !after || this.#sent.get(after)?.reply?.status === 'ok';
+    const { reply, start } = this.#sent.get(original) ?? {};
+    const windowSeconds = operation.retrySeconds ? operation.retrySeconds - RETRY_SECONDS : RETRY_SECONDS;
+    const age = this.#now - START_TIME - (start?.seconds ?? -Infinity);
+    return age < windowSeconds && (reply?.status === 'ok' || reply?.status === NO_REPLY);
+  }
+
+  #send(request: Request, script: string): void {
+    const { machine, log } = this;
+    const { thinkTime, slowRate, tickRate } = this.#style;
+    const random = createRandom(request.seed + this.#workload.seed);
+    const earlier = this.#sent.get(request.original ?? request.after);
+    this.#awaitReplies(() => (earlier && !earlier.reply) || this.#countInFlight() >= this.#workload.clients);
+    const turn = this.#turn + random() * thinkTime;
+    while (this.#step(turn));
+    this.#turn = turn;
+    const position = machine.environment.findRequest({ script, index: 0 });
+    if (!position || !this.#canSend(request)) return;
+
+    const isAlone =
+      this.#threads.length === 0 && log.faults.length === 0 && log.rests.length === 0 && this.#now < START_TIME + 1;
+    this.#moveClock(this.#now + REQUEST_SECONDS);
+    const { client, as } = position;
+    // One copy of a request can be refused because another has taken effect.
+    const faults = request.original ? (earlier?.faults ?? 0) : 0;
+    const sent = { request, client, key: getReplyKey(client, as), start: this.#stamp(), isAlone, faults };
+    this.#sent.set(request, sent);
+    this.#sentByScript.set(script, sent);
+    log.requests.push(sent);
+    if (!request.operation.result) this.#lastWriteStart = sent.start;
+    const slowness = random() < slowRate ? 5 : 1;
+    for (const run of machine.startScripts({ world: this.#world, runs: [] }, [script]).runs)
+      this.#addThread(run, { random, origin: sent.start, slowness });
+    this.#record([]);
+    if (random() < tickRate) this.#startTicks(random);
+  }
+}

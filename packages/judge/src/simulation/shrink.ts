@@ -1,0 +1,74 @@
+/** Makes a failing workload as small and as ordinary as it can be while it still fails. */
+import { range } from 'es-toolkit';
+import type { CheckResult } from './checker.ts';
+import type { RunLog } from './log.ts';
+import type { Workload } from './workload.ts';
+
+/** A run that broke a rule, or may have. Without a result, its work never finished. */
+export interface Trial {
+  readonly workload: Workload;
+  readonly log: RunLog;
+  readonly result?: CheckResult;
+}
+
+/** Leaving out an action shifts the schedule, so a workload with at most this many is also tried with other schedules. */
+const MAX_RESCHEDULED_ACTIONS = 16;
+const SCHEDULES = 8;
+
+/** Whether a bug takes a fault or a pause decides how much it matters, so the runs without one get more tries. */
+const CALM_SCHEDULES = 60;
+
+/** A short run has few steps, so its faults must be likely. */
+const FAULT_RATE = 0.2;
+
+export const isCertain = ({ result }: Trial): boolean => result?.kind !== 'undecided';
+
+/**
+ * Removes ever smaller stretches of actions, as delta debugging does (Zeller and Hildebrandt 2002), and then faults and clients.
+ *
+ * @param findTrouble Runs a workload, and returns undefined if it passes.
+ */
+export function shrink(first: Trial, findTrouble: (workload: Workload) => Trial | undefined): Trial {
+  let best = first;
+
+  function attempt(change: Partial<Workload>, schedules = SCHEDULES): boolean {
+    const changed = { ...best.workload, ...change };
+    const isShort = isCertain(best) && changed.actions.length <= MAX_RESCHEDULED_ACTIONS;
+    for (const index of range(isShort ? schedules : 1)) {
+      const other = index > 0 && { seed: changed.seed + index * 7919, faultRate: FAULT_RATE, skippedFaults: 0 };
+      const trial = findTrouble({ ...changed, ...other });
+      if (!trial || (isCertain(best) && !isCertain(trial))) continue;
+      best = { ...trial, workload: { ...trial.workload, maxFaults: trial.log.faults.length || changed.maxFaults } };
+      return true;
+    }
+    return false;
+  }
+
+  function removeActions(): void {
+    for (let size = best.workload.actions.length >> 1; size >= 1; size >>= 1)
+      for (let at = best.workload.actions.length - size; at >= 0; at -= size)
+        attempt({ actions: best.workload.actions.toSpliced(at, size) });
+  }
+
+  function removeDisturbances(): void {
+    if (best.workload.maxFaults > 0) attempt({ maxFaults: 0 }, CALM_SCHEDULES);
+    for (let count = 1; count < best.log.faults.length; count++) {
+      const { skippedFaults } = best.workload;
+      const skips = range(1, best.log.faults.length - count + 1);
+      if (!skips.some((skip) => attempt({ maxFaults: count, skippedFaults: skippedFaults + skip }, 1)))
+        attempt({ maxFaults: count }, CALM_SCHEDULES);
+    }
+    if (best.workload.refusal) attempt({ refusal: undefined });
+    for (const [index, action] of best.workload.actions.entries())
+      if (action.kind === 'pause')
+        attempt({ actions: best.workload.actions.with(index, { ...action, kind: 'wait' }) }, CALM_SCHEDULES);
+    for (let clients = 1; clients < best.workload.clients; clients++) attempt({ clients });
+  }
+
+  for (let length = Infinity; best.workload.actions.length < length; ) {
+    length = best.workload.actions.length;
+    removeDisturbances();
+    removeActions();
+  }
+  return best;
+}
