@@ -62,12 +62,11 @@ type Call = (endpoint: string, input: object) => Promise<string>;
 /** Prepares whatever a costly request needs, and returns a function that sends one. */
 type CostlyInput = (call: Call) => Promise<() => Promise<string>>;
 
-async function submitAccepted(call: Call, problem: string, text: string): Promise<number> {
+async function submitAccepted(call: Call, problem: string, text: string): Promise<void> {
   const response = await call('design/submit', toUniqueInput(problem, text));
   const { submission } = JSON.parse(response);
   if (submission?.verdict.verdict !== 'accepted')
     throw new Error(`A right design was not accepted: ${response}`);
-  return submission.id;
 }
 
 const saveProblem = async (call: Call): Promise<string> =>
@@ -83,14 +82,12 @@ const editProblem: CostlyInput = async (call) => {
   const id = await saveProblem(call);
   return () => call('design/save-problem', { id, text: COSTLY_PROBLEM });
 };
-const runDeepCheck: CostlyInput = async (call) => async () =>
-  call('design/deep-check', { id: await submitAccepted(call, 'payments', PAYMENTS_DESIGN) });
 const auditProblem: CostlyInput = async (call) => {
   const id = await saveProblem(call);
   await submitAccepted(call, id, PAYMENTS_DESIGN);
   return () => call('design/audit-problem', { id });
 };
-const ALL_INPUTS = [exhaustSearch, openSharedLink, runStressTest, editProblem, runDeepCheck, auditProblem];
+const ALL_INPUTS = [exhaustSearch, openSharedLink, runStressTest, editProblem, auditProblem];
 
 const ATTACKS: Record<string, readonly CostlyInput[]> = {
   'an exhausting search': [exhaustSearch],
@@ -98,7 +95,7 @@ const ATTACKS: Record<string, readonly CostlyInput[]> = {
   'links to endless designs': Array(3).fill(openSharedLink),
   'stress tests of endless designs': Array(12).fill(runStressTest),
   'costly problems': Array(12).fill(editProblem),
-  'Deep checks and audits': [runDeepCheck, auditProblem],
+  audits: [auditProblem, auditProblem],
   'all of these at once': [...ALL_INPUTS, ...ALL_INPUTS],
 };
 

@@ -2,7 +2,8 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { formatVerdict, formatVerdictTitle } from '@quorum/judge/report';
+import { formatVerdict, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
+import type { Verdict } from '@quorum/judge/verdict';
 import { formatCountWithNoun, InvalidInputError, joinWithOr } from '@quorum/util';
 import { maxBy } from 'es-toolkit';
 import { parseTargetName, requireFollowUp } from '../content/problems/judged-targets.ts';
@@ -27,18 +28,13 @@ import {
   toDiagnostics,
   writeParagraphs,
 } from './design-input.ts';
-import {
-  type JudgeFlags,
-  type Judgment,
-  listDeepCheckParagraphs,
-  runJudge,
-  toJudgmentJson,
-} from './design-judgment.ts';
+import { type JudgeFlags, runJudge } from './design-judgment.ts';
 
 /** Polling sees every way in which an editor can replace a file, on every file system. */
 const POLL_INTERVAL_MS = 300;
 
-interface DesignResult extends Judgment {
+interface DesignResult {
+  readonly verdict: Verdict;
   readonly file: string;
   readonly problem: string;
   readonly followUp: number;
@@ -122,26 +118,26 @@ function describeBadInput(error: unknown): string {
 const hasPassed = ({ verdict, expected }: DesignResult): boolean => verdict.verdict === expected;
 
 function formatResultLine(result: DesignResult): string {
-  const { file, verdict, expected, deepCheck } = result;
+  const { file, verdict, expected } = result;
   const expectation =
     expected === 'accepted' ? '' : hasPassed(result) ? ', as expected' : ', but it should be rejected';
-  return `${hasPassed(result) ? 'PASS' : 'FAIL'}  ${file}: ${formatVerdictTitle(verdict)}${expectation}${deepCheck ? ` (Deep check: ${deepCheck.result})` : ''}`;
+  return `${hasPassed(result) ? 'PASS' : 'FAIL'}  ${file}: ${formatVerdictTitle(verdict)}${expectation}`;
 }
 
 /** Explains a surprising result, starting with the line at which things went wrong so that an editor can jump to it. */
 function listDetails(result: DesignResult): string[] {
-  const { file, verdict, deepCheck } = result;
-  const { counterexample } = deepCheck?.failure ?? verdict;
-  const step = counterexample.find(({ cause }) => cause) ?? counterexample.find(({ line }) => line);
-  const locate = (severity: Diagnostic['severity'], [message = '', ...paragraphs]: readonly string[]) => [
-    formatDiagnostic({ file, line: step?.line ?? 1, column: 1, severity, message }),
-    ...paragraphs,
-  ];
+  const { file, verdict } = result;
+  function locate(
+    severity: Diagnostic['severity'],
+    [message = '', ...paragraphs]: readonly string[],
+    steps = verdict.counterexample,
+  ) {
+    const step = steps.find(({ cause }) => cause) ?? steps.find(({ line }) => line);
+    return [formatDiagnostic({ file, line: step?.line ?? 1, column: 1, severity, message }), ...paragraphs];
+  }
   if (verdict.errors.length > 0) return [];
   if (hasPassed(result))
-    return deepCheck && deepCheck.result !== 'holds'
-      ? locate('warning', listDeepCheckParagraphs(result))
-      : [];
+    return listShownWarnings(verdict).flatMap(({ headline, trace }) => locate('warning', [headline], trace));
   return verdict.verdict === 'accepted'
     ? locate('error', [
         'This design is in a `rejected` folder, but it is accepted. The problem may lack a rule.',
@@ -189,7 +185,7 @@ async function judgeFolder(
       const result =
         cached?.version === version
           ? cached.result
-          : { file, problem, ...expectation, ...runJudge(specification, text, flags) };
+          : { file, problem, ...expectation, verdict: runJudge(specification, text, flags) };
       cache.set(file, { version, result });
       results.push(result);
       diagnostics.push(...toDiagnostics(file, 'error', result.verdict.errors));
@@ -227,7 +223,7 @@ export async function reportFolder(
   const { results, diagnostics, designCount } = await judgeFolder(folder, problemName, options, cache);
   const passed = results.filter(hasPassed).length;
   if (options.format === 'json') {
-    const designs = results.map((result) => ({ ...result, ...toJudgmentJson(result) }));
+    const designs = results.map((result) => ({ ...result, ...result.verdict }));
     writeOutput(
       JSON.stringify({ passed, failed: designCount - passed, designs, diagnostics }, null, 1),
       options.out,

@@ -23,13 +23,10 @@ import {
   toDiagnostics,
   writeParagraphs,
 } from './design-input.ts';
-import {
-  type JudgeFlags,
-  listDeepCheckParagraphs,
-  runJudge,
-  startTimeLimit,
-  toJudgmentJson,
-} from './design-judgment.ts';
+import { type JudgeFlags, runJudge } from './design-judgment.ts';
+
+/** `timeLimit` is the seconds that the audit may take. */
+type AuditOptions = JudgeFlags & OutputOptions & { readonly timeLimit: number };
 
 export async function runJudgeCommand(
   name: string,
@@ -59,25 +56,19 @@ async function reportVerdict(name: string, file: string, options: JudgeFlags & O
   const { format, out } = options;
   const jsonFields = createUnjudgedVerdict('The problem has a mistake, so no test has run.', []);
   const { specification, warnings } = await requireTarget(name, { ...options, jsonFields });
-  const judgment = runJudge(specification, readDesignFile(file), options);
-  const { verdict, deepCheck } = judgment;
+  const verdict = runJudge(specification, readDesignFile(file), options);
   const errors = toDiagnostics(file, 'error', verdict.errors);
   const diagnostics = [...errors, ...warnings];
-  if (format === 'json')
-    writeOutput(JSON.stringify({ ...toJudgmentJson(judgment), diagnostics }, null, 1), out);
+  if (format === 'json') writeOutput(JSON.stringify({ ...verdict, diagnostics }, null, 1), out);
   else if (format === 'text') {
     const paragraphs =
       errors.length > 0
         ? [formatVerdictTitle(verdict)]
-        : [
-            formatVerdict(verdict),
-            ...describeSizingOnly(specification),
-            ...listDeepCheckParagraphs(judgment),
-          ];
+        : [formatVerdict(verdict), ...describeSizingOnly(specification)];
     writeParagraphs([...paragraphs, formatDiagnostics(diagnostics)], out);
   } else if (errors.length === 0) {
     const { writeDiagram } = await import('./design-images.ts');
-    await writeDiagram(deepCheck?.failure ?? verdict, options);
+    await writeDiagram(verdict, options);
   }
   finishReport(verdict.verdict === 'accepted', errors, options);
 }
@@ -90,13 +81,14 @@ function describeProof(name: string, isBuiltIn: boolean | undefined, verdict: Ve
     : `Unproven: only an accepted design shows that the requirements can be met. Start one with \`quorum design starter ${name}\`, and add its file to this command.`;
 }
 
-function judgeAndAudit(specification: Specification, file: string, options: JudgeFlags & OutputOptions) {
+function judgeAndAudit(specification: Specification, file: string, options: AuditOptions) {
   const jsonFields = { status: 'unproven', brief: createBrief(specification), verdict: null, audit: null };
   const { text } = requireDesign(specification, file, { ...options, jsonFields });
   const verdict = judgeDesign(specification, text);
   if (verdict.verdict !== 'accepted') return { verdict };
   showProgressLine('Judging weakened versions of the design…');
-  const audit = auditProblem(specification, text, startTimeLimit(options.timeLimit));
+  const deadlineMs = performance.now() + 1000 * options.timeLimit;
+  const audit = auditProblem(specification, text, { shouldStop: () => performance.now() > deadlineMs });
   showProgressLine('');
   return { verdict, audit };
 }
@@ -105,7 +97,7 @@ function judgeAndAudit(specification: Specification, file: string, options: Judg
 export async function reportProblem(
   name: string,
   file: string | undefined,
-  options: JudgeFlags & OutputOptions,
+  options: AuditOptions,
 ): Promise<void> {
   assertNoImage('design check-problem', options);
   const { target, diagnostics } = await loadProblem(name, options.followUp);

@@ -40,8 +40,8 @@ const FOLDER_HELP = `
 With only a folder, each .design file in it is judged against the nearest .problem file, beside it or above it.
 If there are several, the design's name must start with its problem's. Designs under rejected/ must be rejected.`;
 
-const createTimeLimitOption = (subject: string) =>
-  createIntegerOption('--time-limit <seconds>', `how long ${subject} may take`, 1, 86_400).default(60);
+const createTimeLimitOption = () =>
+  createIntegerOption('--time-limit <seconds>', 'how long the audit may take', 1, 86_400).default(60);
 
 const loadJudgeCommands = () => import('./design-judge.ts');
 
@@ -138,8 +138,9 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .argument('[file]', 'the design, a folder of designs, or - for standard input')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
-    .option('--deep', 'after Accepted, also search with a third client and with a second fault')
-    .addOption(createTimeLimitOption('each Deep check'))
+    .option('--deep', 'simulate ten times as many random runs')
+    // A verdict has no time limit, but older scripts pass one with `--deep`.
+    .addOption(createTimeLimitOption().hideHelp())
     .option('--watch', 'judge again whenever a file changes')
     .addHelpText('after', FOLDER_HELP)
     .action(async (name, file, flags) =>
@@ -158,7 +159,7 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .argument('[file]', 'a design that should be accepted, or - for standard input')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
-    .addOption(createTimeLimitOption('judging the weakened designs'))
+    .addOption(createTimeLimitOption())
     .action(async (name, file, flags) =>
       (await loadJudgeCommands()).reportProblem(name, file, { ...getOptions(), ...flags }),
     );

@@ -35,7 +35,7 @@ async function writeText(page: Page, name: string, text: string): Promise<void> 
   await page.keyboard.insertText(text);
 }
 
-/** Goes from the list of problems to a counterexample, Accepted, Deep check and the audit, for a new problem. */
+/** Goes from the list of problems to a counterexample, Accepted and the audit, for a new problem. */
 export async function writeAndProveProblem(page: Page, { isAudited }: { isAudited: boolean }): Promise<void> {
   await follow(page, 'New problem');
   await waitForHeading(page, 'Operations');
@@ -66,8 +66,6 @@ export async function writeAndProveProblem(page: Page, { isAudited }: { isAudite
   await page.getByText('Proven', { exact: true }).waitFor({ state: 'attached' });
   expect(await page.getByText(/^(Solved|Not started|Answer)$/).count()).toBe(0);
 
-  await click(page, 'Deep check');
-  await waitForHeading(page, 'Deep check: the requirements hold');
   await click(page, 'Audit the problem');
   const audit = page.getByRole('region', { name: 'Audit the problem' });
   await audit.getByText('To break it').first().click();
@@ -120,5 +118,5 @@ export async function reviseProblem(page: Page): Promise<void> {
   await follow(page, 'Seat holds');
   await openTab(page, 'Verdict');
   await page.getByText('The problem has changed since this verdict.').waitFor();
-  expect(await page.getByRole('button', { name: 'Deep check' }).count()).toBe(0);
+  expect(await page.getByRole('button', { name: 'Audit the problem' }).count()).toBe(0);
 }

@@ -14,6 +14,7 @@ export function EmbeddedCounterexample(props: PlayableCounterexample) {
           {origin && <span className="badge">{ORIGIN_LABELS[origin]}</span>}
         </div>
         <p className="hint">
+          {verdict.trigger}{' '}
           <InlineCode text={verdict.requirement ? `Requirement: ${verdict.requirement}` : verdict.headline} />
         </p>
       </header>

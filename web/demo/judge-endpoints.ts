@@ -124,14 +124,6 @@ export const judgeEndpoints: LocalEndpoints<
     if (!result) throw new Error('The stress test ran out of time. Simplify the design, and try again.');
     return result;
   },
-  async 'design/deep-check'({ id }) {
-    const submission = await requireSubmission(id);
-    if (submission.problemVersion !== describeOwnership(submission)?.version)
-      throw new Error('The problem has changed. Submit the design again first.');
-    const deepCheck = await runInWorker('deepCheck', { ...getSource(submission), text: submission.text });
-    if (!deepCheck) return { deepCheck: { result: 'undecided', headline: 'The search ran out of time.' } };
-    return { deepCheck, diagram: deepCheck.failure && (await drawCounterexample(deepCheck.failure)) };
-  },
   async 'design/attack'({ id, moves }) {
     const submission = await requireSubmission(id);
     const { scenario } = getShownVerdict(submission);

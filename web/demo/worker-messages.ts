@@ -1,6 +1,6 @@
 import type { AttackView, Puzzle, PuzzleAction, PuzzlePlay, PuzzleView } from '@quorum/judge/puzzle-play';
 import type { StressResult } from '@quorum/judge/stress-report';
-import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
+import type { ProblemAudit, Verdict } from '@quorum/judge/verdict';
 import type { StressRequest, SubmissionDetails } from '../../src/features/design/api.ts';
 import type { ColorTheme } from '../../src/infra/render/palette.ts';
 import type { ProblemSource } from './specification.ts';
@@ -13,7 +13,6 @@ type DesignInput = ProblemSource & { text: string };
 export interface WorkerJobs {
   judge: { input: DesignInput; output: Verdict };
   stress: { input: ProblemSource & StressRequest; output: StressResult };
-  deepCheck: { input: DesignInput; output: DeepCheck };
   audit: { input: DesignInput; output: ProblemAudit };
   attack: {
     input: DesignInput & { scenario: string; moves: readonly number[] };

@@ -1,6 +1,6 @@
 /** The Web Worker that runs the judge and draws its counterexamples. It answers each `WorkerRequest` in turn. */
 
-import { auditProblem, deepCheckDesign, judgeDesign, stressDesign } from '@quorum/judge';
+import { auditProblem, judgeDesign, stressDesign } from '@quorum/judge';
 import type { Specification } from '@quorum/judge/problem';
 import { type Attack, openAttack, PuzzleGame } from '@quorum/judge/puzzle';
 import { NEW_PLAY } from '@quorum/judge/puzzle-play';
@@ -27,10 +27,11 @@ async function respond({ job, input }: WorkerRequest): Promise<WorkerResponse> {
     if (job === 'judge') return { output: judgeDesign(specification, input.text) };
     if (job === 'stress') return { output: stressDesign(specification, input.text, input) };
     if (job === 'attack') return { output: playAttack(specification, input) };
-    // These stop before the page gives up on the worker, so that they can report what they have found.
+    // The audit stops before the page gives up on the worker, so that it can report what it has found.
     const deadline = performance.now() + 0.8 * TIME_LIMIT_MS;
-    const check = job === 'audit' ? auditProblem : deepCheckDesign;
-    return { output: check(specification, input.text, { shouldStop: () => performance.now() > deadline }) };
+    return {
+      output: auditProblem(specification, input.text, { shouldStop: () => performance.now() > deadline }),
+    };
   } catch (error) {
     return { error: error instanceof Error ? error.message : String(error) };
   }

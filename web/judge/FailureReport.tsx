@@ -1,4 +1,5 @@
 import type { Brief } from '@quorum/judge/notation';
+import { formatHeadline } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { Play } from 'lucide-react';
 import { useState } from 'react';
@@ -21,7 +22,7 @@ export function FailureReport({ title, brief, text, verdict }: FailureReportProp
   return (
     <div className="verdict card stack">
       <p ref={reveal}>
-        <strong>{title}</strong> <InlineCode text={verdict.headline} />
+        <strong>{title}</strong> <InlineCode text={formatHeadline(verdict)} />
       </p>
       {verdict.counterexample.length > 0 && (
         <div className="toolbar">

@@ -8,7 +8,7 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { Send } from 'lucide-react';
 import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import { createPortal, flushSync } from 'react-dom';
-import type { JudgeTarget } from '../../src/features/design/api.ts';
+import type { DesignSubmission, JudgeTarget } from '../../src/features/design/api.ts';
 import { goToLine } from '../components/CodeEditor.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
@@ -21,9 +21,9 @@ import { useElementSize } from '../lib/element-size.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useStoredText } from '../lib/storage.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { AuditPanel } from './AuditPanel.tsx';
 import { BriefSummary } from './BriefSections.tsx';
 import { DesignMenus } from './DesignMenus.tsx';
-import { FurtherChecks, type OfferedChecks } from './FurtherChecks.tsx';
 import { createFlowLanguage } from './language.ts';
 import { highlightLine, lineHighlight } from './line-highlight.ts';
 import { createDesignSource } from './source.ts';
@@ -48,7 +48,8 @@ export interface JudgedDesign extends VerdictViewProps {
   /** The design as it was submitted. */
   readonly text: string;
   readonly isForEarlierProblem?: boolean;
-  readonly checks?: OfferedChecks;
+  /** The submission with which the user can audit their own problem. */
+  readonly auditable?: DesignSubmission;
 }
 
 interface JudgeWorkspaceProps {
@@ -170,7 +171,7 @@ export function JudgeWorkspace({
       )}
       {judged ? (
         <VerdictView {...judged} {...binding} onExpand={() => setIsExpanded(true)} key={judged.text}>
-          {judged.checks && <FurtherChecks {...judged.checks} {...binding} />}
+          {judged.auditable && <AuditPanel submission={judged.auditable} {...binding} />}
         </VerdictView>
       ) : (
         <TestOverview />

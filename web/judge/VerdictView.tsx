@@ -8,9 +8,11 @@ import {
   describeCapacity,
   describeFoldedSteps,
   describeUtilization,
+  formatHeadline,
   formatVerdictTitle,
   hasHeadroom,
   listKeySteps,
+  listShownWarnings,
   shouldShowCost,
   shouldShowScope,
 } from '@quorum/judge/report';
@@ -99,13 +101,16 @@ export function VerdictView({ dispute, origin, onExpand, children, ...finding }:
       {!isAccepted && <Finding {...finding} />}
       {verdict.verdict !== 'rejected' && <Figures verdict={verdict} />}
       {isAccepted && nextSteps && <div className="toolbar">{nextSteps}</div>}
-      {verdict.warnings?.map((warning) => (
-        <div key={warning.headline} className="stack">
-          <p>
-            <strong>Warning:</strong> <InlineCode text={warning.headline} />
-          </p>
-          <Steps steps={warning.trace} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
-        </div>
+      {listShownWarnings(verdict).map(({ kind, headline, requirement, trace }) => (
+        <details key={kind} className="warning-steps">
+          <summary>
+            <strong>Warning:</strong> <InlineCode text={headline} />
+          </summary>
+          <div className="stack">
+            <Steps steps={trace} hasLineNumbers={hasLineNumbers} onHighlightLine={onHighlightLine} />
+            <Requirement text={requirement} />
+          </div>
+        </details>
       ))}
       {!isAccepted && shouldShowCost(verdict) && <Cost verdict={verdict} />}
       {errors.length === 0 && (
@@ -182,7 +187,7 @@ export function Finding({
   onHighlightLine,
   onPlay,
 }: Omit<VerdictViewProps, 'dispute'> & EditorBinding) {
-  const { headline, requirement, counterexample, errors } = verdict;
+  const { requirement, counterexample, errors } = verdict;
   const [showsAll, setShowsAll] = useState(false);
   const keySteps = listKeySteps(verdict);
   const steps = [
@@ -196,7 +201,7 @@ export function Finding({
   return (
     <>
       <p className="headline">
-        <InlineCode text={headline} />
+        <InlineCode text={formatHeadline(verdict)} />
       </p>
       {cause && (
         <div className="cause summary">
@@ -224,11 +229,7 @@ export function Finding({
             />
           )}
           {(showsAll || !hasMoreSteps) && <FoldedSteps verdict={verdict} />}
-          {requirement && (
-            <p className="requirement">
-              Requirement: <InlineCode text={requirement} />
-            </p>
-          )}
+          <Requirement text={requirement} />
           <div className="toolbar">
             {canPlay && (
               <button type="button" onClick={() => onPlay(verdict)}>
@@ -246,6 +247,15 @@ export function Finding({
         {diagram && <SequenceDiagram {...diagram} />}
       </div>
     </>
+  );
+}
+
+function Requirement({ text }: { readonly text?: string | null }) {
+  if (!text) return null;
+  return (
+    <p className="requirement">
+      Requirement: <InlineCode text={text} />
+    </p>
   );
 }
 

@@ -149,13 +149,13 @@ export function ProblemWorkspace({
     verdict: getShownVerdict(shown),
     diagram,
     isForEarlierProblem: !isCurrent(shown),
-    checks:
-      isCurrent(shown) && getShownVerdict(shown).verdict === 'accepted'
-        ? {
-            submission: shown,
-            hasDeepCheck: judged.hasDeepCheck,
-            hasAudit: own?.isGroupCopy === false && followUp === 0 && shown === solution,
-          }
+    auditable:
+      own?.isGroupCopy === false &&
+      followUp === 0 &&
+      shown === solution &&
+      isCurrent(shown) &&
+      getShownVerdict(shown).verdict === 'accepted'
+        ? shown
         : undefined,
     nextSteps: isNoLongerPassing(shown) ? (
       <span className="hint">{NO_LONGER_PASSES_EXPLANATION}</span>

@@ -1,4 +1,3 @@
-export { deepCheckDesign } from './audit/deep-check.ts';
 export { auditProblem } from './audit/index.ts';
 export { judgeDesign } from './judge.ts';
 export { listWhatIfs } from './probes/what-ifs.ts';

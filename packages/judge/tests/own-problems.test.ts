@@ -1,34 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { formatProblemAudit, formatVerdictTitle } from '../src/explain/report.ts';
-import { auditProblem, deepCheckDesign, judgeDesign } from '../src/index.ts';
-import { compileDesign } from '../src/judge.ts';
+import { formatProblemAudit } from '../src/explain/report.ts';
+import { auditProblem, judgeDesign } from '../src/index.ts';
 import { createBrief, locateErrors } from '../src/notation/index.ts';
-import { createSearchBudget, SearchLimitError } from '../src/problem/budget.ts';
 import { parseProblem } from '../src/problem/text/index.ts';
-import { searchForViolation } from '../src/search/index.ts';
 
 function readProblem(text: string) {
   const { problem, errors } = parseProblem(text);
   expect(errors).toEqual([]);
   return problem!.specification;
 }
-
-const CARPOOL = readProblem(`problem "Carpool"
-operation board (ticket, car): identified by ticket, can refuse with full
-when nothing fails "A car takes two riders."
-  for each successful board: (select count(*) from board with the same car) <= 2
-when nothing fails "Only a full car turns a rider away."
-  for each refused board: (select count(*) from board with the same car) >= 2`);
-
-/** An empty car has room for both of two concurrent riders, so skipping the condition is safe until there are three. */
-const FAST_PATH = `db: postgres, standby
-table cars in db, key (car)
-on board:
-  select riders from cars where car = :car else:
-    insert into cars (:car, riders = 1) on conflict do update set riders = riders + 1
-    return ok
-  update cars set riders = riders + 1 where car = :car and riders < 2 else return full
-  return ok`;
 
 const REMINDERS_TEXT = `problem "Reminders"
 operation remind (reminder): identified by reminder
@@ -50,95 +30,6 @@ on remind:
   call email
   return ok`;
 const IN_POSTGRES = deduplicateIn('postgres, standby');
-const IN_REDIS = deduplicateIn('redis');
-
-const NOTES = readProblem(`problem "Notes"
-operation save (note_id, body): identified by note_id
-operation open (note_id): returns body
-always "A note is never lost."
-  for each open, in the end: reply = (select body from save with the same note_id)`);
-
-const TWO_COPIES = `east: redis
-west: redis
-table notes in east, key (note_id)
-table copies in west, key (note_id)
-on save:
-  insert into notes (:note_id, :body) on conflict do nothing
-  insert into copies (:note_id, :body) on conflict do nothing
-  return ok
-on open:
-  select body from notes where note_id = :note_id
-  if found: return :body
-  select body from copies where note_id = :note_id
-  return :body`;
-
-describe('Deep check', () => {
-  it.each([
-    ['three clients', CARPOOL, FAST_PATH, 'three clients', ['A', 'B', 'C'], []],
-    ['a retry and a failover', REMINDERS, IN_REDIS, 'two faults', ['A'], ['client A', 'store']],
-    ['two failovers', NOTES, TWO_COPIES, 'two faults', ['A', 'C'], ['east', 'west']],
-  ])('fails an accepted design that needs %s', (_, specification, design, bound, clients, faulty) => {
-    expect(judgeDesign(specification, design)).toMatchObject({
-      verdict: 'accepted',
-      errors: [],
-      requirement: null,
-    });
-    const { result, headline, failure } = deepCheckDesign(specification, design);
-    expect([result, headline]).toEqual(['fails', expect.stringContaining(bound)]);
-    const events = failure!.counterexample.flatMap(({ event }) => event ?? []);
-    expect(new Set(events.flatMap(({ client }) => client ?? []))).toEqual(new Set(clients));
-    expect(events.flatMap(({ kind, from }) => (kind === 'fault' ? from : [])).sort()).toEqual(faulty);
-    expect(formatVerdictTitle(failure!)).toBe('Deep check found a counterexample');
-  });
-
-  it('says which bounds it searched', () => {
-    expect(deepCheckDesign(REMINDERS, IN_POSTGRES)).toEqual({
-      result: 'holds',
-      headline: expect.stringMatching(/up to 2 faults and up to 1 client.*no pauses.*no third client/),
-    });
-    const guarded = FAST_PATH.replace(
-      / {2}select.*?return ok/s,
-      '  insert into cars (:car, riders = 0) on conflict do nothing',
-    );
-    expect(deepCheckDesign(CARPOOL, guarded)).toEqual({
-      result: 'holds',
-      headline: expect.stringMatching(/3 clients at a time and no faults.*no rule has to survive/),
-    });
-  });
-
-  it('is undecided when it is stopped, or the design has mistakes', () => {
-    expect(deepCheckDesign(REMINDERS, IN_POSTGRES, { shouldStop: () => true })).toEqual({
-      result: 'undecided',
-      headline: expect.stringMatching(/^Time ran out.* 0 of \d/),
-    });
-    expect(deepCheckDesign(REMINDERS, 'nonsense').result).toBe('undecided');
-  });
-
-  it('goes on after a scenario that is too large, but then never says that the rules hold', () => {
-    const scenarios = REMINDERS.listDeepScenarios!();
-    const findViolation = () => {
-      throw new SearchLimitError();
-    };
-    const large = { ...scenarios[0]!, rules: [{ ...scenarios[0]!.rules[0]!, findViolation }] };
-    const specification = { ...REMINDERS, listDeepScenarios: () => [large, ...scenarios] };
-    expect(deepCheckDesign(specification, IN_REDIS).result).toBe('fails');
-    expect(deepCheckDesign(specification, IN_POSTGRES).result).toBe('undecided');
-  });
-
-  it.each([
-    [CARPOOL, FAST_PATH],
-    [REMINDERS, IN_REDIS],
-    [REMINDERS, IN_POSTGRES],
-    [NOTES, TWO_COPIES],
-  ])('gets the same results without the reductions (%#)', (specification, design) => {
-    const program = compileDesign(specification, design)!;
-    const listResults = (isReduced: boolean) =>
-      specification.listDeepScenarios!().map(
-        (one) => searchForViolation(program, [one], createSearchBudget(), isReduced).violation !== undefined,
-      );
-    expect(listResults(true)).toEqual(listResults(false));
-  });
-});
 
 describe('the audit of a problem', () => {
   it('has a counterexample for a rule that another always hides, on the lines of the accepted design', () => {
@@ -212,7 +103,6 @@ on total:
     errors: [],
     requirement: null,
   });
-  expect(deepCheckDesign(specification, design).result).toBe('holds');
 });
 
 it('takes the values that requests are tested with from the rows of its data', () => {

@@ -40,8 +40,8 @@ export const judgeActions = {
     }),
     /** Shows the whole brief. */
     requirements: judgedProblemArgs,
-    /** Runs Deep check. */
-    deep: z.object({ submissionId: integerArg }),
+    /** Shows the steps of a verdict's warnings. */
+    warnings: z.object({ submissionId: integerArg }),
     history: judgedProblemArgs,
     /** A select supplies the id of the submission. */
     submission: noArgs,

@@ -6,7 +6,7 @@ import type { ProblemMessage } from '@quorum/judge/problem-text';
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import type { DesignSummary, ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
-import type { DeepCheck, ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
+import type { ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
 
 export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
 
@@ -82,14 +82,6 @@ export type JudgeApi = {
   'design/recheck': { input: { target?: JudgeTarget }; output: Record<string, never> };
   /** Stress-tests a design, and keeps nothing. It is refused if the design fails Paths, and in an interview or an exam. */
   'design/stress': { input: StressRequest; output: StressResult };
-  /**
-   * Runs Deep check on one of the user's accepted submissions, and keeps nothing. It can take half a minute, and is
-   * `undecided` if time runs out. It is refused unless the problem `hasDeepCheck` and is unchanged since the submission.
-   */
-  'design/deep-check': {
-    input: { id: number };
-    output: { deepCheck: DeepCheck; diagram?: SubmissionDetails['diagram'] };
-  };
   /** Opens one of the user's own submissions. */
   'design/submission': { input: { id: number }; output: SubmissionDetails };
   /** Returns one hint as Markdown. `index` is below the problem's `hintCount`, or its count for `test`. Hints don't count as help. */
@@ -217,8 +209,6 @@ export interface JudgedProblemDetails extends JudgeTarget {
   readonly hintCountsByTest: Partial<Record<TestName, number>>;
   /** Says where a description in words is sent. It is absent if the server has no language model. */
   readonly translationNotice?: string;
-  /** Whether to offer `design/deep-check` for an accepted submission. */
-  readonly hasDeepCheck: boolean;
   /**
    * Set for a problem that a user wrote. It has an empty `statement`, no answer and no disputes, and its follow-ups are
    * never locked. It doesn't count toward progress, so every `status` stays `not-started` and should not be shown.

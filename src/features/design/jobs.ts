@@ -2,7 +2,7 @@ import type { ProblemMessage } from '@quorum/judge/problem-text';
 import type { AttackView } from '@quorum/judge/puzzle-play';
 import type { ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
-import type { DeepCheck, ProblemAudit, Verdict } from '@quorum/judge/verdict';
+import type { ProblemAudit, Verdict } from '@quorum/judge/verdict';
 import { recordImageJobMetric, recordSimulationJobMetric } from '../../infra/ops/job-metrics.ts';
 import type { ImageWithAltText, RenderedImage } from '../../infra/render/index.ts';
 import { defineRenderJob, getImageByteCount, type Themed } from '../../infra/render/jobs.ts';
@@ -58,12 +58,6 @@ export interface ProblemReading {
 export const readProblemJob: WorkerJobDescriptor<string, ProblemReading> = {
   name: 'design-read-problem',
   skipsCache: true,
-};
-
-/** Runs `deepCheckDesign`, which is undecided if its time runs out. */
-export const deepCheckJob: WorkerJobDescriptor<DesignJobInput, DeepCheck> = {
-  name: 'design-deep-check',
-  yieldsToOthers: true,
 };
 
 /** Runs `auditProblem`, which is partial if its time runs out. */

@@ -1,12 +1,6 @@
 /** Implements the jobs that parse a problem, or parse or judge a design. The main thread never parses a text that a user wrote. */
 
-import {
-  auditProblem,
-  deepCheckDesign,
-  estimateRightSizedCost,
-  judgeDesign,
-  stressDesign,
-} from '@quorum/judge';
+import { auditProblem, estimateRightSizedCost, judgeDesign, stressDesign } from '@quorum/judge';
 import { buildArchitectureGraph, createBrief, outlineDesign, readFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp, type Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
@@ -30,7 +24,6 @@ import {
   attackJob,
   auditJob,
   type DesignJobInput,
-  deepCheckJob,
   importDrawingJob,
   judgeJob,
   outlineJob,
@@ -99,9 +92,6 @@ export const designTextJobHandlers: readonly JobHandler[] = [
       return errors.length > 0 ? undefined : createReadback(brief, design);
     });
   }),
-  defineJobHandler(deepCheckJob, async ({ text, ...target }, { readText, isExhausted }) =>
-    deepCheckDesign(await loadSpecification(target, readText), text, { shouldStop: isExhausted }),
-  ),
   defineJobHandler(auditJob, async ({ text, ...target }, { readText, isExhausted }) =>
     auditProblem(await loadSpecification(target, readText), text, { shouldStop: isExhausted }),
   ),

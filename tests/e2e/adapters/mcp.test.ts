@@ -98,7 +98,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(getResultText(presets)).toContain('leader-crash');
   });
 
-  it('reads the problem format, saves a problem, judges against it and runs Deep check', {
+  it('reads the problem format, saves a problem and judges against it', {
     tags: 'slow',
   }, async () => {
     expect(getResultText(await call('design_problem', { problem: 'format' }))).toContain('## Rules');
@@ -112,9 +112,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
       'Rejected by the Races test',
     );
     const accepted = await call('design_submit', { problem, design: RIGHT_LOCKER_DESIGN });
-    expect(getResultText(await follow(getResultMessages(accepted), 'Deep check'))).toContain(
-      'the requirements hold',
-    );
+    expect(getResultText(accepted)).toContain('Your problem is proven');
   });
 
   it('simulates a protocol with an image and verdicts, and reports invalid input as an error', {

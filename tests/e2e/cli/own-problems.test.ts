@@ -48,9 +48,8 @@ describe('a problem file', () => {
 
   it.each([
     ['judge ./names.problem ./wrong.design', 1, /^Rejected by the Races.*A username has one owner/s],
-    ['judge ./names.problem ./right.design --deep', 0, /^Accepted.*3 clients at a time/s],
-    ['judge ./names.problem ./right.design --deep --format json', 0, /"deepCheck": "holds"/],
-    ['judge ./names.problem ./wrong.design --deep --format json', 1, /"deepCheck": null/],
+    ['judge ./names.problem ./right.design --deep', 0, /^Accepted/],
+    ['judge ./names.problem ./wrong.design --format json', 1, /"trigger": "It takes nothing unusual/],
     ['starter ./names.problem', 0, /on claim:/],
     ['explain ./names.problem ./right.design', 0, /replies “taken”/],
     ['stress ./names.problem ./right.design --traffic 10x --format json', 0, /"utilization"/],

@@ -253,7 +253,7 @@ describe.each(['Slack', 'Discord', 'the web app'])('a problem of your own on %s'
     return { user, press, listProblems };
   }
 
-  it('goes from a file to a counterexample, Accepted, Deep check and the audit, in private', async () => {
+  it('goes from a file to a counterexample, Accepted and the audit, in private', async () => {
     const { press, listProblems } = createUser('Olga');
     const format = await press(await listProblems(), 'Problem format', 'New problem');
     expect(format.text).toContain('for each');
@@ -268,8 +268,7 @@ describe.each(['Slack', 'Discord', 'the web app'])('a problem of your own on %s'
     const brief = await press(saved, 'Solve it', 'Write design');
     const race = await press(brief, 'Write design', 'Edit design', { design: WRONG_LOCKER_DESIGN });
     expect(race.text).toMatch(/Rejected by the Races test.*one marzipan renter/s);
-    const accepted = await press(race, 'Edit design', 'Deep check', { design: RIGHT_LOCKER_DESIGN });
-    expect((await press(accepted, 'Deep check', 'Problem')).text).toContain('the requirements hold');
+    const accepted = await press(race, 'Edit design', 'Audit the problem', { design: RIGHT_LOCKER_DESIGN });
     expect((await press(accepted, 'In English', 'Problem')).text).toContain('lockers');
     expect((await press(accepted, 'Stress test', 'Problem')).text).toContain('Marzipan lockers');
     expect((await press(accepted, 'Audit the problem', 'Manage problem')).text).toContain(

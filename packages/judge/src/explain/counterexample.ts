@@ -650,7 +650,7 @@ export function describeViolation(violation: Violation): TestFailure {
   const { scenario, machine, broken, before, moves, later } = violation;
   const narrator = new Narrator(machine);
   const trace = createTrace(machine, { before, clients: moves, later });
-  const trigger = `This bug takes ${describeTrigger(violation)}.`;
+  const trigger = `It takes ${describeTrigger(violation)} to trigger this bug.`;
   if (!broken) return { trigger, ...describeEndlessWork(violation, narrator, trace) };
 
   const disturbances = trace.filter((one) => narrator.summarizeDisturbance(one));
@@ -758,7 +758,7 @@ function describeEndlessWork(
 }
 
 /** Tells how transactions come to wait for each other, and ends with the statement at which each one is blocked. */
-export function describeDeadlock({ scenario, machine, before, moves }: Deadlock): VerdictWarning {
+export function describeDeadlock({ machine, before, moves }: Deadlock): VerdictWarning {
   const narrator = new Narrator(machine);
   const told = createTrace(machine, { before, clients: moves }).filter((one) => narrator.isTold(one));
   const { state } = getElementOrThrow(moves, moves.length - 1);
@@ -775,7 +775,8 @@ export function describeDeadlock({ scenario, machine, before, moves }: Deadlock)
   });
   return {
     kind: 'deadlock',
-    headline: `Transactions can deadlock. ${scenario.title} The database aborts one transaction, and the judge assumes that your service runs it again.`,
+    headline:
+      'Transactions can deadlock. The judge assumes that your service retries the one that is aborted.',
     trace: [...narrator.describeAll(told).map(({ step }) => step), ...waits],
   };
 }
@@ -786,7 +787,7 @@ export function describeSeveralFaults(violation: Violation): VerdictWarning {
   const { broken } = violation;
   return {
     kind: 'several-faults',
-    headline: `A rare bug takes ${describeTrigger(violation)} in one run.`,
+    headline: `It takes ${describeTrigger(violation)} in one run to break a requirement, which is rare enough to accept.`,
     requirement,
     trace: [...counterexample, ...(broken ? [{ text: broken.message }] : [])],
   };

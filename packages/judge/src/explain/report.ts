@@ -8,10 +8,10 @@ import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type {
   ComponentUsage,
   CounterexampleStep,
-  DeepCheck,
   DesignChange,
   ProblemAudit,
   Verdict,
+  VerdictWarning,
 } from '../verdict/index.ts';
 
 const VERDICT_LABELS: Readonly<Record<Verdict['verdict'], string>> = {
@@ -38,6 +38,8 @@ export interface VerdictTextOptions {
   readonly decisiveSteps?: 'first' | 'only';
   /** Whether to leave out an accepted design's search bounds, scope and components, which the caller offers on request. */
   readonly omitsScope?: boolean;
+  /** Whether a warning is only its one line, because the caller offers the rest on request. */
+  readonly omitsWarningSteps?: boolean;
 }
 
 export interface VerdictText {
@@ -76,9 +78,26 @@ function formatDecisiveSteps(verdict: Verdict): string {
 export const shouldShowScope = ({ verdict, headroom, notJudged }: Verdict): boolean =>
   notJudged.length > 0 && (verdict === 'accepted' || (verdict === 'not-judged' && headroom !== null));
 
+/** Returns the headline, after the sentence that says what it takes to trigger the bug, if there is one. */
+export const formatHeadline = ({ trigger, headline }: Verdict): string =>
+  trigger ? `${trigger} ${headline}` : headline;
+
+/** A rejection is about one thing, so it has no warnings to read. */
+export const listShownWarnings = ({ verdict, warnings = [] }: Verdict): readonly VerdictWarning[] =>
+  verdict === 'rejected' ? [] : warnings;
+
+export const formatWarningLine = ({ headline }: VerdictWarning): string => `**Warning:** ${headline}`;
+
+/** Returns a warning with its steps, as paragraphs of Markdown. */
+export const describeWarning = (warning: VerdictWarning): string[] => [
+  formatWarningLine(warning),
+  ...(warning.requirement ? [`**Requirement:** ${warning.requirement}`] : []),
+  warning.trace.map(formatStep).join('\n'),
+];
+
 export function describeVerdict(
   verdict: Verdict,
-  { designText, decisiveSteps, omitsScope }: VerdictTextOptions = {},
+  { designText, decisiveSteps, omitsScope, omitsWarningSteps }: VerdictTextOptions = {},
 ): VerdictText {
   const { headline, requirement, counterexample, errors, components, headroom, notJudged, passedTests } =
     verdict;
@@ -88,23 +107,20 @@ export function describeVerdict(
   const isRejected = verdict.verdict === 'rejected';
   const isBrief = omitsScope && verdict.verdict === 'accepted';
   const paragraphs = [
-    headline,
+    formatHeadline(verdict),
     !isBrief && describeBounds(verdict),
     requirement && `**Requirement:** ${requirement}`,
     lead && formatDecisiveSteps(verdict),
     lead === 'first' && '**All steps**',
     lead !== 'only' && counterexample.map(formatStep).join('\n'),
     lead !== 'only' && describeFoldedSteps(verdict),
-    ...(verdict.warnings ?? []).flatMap((warning) => [
-      `**Warning:** ${warning.headline}`,
-      warning.trace.map(formatStep).join('\n'),
-    ]),
     shouldShowCost(verdict) &&
       [formatCost(verdict, !isBrief), ...(isBrief ? [] : components.map(formatComponent))]
         .filter(Boolean)
         .join('\n'),
     !isRejected && headroom && formatHeadroom(headroom),
     !isBrief && shouldShowScope(verdict) && `**Not tested:** ${joinWithAnd(notJudged)}.`,
+    ...listShownWarnings(verdict).flatMap(omitsWarningSteps ? formatWarningLine : describeWarning),
   ];
   return {
     title,
@@ -118,7 +134,7 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
   const { headline, monthlyCost, headroom } = verdict;
   const details =
     verdict.verdict === 'rejected'
-      ? [headline]
+      ? [formatHeadline(verdict)]
       : [
           verdict.verdict === 'not-judged' && headline,
           monthlyCost !== null &&
@@ -159,8 +175,7 @@ export function formatVerdict(verdict: Verdict): string {
   return [title, ...paragraphs, ...(note === undefined ? [] : [note])].join('\n\n').replaceAll('**', '');
 }
 
-export function formatVerdictTitle({ verdict, test, errors, isDeep }: Verdict): string {
-  if (isDeep) return DEEP_CHECK_TITLES.fails;
+export function formatVerdictTitle({ verdict, test, errors }: Verdict): string {
   if (errors.length > 0) return 'Not judged: the text has mistakes';
   return verdict === 'rejected' && test ? `Rejected by the ${test} test` : VERDICT_LABELS[verdict];
 }
@@ -238,19 +253,6 @@ export function describeCapacity(headroom: Headroom): string {
   const services = (headroom.growingServices ?? []).map((name) => `\`${name}\``);
   const condition = services.length > 0 ? `, if you add instances of ${joinWithAnd(services)}` : '';
   return `about ${factor} times the peak load, limited by ${headroom.limitedBy}${condition}`;
-}
-
-const DEEP_CHECK_TITLES: Readonly<Record<DeepCheck['result'], string>> = {
-  holds: 'Deep check: the requirements hold',
-  fails: 'Deep check found a counterexample',
-  undecided: 'Deep check: undecided',
-};
-
-export function describeDeepCheck({ result, headline, failure }: DeepCheck): VerdictText {
-  return {
-    title: DEEP_CHECK_TITLES[result],
-    paragraphs: [headline, ...(failure ? describeVerdict(failure).paragraphs : [])],
-  };
 }
 
 /** The fixed sentences of an audit, for a view that lays it out itself. */

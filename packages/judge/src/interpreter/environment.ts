@@ -41,7 +41,7 @@ export class Environment {
   readonly #scripts = new Map<string, Script>();
   readonly #fields: Map<Client, Fields>;
 
-  constructor(specification: Specification, situation: Situation & Pick<Scenario, 'maxFaults'>) {
+  constructor(specification: Specification, situation: Situation) {
     this.maxFaults = situation.maxFaults ?? 1;
     this.specification = specification;
     this.situation = situation;

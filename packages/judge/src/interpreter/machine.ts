@@ -24,15 +24,7 @@ import { advance, breakDeadlock, injectFault } from './step.ts';
 import { getAddress, listRows, toStoreScope } from './storage.ts';
 import { evaluate, evaluateAssignments } from './values.ts';
 import { Execution } from './workflows.ts';
-import {
-  type Contents,
-  type Entry,
-  getContents,
-  type Part,
-  toRecord,
-  type World,
-  WorldStore,
-} from './world.ts';
+import { type Contents, type Entry, getContents, toRecord, type World, WorldStore } from './world.ts';
 
 /** A timer whose period is exactly as long as a requirement allows, such as a minute, still meets it. */
 const TICK_TOLERANCE_SECONDS = 1;
@@ -347,17 +339,8 @@ export class Machine {
   }
 
   /** Returns the state after enough time for every clock to be past the writes so far. Nothing else can tell that from none. */
-  outlastClockSkew(state: State): State {
-    return this.#clear(state, this.layout.writeTimes);
-  }
-
-  /** Returns the state without what a failover could lose, which only multiplies the states after the last fault. */
-  forgetLastWrites(state: State): State {
-    return this.#clear(state, this.layout.beforeLastWrite);
-  }
-
-  #clear<Value>({ world, runs }: State, part: Part<Value>): State {
-    const { entries } = getContents(world, part);
+  outlastClockSkew({ world, runs }: State): State {
+    const { entries } = getContents(world, this.layout.writeTimes);
     const changes = entries.map(({ cell }) => this.worlds.getEntry(cell, undefined));
     return { world: this.worlds.write(world, changes), runs };
   }

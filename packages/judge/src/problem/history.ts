@@ -4,7 +4,7 @@
 export type Value = string | number | null | readonly Value[];
 export type Fields = Readonly<Record<string, Value>>;
 
-/** `A` and `B` run at once. `C` makes the requests that come before or after, and joins them in Deep check. */
+/** `A` and `B` run at once. `C` makes the requests that come before or after. */
 export type Client = 'A' | 'B' | 'C';
 
 /** The client that the judge adds to race with cached reads. No rule sees it, and no value belongs to it. */

@@ -46,8 +46,6 @@ export interface Specification {
    * same number for the same quantity, so the search doesn't scale it down.
    */
   readonly limits?: readonly { readonly value: number; readonly field?: string }[];
-  /** Lists the larger situations that Deep check explores, each with three clients and no faults, or with `maxFaults: 2`. */
-  readonly listDeepScenarios?: () => readonly Scenario[];
   /**
    * The operations that clients repeat all the time, and whose repeats change nothing that a rule checks. If a scenario
    * with a deadline requests one both early and `later`, the judge also repeats the early request until the deadline.
@@ -246,6 +244,8 @@ export interface Situation {
   /** The values that one more reader of a cache is tried with. The default is those of the concurrent and later requests. */
   readonly readerFields?: readonly Fields[];
   readonly observer?: Observer;
+  /** The most faults in one run. The default is 1, which is all that the search injects. */
+  readonly maxFaults?: number;
 }
 
 /** What an observer can see during a step. The step then depends on whatever it reads, so it should read little. */
@@ -294,8 +294,6 @@ export interface Scenario extends Situation {
   readonly isSymmetric?: boolean;
   /** Faults are injected only if one of these holds `always`. */
   readonly rules: readonly Rule[];
-  /** The most faults in one run. The default is 1, and only Deep check has 2. A scenario with 2 has no pause, slow work or clock skew. */
-  readonly maxFaults?: 1 | 2;
 }
 
 export interface Rule {

@@ -13,6 +13,7 @@ import type { Event } from '../interpreter/events.ts';
 import { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import { getInstruction, type Program } from '../interpreter/program.ts';
+import { ruleOutFailovers } from '../interpreter/replication.ts';
 import type { InternedRun } from '../interpreter/run.ts';
 import { EndlessWorkError, getLastState } from '../interpreter/sequential.ts';
 import { compileDesign, createRaceVerdict } from '../judge.ts';
@@ -162,8 +163,8 @@ export class Attack {
   /** A failover that has nothing to lose would only use up the fault. */
   #isWorthOffering({ world }: State, { state, events }: Move): boolean {
     if (!events.some((event) => 'store' in event)) return true;
-    const [before, after] = [world, state.world].map(
-      (one) => this.#machine.forgetLastWrites({ world: one, runs: [] }).world,
+    const [before, after] = [world, state.world].map((one) =>
+      this.#machine.changeWorld(one, (access) => ruleOutFailovers(this.#machine, access)),
     );
     return before !== after;
   }

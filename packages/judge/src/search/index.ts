@@ -1,7 +1,6 @@
 /**
  * The Races test: a breadth-first search of every order in which a scenario's steps can happen, with up to one fault
  * and one pause. A run that has neither can have slow work, one slow clock or one collision. Runs with fewer of those are searched first, so a counterexample has no more than it needs.
- * A scenario of Deep check can have a second fault in place of the pause.
  *
  * It is fast for two reasons. A state is a few integers (`state-set.ts`) that refer to an interned world (`world.ts`) and
  * interned runs. And a step is executed only once for the values that it reads (`access.ts`), so nearly every move is a
@@ -25,14 +24,12 @@ import { type SearchBudget, SearchLimitError } from '../problem/budget.ts';
 import { type Scenario, START_TIME } from '../problem/specification.ts';
 import type { SearchBounds } from '../verdict/index.ts';
 import {
-  BOTH_FAULTS,
   FAULT,
   JITTER,
   listApplicableRules,
   listDisturbances,
   listMoves,
   PAUSE,
-  SECOND_FAULT,
   setUpScenario,
   TOLERATED,
 } from './legal-moves.ts';
@@ -47,7 +44,7 @@ import { isSymmetric } from './symmetry.ts';
  */
 const STAGES = [
   [0, JITTER],
-  [PAUSE, FAULT, FAULT | PAUSE, BOTH_FAULTS],
+  [PAUSE, FAULT, FAULT | PAUSE],
 ];
 
 const BYTES_PER_NODE = 100;
@@ -68,7 +65,7 @@ export interface Violation {
 }
 
 /** The moves to a state in which transactions wait for each other's locks. */
-export type Deadlock = Pick<Violation, 'scenario' | 'machine' | 'before' | 'moves'>;
+export type Deadlock = Pick<Violation, 'machine' | 'before' | 'moves'>;
 
 type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
 
@@ -100,8 +97,7 @@ class ScenarioSearch {
   #firstDeadlockedNode: number | undefined;
 
   constructor(program: Program, scenario: Scenario, budget: SearchBudget, isReduced: boolean) {
-    const tolerated = scenario.rules.reduce((all, { holds }) => all | TOLERATED[holds], JITTER);
-    this.allowedDisturbances = tolerated & (scenario.maxFaults === 2 ? BOTH_FAULTS : ~SECOND_FAULT);
+    this.allowedDisturbances = scenario.rules.reduce((all, { holds }) => all | TOLERATED[holds], JITTER);
     this.#scenario = scenario;
     const spend = (bytes: number) => {
       this.spentBytes += bytes;
@@ -125,7 +121,7 @@ class ScenarioSearch {
   get bounds(): ScenarioBounds {
     return {
       clients: new Set(this.#scenario.clients.map(([client]) => client)).size,
-      faults: this.allowedDisturbances & FAULT ? this.#machine.environment.maxFaults : 0,
+      faults: this.allowedDisturbances & FAULT ? 1 : 0,
       pauseSeconds: this.allowedDisturbances & PAUSE ? this.#machine.clock.maxPauseSeconds : 0,
       horizonSeconds: Math.max(this.#lastRecheckSeconds, getEndTime(this.#machine) - START_TIME),
     };
@@ -147,7 +143,7 @@ class ScenarioSearch {
     let current = NO_NODE;
     try {
       if (disturbances === 0) this.#start();
-      const sources = [JITTER, PAUSE, disturbances & SECOND_FAULT || FAULT]
+      const sources = [JITTER, PAUSE, FAULT]
         .filter((bit) => bit & disturbances)
         .map((bit) => ({ bit, ...getOrThrow(this.#layers, disturbances & ~bit) }));
       let next = start;

@@ -27,14 +27,12 @@ export const FAULT = 1;
 export const PAUSE = 2;
 /** Slow work, clock skew or a collision of two codes or two timestamps. Every rule must hold under it, since nothing has failed. */
 export const JITTER = 4;
-export const SECOND_FAULT = 8;
-export const BOTH_FAULTS = FAULT | SECOND_FAULT;
 
 /** The disturbances under which each kind of rule must hold. */
 export const TOLERATED: Record<Rule['holds'], number> = {
   normally: JITTER,
   'without faults': JITTER | PAUSE,
-  always: JITTER | PAUSE | BOTH_FAULTS,
+  always: JITTER | PAUSE | FAULT,
 };
 
 export const listApplicableRules = ({ rules }: Scenario, disturbances: number): Rule[] =>
@@ -100,11 +98,6 @@ export function listDisturbances(
   bit: number,
   independent?: InternedRun,
 ): Move[] {
-  if (bit === SECOND_FAULT)
-    return listDisturbances(machine, state, ready, disturbances, FAULT, independent).map((move) => ({
-      ...move,
-      state: machine.forgetLastWrites(move.state),
-    }));
   const next = independent ? [independent] : ready;
   if (bit !== FAULT) {
     const limits = getDelayLimits(machine, disturbances | bit);

@@ -41,7 +41,7 @@ export interface Verdict {
   /** The test that failed or could not be completed. */
   readonly test: TestName | null;
   readonly passedTests: readonly TestName[];
-  /** For a rejection by the Races test, a sentence such as "This bug takes one crash." Older stored verdicts have none. */
+  /** For a rejection by the Races test, a sentence such as "It takes one crash to trigger this bug." Older stored verdicts have none. */
   readonly trigger?: string;
   /** One sentence that says what happened, in the problem's terms. It never gives the fix. */
   readonly headline: string;
@@ -80,10 +80,8 @@ export interface Verdict {
   readonly notJudged: readonly string[];
   /** How far the Races test searched. It is null unless that test passed. Older stored verdicts have none. */
   readonly bounds?: SearchBounds | null;
-  /** What can go wrong without breaking a requirement. Only older stored verdicts lack the list. */
+  /** What can go wrong, but is no reason to reject the design. Only older stored verdicts lack the list. */
   readonly warnings?: readonly VerdictWarning[];
-  /** Marks the `failure` of a Deep check, whose title and diagram don't say "Rejected". */
-  readonly isDeep?: true;
 }
 
 /** The limits of a search. Each is the largest over the problem's scenarios, so some scenarios have less. */
@@ -111,15 +109,6 @@ export interface VerdictWarning {
   readonly requirement?: string;
   /** A short sequence of events that leads to it. */
   readonly trace: readonly CounterexampleStep[];
-}
-
-/** What a search beyond the usual bounds found. It never changes a verdict. */
-export interface DeepCheck {
-  readonly result: 'holds' | 'fails' | 'undecided';
-  /** Complete sentences that say which bounds were searched, or what it takes to break a requirement. */
-  readonly headline: string;
-  /** The counterexample, in the shape of a rejection by the Races test. Don't show it under the word "Rejected". */
-  readonly failure?: Verdict;
 }
 
 /** One change that weakens an accepted design. */

@@ -9,7 +9,6 @@ import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { stressJob } from '../jobs.ts';
-import { deepCheckSubmission } from '../judge/deep-check.ts';
 import { revealListedDesign } from '../judge/listed-designs.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
 import { requireStressTarget } from '../judge/stress.ts';
@@ -71,17 +70,6 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     async run(request, context) {
       const target = await requireStressTarget(request, context);
       return context.workers.run(stressJob, { ...request, ...toJobInput(target, request.text) });
-    },
-  },
-  'design/deep-check': {
-    input: idSchema,
-    policy: allowAll,
-    async run({ id }, context) {
-      const deepCheck = await deepCheckSubmission(await requireSubmission(id, context), context);
-      return {
-        deepCheck,
-        diagram: deepCheck.failure && (await encodeCounterexample(deepCheck.failure, context)),
-      };
     },
   },
   'design/submission': {

@@ -3,7 +3,7 @@
 import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
 import { createFollowUpStarter, hasLostLineBreaks } from '@quorum/judge/notation';
-import { canAbridge, describeDeepCheck, formatVerdictTitle } from '@quorum/judge/report';
+import { canAbridge, describeWarning, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
 import type { TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { canSender } from '../../../bot/assistant-policy.ts';
@@ -61,7 +61,6 @@ import {
   SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
 import { importDrawingJob } from '../jobs.ts';
-import { deepCheckSubmission, findDeepCheckObstacle } from '../judge/deep-check.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
 import {
   describeJudgedProblem,
@@ -73,7 +72,6 @@ import { type ResolvedTarget, requireTarget } from '../judge/targets.ts';
 import {
   buildBriefBlocks,
   buildBriefSummaryBlocks,
-  buildCounterexampleBlocks,
   buildJudgeText,
   buildSectionBlock,
   buildVerdictBlocks,
@@ -272,6 +270,9 @@ async function buildShownVerdictBlocks(
   const omitsScope = !showsDetails && !isReadByModel && verdict.verdict === 'accepted';
   const bug = findBug(verdict);
   const details = [
+    ...(!isReadByModel && listShownWarnings(verdict).length > 0
+      ? [{ action: judgeActions.warnings.id({ submissionId: submission.id }), label: 'Explain the warning' }]
+      : []),
     ...(isAbridged || omitsScope
       ? [
           {
@@ -295,6 +296,7 @@ async function buildShownVerdictBlocks(
       designText: submission.text,
       decisiveSteps: isAbridged ? 'only' : 'first',
       omitsScope,
+      omitsWarningSteps: !isReadByModel,
     })),
     ...(bug ? [text(`**${bug.name}.** The lesson explains it under “${bug.sectionTitle}.”`)] : []),
     ...(details.length > 0 ? [buttons(...details)] : []),
@@ -480,9 +482,6 @@ export async function buildSubmissionReply(
         ...(target.followUp < target.followUpNames.length
           ? [{ ...createFollowUpButton(target, target.followUp + 1), style: 'primary' as const }]
           : []),
-        ...(findDeepCheckObstacle(submission, target)
-          ? []
-          : [{ action: judgeActions.deep.id({ submissionId: id }), label: 'Deep check' }]),
         ...(isProof ? [createAuditButton(target.problem)] : []),
         ...(own ? [] : [{ action: judgeActions.answer.id(toActionArgs(target)), label: 'Accepted designs' }]),
         { action: editButton.action, label: editButton.label },
@@ -551,23 +550,10 @@ export async function buildSubmissionReply(
   );
 }
 
-export async function buildDeepCheckReply(
-  submission: DesignSubmission,
-  context: DesignContext,
-): Promise<Reply> {
-  const deepCheck = await deepCheckSubmission(submission, context);
-  const { title, paragraphs } = describeDeepCheck(deepCheck);
-  if (deepCheck.failure) {
-    const { summary } = await requireTarget(submission, context);
-    offerCounterexample(summary.brief, submission, deepCheck.failure);
-  }
-  return privateReply(
-    heading(title),
-    ...paragraphs.map(buildJudgeText),
-    ...(deepCheck.failure ? await buildCounterexampleBlocks(deepCheck.failure, context) : []),
-    footnote('Deep check never changes a verdict.'),
-    buttons(createBriefButton(submission)),
-  );
+export function buildWarningsReply(submission: DesignSubmission): Reply {
+  const paragraphs = listShownWarnings(getShownVerdict(submission)).flatMap(describeWarning);
+  if (paragraphs.length === 0) throw new UserError('This verdict has no warnings.');
+  return privateReply(...paragraphs.map(buildJudgeText), buttons(createBriefButton(submission)));
 }
 
 export async function buildHistoryReply(

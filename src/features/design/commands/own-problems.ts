@@ -65,7 +65,7 @@ export const problemSubcommand = defineSubcommand<DesignServices, typeof problem
     listOrder: 3,
     writesData: true,
     usageGuide:
-      'Use it to draft a problem from a prompt, a document or a repository. First pass “format” as the problem to read the reference. Pass a .problem file to save it, with an id to replace that problem’s text. Have the user check the rules, and then give the id to design_brief. An accepted design offers Deep check and an audit of the problem.',
+      'Use it to draft a problem from a prompt, a document or a repository. First pass “format” as the problem to read the reference. Pass a .problem file to save it, with an id to replace that problem’s text. Have the user check the rules, and then give the id to design_brief. An accepted design offers an audit of the problem.',
   },
   private: true,
   policy: allowAll,

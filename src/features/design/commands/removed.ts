@@ -34,5 +34,6 @@ export const removedDesignInputs: Command['removed'] = {
     text: SAVED,
     assumed: SAVED,
     help: HELP,
+    deep: 'Every verdict now includes random runs with several faults. Submit your design again to get them.',
   }),
 };

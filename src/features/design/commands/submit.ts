@@ -46,7 +46,6 @@ import type { DesignContext, DesignServices } from '../services.ts';
 import {
   buildAnswerReply,
   buildBriefReply,
-  buildDeepCheckReply,
   buildDetailsReply,
   buildHintReply,
   buildHistoryReply,
@@ -54,6 +53,7 @@ import {
   buildProblemListReply,
   buildRecallReply,
   buildSubmissionReply,
+  buildWarningsReply,
   createDraftButton,
   createWriteButton,
   getInitialFormText,
@@ -354,11 +354,10 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       return buildSubmissionReply(submission, context, { showsText: true });
     },
   },
-  deep: {
+  warnings: {
     policy: allowAll,
     ackMode: 'private',
-    run: async ({ args }, context) =>
-      buildDeepCheckReply(await requireSubmission(args.submissionId, context), context),
+    run: async ({ args }, context) => buildWarningsReply(await requireSubmission(args.submissionId, context)),
   },
   dispute: {
     policy: allowAll,

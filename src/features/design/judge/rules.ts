@@ -84,7 +84,7 @@ export const getShownVerdict = (submission: DesignSubmission): Verdict =>
 
 /** What is shown of a specification. It is plain data, so it can leave a worker and be stored. */
 export interface SpecificationSummary
-  extends Pick<JudgedProblemDetails, 'brief' | 'starter' | 'deepDives' | 'hasDeepCheck' | 'sizingOnly'> {
+  extends Pick<JudgedProblemDetails, 'brief' | 'starter' | 'deepDives' | 'sizingOnly'> {
   readonly hints: readonly Hint[];
 }
 
@@ -95,7 +95,6 @@ export function summarizeSpecification(specification: Specification): Specificat
     starter: createStarter(brief),
     deepDives: describeDeepDives(specification),
     hints: specification.hints,
-    hasDeepCheck: specification.listDeepScenarios !== undefined,
     sizingOnly: specification.sizingOnly,
   };
 }

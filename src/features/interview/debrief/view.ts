@@ -4,6 +4,7 @@
  */
 
 import { findBug } from '@quorum/judge/bugs';
+import { formatHeadline } from '@quorum/judge/report';
 import { joinWithOr, truncateAtWord } from '@quorum/util';
 import { sortBy, uniqBy } from 'es-toolkit';
 import {
@@ -161,7 +162,7 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
       verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
     const line = {
       accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
-      rejected: `✗ ${subject} was rejected${bug ? ` for this bug: **${bug.name}**` : ''}. ${verdict.headline}`,
+      rejected: `✗ ${subject} was rejected${bug ? ` for this bug: **${bug.name}**` : ''}. ${formatHeadline(verdict)}`,
       'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
     }[verdict.verdict];
     return isDisputed ? `${line} You disputed this.` : line;

@@ -7,7 +7,13 @@ import {
   extractDesign,
   MAX_DESIGN_LENGTH,
 } from '@quorum/judge/notation';
-import { formatNotationErrors, formatVerdictTitle } from '@quorum/judge/report';
+import {
+  formatHeadline,
+  formatNotationErrors,
+  formatVerdictTitle,
+  formatWarningLine,
+  listShownWarnings,
+} from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { formatThousands } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
@@ -146,4 +152,7 @@ export const isVerdictHeld = (interview: InterviewState): boolean =>
   interview.design.awaiting.kind === 'prediction' && !isInterviewOver(interview);
 
 export const summarizeVerdict = (verdict: Verdict): string =>
-  `**${formatVerdictTitle(verdict)}.** ${verdict.headline}`;
+  [
+    `**${formatVerdictTitle(verdict)}.** ${formatHeadline(verdict)}`,
+    ...listShownWarnings(verdict).map(formatWarningLine),
+  ].join('\n');

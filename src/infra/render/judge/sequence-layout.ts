@@ -33,13 +33,7 @@ const CLIENT_COLORS: Readonly<Record<string, ColorRole>> = {
 
 type GetLifelineX = (participant: string) => number;
 
-export function layoutSequence({
-  headline,
-  participants,
-  rows,
-  isPartial,
-  isDeep,
-}: SequenceView): DiagramLayout {
+export function layoutSequence({ headline, participants, rows, isPartial }: SequenceView): DiagramLayout {
   const draft = new DiagramBuilder(DIAGRAM_WIDTH_PX);
   const columnWidth = (RIGHT - LEFT) / participants.length;
   const getX: GetLifelineX = (name) => roundPx(LEFT + (participants.indexOf(name) + 0.5) * columnWidth);
@@ -47,7 +41,7 @@ export function layoutSequence({
     headline: sanitizeLabel(headline, MAX_TEXT_LENGTH),
     maxLines: Infinity,
     subtitle: `Each number is a step of the counterexample.${isPartial ? ' Some are left out.' : ''}`,
-    badge: { text: isDeep ? '✗ Deep check' : '✗ Rejected', tone: 'bad' },
+    badge: { text: '✗ Rejected', tone: 'bad' },
   });
   const top = layoutParticipants(draft, participants, getX, columnWidth, headerBottom + 24);
   let bottom = top + 8;

@@ -11,8 +11,6 @@ export interface SequenceView {
   readonly rows: readonly SequenceRow[];
   /** Some steps are left out. */
   readonly isPartial: boolean;
-  /** Deep check found the counterexample, so the design is not rejected. */
-  readonly isDeep?: true;
   readonly alt: string;
 }
 
@@ -33,7 +31,7 @@ const removeBackticks = (text: string): string => text.replaceAll('`', '');
  * it has only the decisive steps, and the requests and replies around them.
  */
 export function buildSequenceView(
-  { headline, counterexample, isDeep }: Verdict,
+  { headline, counterexample }: Verdict,
   { isAbridged = false } = {},
 ): SequenceView | undefined {
   const hasSeveralClients = uniq(counterexample.flatMap(({ event }) => event?.client ?? [])).length > 1;
@@ -52,7 +50,6 @@ export function buildSequenceView(
     participants,
     rows,
     isPartial: rows.length < allRows.length,
-    ...(isDeep && { isDeep }),
     alt: `Sequence diagram of steps ${rows[0]?.number} to ${rows.at(-1)?.number}, between ${joinWithAnd(participants)}. ${plainHeadline}${marked ? ` It goes wrong at step ${marked.number}.` : ''}`,
   };
 }

@@ -3,8 +3,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import type { DesignApi } from '../../../../src/features/design/api.ts';
 import { removeSpoilers } from '../../../../src/features/design/browser.ts';
-import { deepCheckJob, readProblemJob } from '../../../../src/features/design/jobs.ts';
-import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
+import { judgeJob, readProblemJob } from '../../../../src/features/design/jobs.ts';
+import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
@@ -56,17 +56,14 @@ async function createProvenProblem(text = LOCKER_PROBLEM): Promise<string> {
 it('is proven only while its text is one that accepted a design', async () => {
   const { id, state } = await save(LOCKER_PROBLEM);
   expect(state).toBe('unproven');
-  const rejected = await submit(id, WRONG_LOCKER_DESIGN);
-  await expect(call(ana, 'design/deep-check', rejected)).rejects.toThrow('needs an accepted design');
+  await submit(id, WRONG_LOCKER_DESIGN);
   await expect(call(ana, 'design/audit-problem', { id })).rejects.toThrow('unproven');
   const accepted = await submit(id);
   const target = { problem: id, followUp: 0 };
   expect(await call(ana, 'design/problem', target)).toMatchObject({
-    hasDeepCheck: true,
     own: { isProven: true, version: accepted.problemVersion },
   });
   expect((await save(LOCKER_RULES, id)).state).toBe('unproven');
-  await expect(call(ana, 'design/deep-check', accepted)).rejects.toThrow('has changed');
   expect(await save('nonsense', id)).toMatchObject({
     state: 'invalid',
     text: 'nonsense',
@@ -113,17 +110,19 @@ it('does not let a form overwrite an edit from the web app', async () => {
   expect((await call(ana, 'design/own-problem', { id })).text).toBe(LOCKER_RULES);
 });
 
-it('never changes a verdict in Deep check, and is undecided if the worker has to be stopped', async () => {
+it('shows a warning on Accepted as one line, with its steps a press away', async () => {
   const { id } = await save(LOCKER_PROBLEM);
-  const { verdict: failure } = await submit(id, WRONG_LOCKER_DESIGN);
-  const accepted = await submit(id);
-  group.site.workers.stub(deepCheckJob, () => ({ result: 'fails' as const, headline: 'It fails.', failure }));
-  const reply = await attempt(ana, { kind: 'press', action: `design:deep:${accepted.id}` });
-  expect(reply).toMatch(/found a counterexample.*one marzipan renter.*Sequence diagram/s);
-  expect(reply).not.toContain('Rejected');
-  group.site.workers.stub(deepCheckJob, () => Promise.reject(new JobTimeoutError(10_000)));
-  expect((await call(ana, 'design/deep-check', accepted)).deepCheck.result).toBe('undecided');
-  expect((await call(ana, 'design/submission', accepted)).submission).toEqual(accepted);
+  const { verdict } = await submit(id);
+  const warning = {
+    kind: 'several-faults',
+    headline: 'It is rare.',
+    trace: [{ text: 'It crashes twice.' }],
+  } as const;
+  group.site.workers.stub(judgeJob, () => ({ ...verdict, warnings: [warning] }));
+  const reply = await group.perform(ana, `/design submit ${id}\n${RIGHT_LOCKER_DESIGN}# Again`);
+  expect(reply).toMatch(/Accepted.*Warning:.* It is rare\..*\[Explain the warning\]/s);
+  expect(reply).not.toContain('It crashes twice.');
+  expect(await group.perform(ana, 'design:warnings')).toContain('1. It crashes twice.');
 });
 
 it('is listed apart in progress, and never counts toward readiness, a plan, points or a certificate [AUTH-13]', {
@@ -180,7 +179,6 @@ it('treats another member’s problem like one that does not exist [AUTH-12]', a
     await expect(call(admin, `design/${name}`, input), name).rejects.toThrow(
       'isn’t yours or no longer exists',
     );
-  await expect(call(admin, 'design/deep-check', { id: 1 })).rejects.toThrow('isn’t yours');
   for (const name of [
     'own',
     'compose',
@@ -240,9 +238,9 @@ it('starts a problem from a built-in one', async () => {
   expect(await group.perform(ana, 'design:compose')).toMatch(/Payment.*Unproven/is);
 });
 
-it('offers Deep check for a built-in text problem, but no audit', async () => {
+it('offers no audit for a built-in text problem', async () => {
   const reply = await group.perform(ana, `/design submit payments\n${RIGHT_DESIGN}`);
-  expect(reply).toContain('[Deep check]');
+  expect(reply).toContain('Accepted');
   expect(reply).not.toContain('Audit');
 });
 

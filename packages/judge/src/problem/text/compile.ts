@@ -14,7 +14,7 @@ import { Cast } from './cast.ts';
 import { isTrueOfCall } from './checker.ts';
 import type { Operation, ProblemModel } from './model.ts';
 import { DEFAULT_DISTINCT_VALUES } from './parse.ts';
-import { listDeepScenarios, listRequirements, listScenarios } from './scenarios.ts';
+import { listRequirements, listScenarios } from './scenarios.ts';
 import {
   type Declaration,
   type Expression,
@@ -169,7 +169,6 @@ export function compileProblem(model: ProblemModel): Specification {
     get scenarios() {
       return getScenarios();
     },
-    listDeepScenarios: hasRules ? () => listDeepScenarios(model, getPromiseDays(specification)) : undefined,
   };
   return specification;
 }

@@ -6,7 +6,7 @@
  * injected where one client acts or two contend for a key. The other pairs are there to catch a wrong key or condition.
  */
 import { getOrThrow, joinWithAnd } from '@quorum/util';
-import { difference, intersection, pick, range, sumBy, takeWhile, uniq, uniqBy } from 'es-toolkit';
+import { difference, intersection, pick, range, sumBy, takeWhile, uniq } from 'es-toolkit';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import { LATE_RETRY_REQUESTS } from '../rules.ts';
 import type { Client, Fields } from '../specification.ts';
@@ -583,43 +583,3 @@ export function listOutlines(model: ProblemModel): Outline[] {
   }
   return [...outlines.values()];
 }
-
-/** Lists each choice of three journeys. Two that are equal come first, because the search can exchange only A and B. */
-function* listTriples(journeys: readonly Journey[]): Generator<readonly [Journey, Journey, Journey]> {
-  for (const pair of journeys) for (const third of journeys) yield [pair, pair, third];
-  for (const [last, third] of journeys.entries())
-    for (const [middle, second] of journeys.slice(0, last).entries())
-      for (const first of journeys.slice(0, middle)) yield [first, second, third];
-}
-
-function* generateThreeClientOutlines(model: ProblemModel): Generator<Outline> {
-  for (const triple of listTriples(model.journeys)) {
-    const [first, second, third] = triple;
-    for (const key of intersection(model.listKeys(first, second), model.listKeys(first, third))) {
-      const race = createRace(model, triple, key);
-      yield race;
-      for (const all of listVariations(model, listDataFields(model)))
-        yield createRace(model, triple, key, { all });
-      for (const fields of listVariations(model, listFields(second)))
-        yield createRace(model, triple, key, { second: fields });
-      yield* listRefusals(race);
-    }
-  }
-  yield* listCrowds(model, 3);
-  for (const pair of listPairs(model.journeys))
-    for (const race of listContests(model, ...pair))
-      for (const read of model.reads)
-        for (const values of race.cast.listKeys(read.fields, race.cast.actors.slice(0, 1)))
-          yield {
-            ...race,
-            title: `${race.title} Meanwhile, C sends ${quote(read.name)}.`,
-            clients: [...race.clients, race.cast.createVisit({ client: 'C', values }, [read])],
-            isSymmetric: false,
-          };
-}
-
-/** Lists the races in which a third client contends for the same key or reads it, for Deep check. */
-export const listThreeClientOutlines = (model: ProblemModel): Outline[] =>
-  uniqBy([...limitWork(generateThreeClientOutlines(model))].flatMap(normalizeOutline), identifyOutline).map(
-    withoutFaults,
-  );

@@ -19,13 +19,7 @@ import {
   RunChecker,
 } from './checker.ts';
 import type { ProblemModel } from './model.ts';
-import {
-  assertAffordable,
-  estimateWork,
-  listOutlines,
-  listThreeClientOutlines,
-  type Outline,
-} from './outlines.ts';
+import { assertAffordable, estimateWork, listOutlines, type Outline } from './outlines.ts';
 import { createPlan, type Plan } from './plan.ts';
 import { listTimings, type Timing } from './timings.ts';
 
@@ -128,14 +122,10 @@ function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: T
  *
  * @throws ProblemTextError if that is too much work.
  */
-export function listScenarios(
-  model: ProblemModel,
-  promiseDays: number,
-  outlines = listOutlines(model),
-): Scenario[] {
+export function listScenarios(model: ProblemModel, promiseDays: number): Scenario[] {
   const timings = listTimings(model);
   let work = 0;
-  return outlines
+  return listOutlines(model)
     .flatMap((outline) => {
       return [undefined, ...timings.filter((timing) => isTriedAt(outline, timing))].map((timing) => {
         const scenario = createScenario(outline, timing, promiseDays);
@@ -146,14 +136,4 @@ export function listScenarios(
       });
     })
     .filter(({ rules }) => rules.length > 0);
-}
-
-/** Lists the scenarios of Deep check: three clients without faults, and each scenario that has a fault with two. */
-export function listDeepScenarios(model: ProblemModel, promiseDays: number): Scenario[] {
-  return [
-    ...listScenarios(model, promiseDays, listThreeClientOutlines(model)),
-    ...listScenarios(model, promiseDays).flatMap((scenario): Scenario[] =>
-      scenario.rules.some(({ holds }) => holds === 'always') ? [{ ...scenario, maxFaults: 2 }] : [],
-    ),
-  ];
 }
