@@ -46,7 +46,7 @@ export class Environment {
   readonly #scripts = new Map<string, Script>();
   readonly #fields: Map<Script[0], Fields>;
 
-  constructor(specification: Specification, situation: Situation & Pick<Scenario, 'maxFaults'>) {
+  constructor(specification: Specification, situation: Situation) {
     this.maxFaults = situation.maxFaults ?? 1;
     this.maxCopies = MAX_COPIES * (situation.isLong ? situation.clients.length : 1);
     this.specification = specification;
