@@ -8,7 +8,12 @@ import { findLostRecord } from './capacity/retention.ts';
 import { sampleVisit, type VisitSample } from './capacity/sample.ts';
 import { findSweeperBacklog } from './capacity/sweepers.ts';
 import { type Catalog, getCatalog } from './catalog/index.ts';
-import { describeDeadlock, describeVariantViolation, describeViolation } from './explain/counterexample.ts';
+import {
+  describeDeadlock,
+  describeSeveralFaults,
+  describeVariantViolation,
+  describeViolation,
+} from './explain/counterexample.ts';
 import { compileProgram, type Program } from './interpreter/program.ts';
 import { isUndecidable } from './interpreter/sequential.ts';
 import { testFaults } from './load/faults.ts';
@@ -21,8 +26,10 @@ import { testPaths } from './paths/index.ts';
 import { createBrief } from './problem/brief.ts';
 import { createSearchBudget, SearchLimitError } from './problem/budget.ts';
 import { listRequestedOperations, type Specification } from './problem/specification.ts';
-import { searchVariants } from './search/bounds/index.ts';
+import { Variants } from './search/bounds/index.ts';
+import { listAllScenarios } from './search/contention.ts';
 import { searchForViolation, type Violation } from './search/index.ts';
+import { SEEDS, simulate } from './simulation/index.ts';
 import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict/index.ts';
 
 export interface JudgeOptions {
@@ -39,29 +46,51 @@ type TestFindings = Partial<CapacityResult> &
   Partial<Pick<Verdict, 'notJudged'>>;
 type TestResult = { readonly test: TestName } & TestFindings;
 
+/** The search comes first, because it finds most bugs at once, and gives the shortest counterexample. */
+function testRaces(program: Program, lineage: Lineage, { shouldStop, isDeep }: JudgeOptions): TestFindings {
+  const scenarios = listAllScenarios(program, lineage);
+  const { violation, bounds, deadlock } = searchForViolation(
+    program,
+    scenarios,
+    createSearchBudget(shouldStop),
+  );
+  if (violation) return { failure: describeViolation(violation) };
+  const variants = new Variants(program, lineage, shouldStop);
+  const searchedVariant = variants.search();
+  if (searchedVariant) return { failure: describeVariantViolation(searchedVariant) };
+
+  const seeds = isDeep ? 10 * SEEDS : SEEDS;
+  const simulation = simulate(program, lineage, { seeds, shouldStop });
+  if (simulation.violation) return { failure: describeViolation(simulation.violation) };
+  const simulatedVariant = variants.simulate(seeds / 2);
+  if (simulatedVariant) return { failure: describeVariantViolation(simulatedVariant) };
+  return {
+    bounds: bounds && {
+      ...bounds,
+      states: bounds.states + variants.stateCount,
+      variants: variants.summaries,
+      ...(simulation.bounds && { simulation: simulation.bounds }),
+    },
+    warnings: [
+      ...(simulation.rareViolation ? [describeSeveralFaults(simulation.rareViolation)] : []),
+      ...(deadlock ? [describeDeadlock(deadlock)] : []),
+    ],
+  };
+}
+
 /** Yields the result of each test. The caller stops at the first rejection, so the later tests never run. */
 function* runTests(
   specification: Specification,
   design: FlowDesign,
-  { shouldStop, catalog = getCatalog() }: JudgeOptions,
+  options: JudgeOptions,
 ): Generator<TestResult> {
   const lineage = traceLineage(specification, design);
   yield { test: 'Paths', failure: testPaths(specification, design, lineage) };
 
   const program = compileProgram(specification, design);
-  const budget = createSearchBudget(shouldStop);
   if (specification.scenarios.length > 0)
-    yield runWithinLimits('Races', () => {
-      const { violation, bounds, deadlock } = searchForViolation(program, specification.scenarios, budget);
-      if (violation) return { failure: describeViolation(violation) };
-      const { found, stateCount, summaries } = searchVariants(program, lineage, shouldStop);
-      if (found) return { failure: describeVariantViolation(found) };
-      return {
-        bounds: bounds && { ...bounds, states: bounds.states + stateCount, variants: summaries },
-        warnings: deadlock ? [describeDeadlock(deadlock)] : [],
-      };
-    });
-  yield* runTrafficTests(program, lineage, catalog, shouldStop);
+    yield runWithinLimits('Races', () => testRaces(program, lineage, options));
+  yield* runTrafficTests(program, lineage, options.catalog ?? getCatalog(), options.shouldStop);
 }
 
 /** Yields the results of Capacity, Load and Faults, as far as the problem has them. */

@@ -77,7 +77,10 @@ export class WorldAccess {
     return this.#log.filter(
       (entry, index) =>
         this.#log.findLastIndex(({ cell }) => cell === entry.cell) === index &&
-        !this.#store.isSameEntry(findEntry(this.#world, entry.cell), entry.value === undefined ? undefined : entry),
+        !this.#store.isSameEntry(
+          findEntry(this.#world, entry.cell),
+          entry.value === undefined ? undefined : entry,
+        ),
     );
   }
 }

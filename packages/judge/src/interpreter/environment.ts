@@ -1,10 +1,9 @@
 /** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { CLIENTS, History, type Observations, READER, type ThirdPartyCall } from '../problem/history.ts';
+import { CLIENTS, History, type Observations, type ThirdPartyCall } from '../problem/history.ts';
 import type { ScriptPhase } from '../problem/specification.ts';
 import {
-  type Client,
   type Fields,
   getPromiseEnd,
   type Request,

@@ -110,7 +110,13 @@ export class Machine {
    * @param canFail Whether faults will be injected, in which case the world must remember what a failover could lose.
    * @param isSingleRun Nothing is interned or memoized, which is faster if no state is visited twice.
    */
-  constructor(program: Program, situation: Situation, budget: SearchBudget, canFail: boolean, isSingleRun = false) {
+  constructor(
+    program: Program,
+    situation: Situation,
+    budget: SearchBudget,
+    canFail: boolean,
+    isSingleRun = false,
+  ) {
     this.#isSingleRun = isSingleRun;
     this.program = program;
     this.budget = budget;
@@ -150,7 +156,9 @@ export class Machine {
       ]);
       for (const existing of this.environment.listExistingRows(names)) {
         const scope = { now: START_TIME, names: existing, createUuid: () => `row${++uuidCount}` };
-        for (const copy of range(copies ? Math.min(this.environment.maxCopies, Number(evaluate(copies, scope)) || 0) : 1)) {
+        for (const copy of range(
+          copies ? Math.min(this.environment.maxCopies, Number(evaluate(copies, scope)) || 0) : 1,
+        )) {
           const row = {
             ...evaluateAssignments(values, scope),
             ...(copies && { [COPY_NUMBER_COLUMN]: copy + 1 }),

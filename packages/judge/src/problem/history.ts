@@ -47,8 +47,7 @@ export interface Observations {
 
 export const CLIENTS: readonly Client[] = ['A', 'B', 'C'];
 
-export const getReplyKey = (client: Sender, request: string): string =>
-  `${request}-${client}`;
+export const getReplyKey = (client: Sender, request: string): string => `${request}-${client}`;
 
 export class History {
   readonly observations: Observations;

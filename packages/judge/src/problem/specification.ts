@@ -246,13 +246,10 @@ export interface Situation {
   /** The values that one more reader of a cache is tried with. The default is those of the concurrent and later requests. */
   readonly readerFields?: readonly Fields[];
   readonly observer?: Observer;
-<<<<<<< HEAD
   /** It is one simulated run, so the limits that keep a search finite don't apply. */
   readonly isLong?: boolean;
-=======
   /** The most faults in one run. The default is 1, which is all that the search injects. */
   readonly maxFaults?: number;
->>>>>>> next
 }
 
 /** What an observer can see during a step. The step then depends on whatever it reads, so it should read little. */

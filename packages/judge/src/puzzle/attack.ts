@@ -20,6 +20,7 @@ import { compileDesign, createRaceVerdict } from '../judge.ts';
 import { listExpressions, listTerms } from '../notation/syntax.ts';
 import { createSearchBudget } from '../problem/budget.ts';
 import type { Rule, Scenario, Specification } from '../problem/specification.ts';
+import { listAllScenarios } from '../search/contention.ts';
 import { searchForViolation } from '../search/index.ts';
 import {
   FAULT,
@@ -326,7 +327,7 @@ export function openAttack(
 ): Attack | undefined {
   const program = compileDesign(specification, design);
   if (!program) return undefined;
-  const scenarios = specification.scenarios.filter(({ title }) => title === scenarioTitle);
+  const scenarios = listAllScenarios(program).filter(({ title }) => title === scenarioTitle);
   const { violation } = searchForViolation(program, scenarios, createSearchBudget(shouldStop));
   const attack =
     violation?.broken && new Attack(program, violation.scenario, violation.broken.rule, shouldStop);

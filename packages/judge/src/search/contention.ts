@@ -7,26 +7,32 @@ import { getTable, listStatements } from '../notation/names.ts';
 import { isTableStatement } from '../notation/syntax.ts';
 import { getPromiseDays, type Scenario } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
-import { listOutlines } from '../problem/text/outlines.ts';
 import { listScenarios } from '../problem/text/scenarios.ts';
 import { ProblemTextError } from '../problem/text/syntax.ts';
 
 /** Lists the sets of fields by which statements find the rows of tables that some flow writes. */
 function listRowKeys({ design, specification }: Program, lineage: Lineage): string[][] {
   const accesses = listStatements(design).filter(isTableStatement);
-  const written = accesses.filter(({ verb }) => verb !== 'select').map(({ table }) => getTable(design, table));
+  const written = accesses
+    .filter(({ verb }) => verb !== 'select')
+    .map(({ table }) => getTable(design, table));
   return accesses.flatMap((statement) => {
     const table = getTable(design, statement.table);
     if (!written.includes(table)) return [];
     const keys =
       statement.verb === 'insert'
         ? [table.key, ...table.uniqueKeys.map(({ columns }) => columns)]
-        : statement.where ? [listLookupColumns(statement.where)] : [];
+        : statement.where
+          ? [listLookupColumns(statement.where)]
+          : [];
     return keys.flatMap((columns) => {
       const origins = columns.flatMap((column) => lineage.listColumnOrigins(table.name, column));
       const fields = uniq(origins.filter((origin) => origin in specification.fields));
       // No two requests share a row that has a made-up key, and all share one whose key is a constant.
-      return fields.length > 0 || (statement.verb !== 'select' && origins.every((origin) => origin.startsWith("'"))) ? [fields] : [];
+      return fields.length > 0 ||
+        (statement.verb !== 'select' && origins.every((origin) => origin.startsWith("'")))
+        ? [fields]
+        : [];
     });
   });
 }
@@ -43,9 +49,13 @@ export function listAllScenarios(
   const keys = uniqBy(
     listRowKeys(program, lineage).map((fields) => model.addDetermined(fields).sort()),
     String,
-  ).filter((key) => !model.isIdentifying(key) && !model.keys.some((known) => isSubset(known, key) && !model.isIdentifying(known)));
+  ).filter(
+    (key) =>
+      !model.isIdentifying(key) &&
+      !model.keys.some((known) => isSubset(known, key) && !model.isIdentifying(known)),
+  );
   try {
-    return [...scenarios, ...listScenarios(model, getPromiseDays(specification), listOutlines(model, keys))];
+    return [...scenarios, ...listScenarios(model, getPromiseDays(specification), keys)];
   } catch (error) {
     // Simulation still covers what is too much to search.
     if (error instanceof ProblemTextError) return scenarios;

@@ -69,7 +69,7 @@ function ordersClients({ program: { specification, design }, environment }: Mach
 
 function isScenarioSymmetric({ clients, later = [], clientFields, refusedCalls }: Scenario): boolean {
   const swap = ([client, ...requests]: Script): Script => [
-    ({ A: 'B', B: 'A', C: 'C', R: 'R' } as const)[client],
+    client === 'A' ? 'B' : client === 'B' ? 'A' : client,
     ...requests,
   ];
   const scripts = [clients, later];

@@ -6,7 +6,14 @@ import { groupBy, memoize, range, uniqBy } from 'es-toolkit';
 import { NO_REPLY } from '../problem/history.ts';
 import type { Fields, Finding, Rule } from '../problem/specification.ts';
 import { identifySend } from '../problem/text/cast.ts';
-import { addReply, type Failure, findFurthest, NO_OTHER_REFUSALS, type Obligation, RowChecker } from '../problem/text/checks.ts';
+import {
+  addReply,
+  type Failure,
+  findFurthest,
+  NO_OTHER_REFUSALS,
+  type Obligation,
+  RowChecker,
+} from '../problem/text/checks.ts';
 import { type Moment, type Row, toList } from '../problem/text/evaluate.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
 import type { Check } from '../problem/text/syntax.ts';
@@ -78,7 +85,8 @@ export class LogChecker {
   constructor(model: ProblemModel, log: RunLog, strengths: readonly Rule['holds'][], spend: () => void) {
     const hasFault = countFaults(log) > 0;
     const applies = (holds: Rule['holds']) =>
-      strengths.includes(holds) && (holds === 'always' || (!hasFault && (holds !== 'normally' || log.pauses === 0)));
+      strengths.includes(holds) &&
+      (holds === 'always' || (!hasFault && (holds !== 'normally' || log.pauses === 0)));
     this.#model = model;
     this.#log = log;
     this.#spend = spend;
@@ -88,7 +96,15 @@ export class LogChecker {
     this.#seesRefusals = seesRefusals(model);
     const calls = this.#createCallRows();
     const data = Object.entries(log.data).flatMap(([table, rows]) =>
-      rows.map((values) => ({ table, values, status: 'ok', position: -1, seconds: 0, start: LONG_AGO, end: LONG_AGO })),
+      rows.map((values) => ({
+        table,
+        values,
+        status: 'ok',
+        position: -1,
+        seconds: 0,
+        start: LONG_AGO,
+        end: LONG_AGO,
+      })),
     );
     this.#fixedRows = groupBy([...data, ...calls], ({ table }) => table);
     const createPoint = ({ order }: Stamp, findFailure: (tables: Tables) => Failure | undefined): Item => ({
@@ -103,9 +119,13 @@ export class LogChecker {
     this.#items = [
       ...log.requests.flatMap((sent) => this.#listItems(sent)),
       ...calls.flatMap((row) =>
-        this.#listChecks(row.table).length > 0 ? createPoint(row.end, (tables) => this.#checkCall(row, tables)) : [],
+        this.#listChecks(row.table).length > 0
+          ? createPoint(row.end, (tables) => this.#checkCall(row, tables))
+          : [],
       ),
-      ...(hasLateChecks ? log.rests : []).map(({ at }, index) => createPoint(at, (tables) => this.#checkRest(index, tables))),
+      ...(hasLateChecks ? log.rests : []).map(({ at }, index) =>
+        createPoint(at, (tables) => this.#checkRest(index, tables)),
+      ),
     ].sort((a, b) => a.from - b.from);
   }
 
@@ -122,7 +142,9 @@ export class LogChecker {
   /** As in the search, a call that is refused again is one row, and the fields that the design passed stay as they are. */
   #createCallRows(): TimedRow[] {
     const actors = this.#log.requests.map(({ request }) => request);
-    const calls = uniqBy(this.#log.calls, (call) => (call.isAccepted ? call : JSON.stringify([call.name, call.fields])));
+    const calls = uniqBy(this.#log.calls, (call) =>
+      call.isAccepted ? call : JSON.stringify([call.name, call.fields]),
+    );
     return calls.map(({ name, fields, isAccepted, start, end }) => ({
       table: name,
       values: { ...this.#model.addKnownValues(fields, actors), ...fields },
@@ -191,7 +213,10 @@ export class LogChecker {
           others.some((one) => one.status === 'ok' && one.request?.identity === identity);
         const row = createRow(isRepeat ? undefined : statuses[outcome], this.#position);
         const next = { ...tables, [table]: [...others, row] };
-        const failure = row.status === undefined ? undefined : this.#checkRow(row, next, (one) => !one.request && one.end.order > start.order);
+        const failure =
+          row.status === undefined
+            ? undefined
+            : this.#checkRow(row, next, (one) => !one.request && one.end.order > start.order);
         return failure ?? (isSeen(row.status) ? next : tables);
       },
     };
@@ -200,10 +225,17 @@ export class LogChecker {
   }
 
   /** Looks back from some time between two stamps. A fault can undo work, so ages count from the last one. */
-  #createMoment(tables: Tables, start: Stamp, end: Stamp, isUncertain: (row: TimedRow) => boolean, current?: Row): Moment {
+  #createMoment(
+    tables: Tables,
+    start: Stamp,
+    end: Stamp,
+    isUncertain: (row: TimedRow) => boolean,
+    current?: Row,
+  ): Moment {
     const fault = this.#log.faults.findLast(({ order }) => order < end.order) ?? LONG_AGO;
     const fixed: Record<string, readonly TimedRow[]> = {};
-    const listFixedRows = (table: string) => this.#fixedRows[table]?.filter((row) => row.end.order <= end.order) ?? [];
+    const listFixedRows = (table: string) =>
+      this.#fixedRows[table]?.filter((row) => row.end.order <= end.order) ?? [];
     return {
       current,
       listRows: (table) => {
@@ -216,7 +248,8 @@ export class LogChecker {
         if (seconds === Infinity) return since.settles < start.settles;
         return start.unpausedSeconds - since.unpausedSeconds >= seconds + getLateness(seconds);
       },
-      isYoungerThan: (row: TimedRow, seconds) => end.seconds - row.start.seconds < seconds - getMarginSeconds(seconds),
+      isYoungerThan: (row: TimedRow, seconds) =>
+        end.seconds - row.start.seconds < seconds - getMarginSeconds(seconds),
     };
   }
 
@@ -236,14 +269,17 @@ export class LogChecker {
     if (checks.length === 0 && !isRefusal) return undefined;
     const moment = this.#createMoment(tables, row.request ? row.start : row.end, row.end, isUncertain, row);
     const obligation =
-      checks.find((one) => (!one.afterSeconds || this.#isSettled(row)) && !this.#rows.isMet(one, moment, row)) ??
-      (isRefusal && !this.#rows.isMet(NO_OTHER_REFUSALS, moment, row) ? NO_OTHER_REFUSALS : undefined);
+      checks.find(
+        (one) => (!one.afterSeconds || this.#isSettled(row)) && !this.#rows.isMet(one, moment, row),
+      ) ?? (isRefusal && !this.#rows.isMet(NO_OTHER_REFUSALS, moment, row) ? NO_OTHER_REFUSALS : undefined);
     return obligation && { obligation, moment, row, progress: row.end.order };
   }
 
   /** A request that is still in flight may or may not have taken effect when a call is made. */
   #checkCall(call: TimedRow, tables: Tables): Failure | undefined {
-    const open = this.#writes.filter(({ item }) => !item.isPlaced && item.from < call.end.order).map(({ row }) => row);
+    const open = this.#writes
+      .filter(({ item }) => !item.isPlaced && item.from < call.end.order)
+      .map(({ row }) => row);
     const all = { ...tables };
     for (const row of open) all[row.table] = [...(all[row.table] ?? []), row];
     return this.#checkRow(call, all, (row) => open.includes(row));
@@ -264,13 +300,17 @@ export class LogChecker {
           if (afterSeconds < Infinity) {
             const from = Math.max(0, row.end.unpausedSeconds);
             const due = from + afterSeconds + getLateness(afterSeconds);
-            const isDisturbed = faults.some(({ unpausedSeconds }) => unpausedSeconds > from + 0.1 && unpausedSeconds < due);
+            const isDisturbed = faults.some(
+              ({ unpausedSeconds }) => unpausedSeconds > from + 0.1 && unpausedSeconds < due,
+            );
             if (due <= since || due > at.unpausedSeconds || isDisturbed) continue;
             const then = { ...at, unpausedSeconds: due, seconds: at.seconds + due - at.unpausedSeconds };
-            const isNewer = (other: TimedRow) => other.end.unpausedSeconds > (other.request ? from + 0.1 : due);
+            const isNewer = (other: TimedRow) =>
+              other.end.unpausedSeconds > (other.request ? from + 0.1 : due);
             moment = this.#createMoment(tables, then, then, isNewer);
           }
-          if (!this.#rows.isMet(check, moment, row)) return { obligation: check, moment, row, progress: at.order };
+          if (!this.#rows.isMet(check, moment, row))
+            return { obligation: check, moment, row, progress: at.order };
         }
     }
     return undefined;
@@ -317,7 +357,12 @@ export class LogChecker {
           isUnseen = result === tables && item.outcomeCount === 1;
           const isRemembered = result !== tables && (isExact || (item.outcomeCount > 1 && outcome > 0));
           item.isPlaced = true;
-          const fits = extend(result, first, depth + 1, isRemembered ? `${choices} ${item.from}:${outcome}` : choices);
+          const fits = extend(
+            result,
+            first,
+            depth + 1,
+            isRemembered ? `${choices} ${item.from}:${outcome}` : choices,
+          );
           item.isPlaced = false;
           if (fits) return true;
         }
@@ -330,7 +375,12 @@ export class LogChecker {
     if (extend({}, 0, 0, '')) return { kind: 'passes' };
     const failure = findFurthest(failures);
     if (placementsLeft < 0 || !failure) return { kind: 'undecided' };
-    return { kind: 'fails', obligation: failure.obligation, order: lastOrder, describe: () => this.#rows.describe(failure) };
+    return {
+      kind: 'fails',
+      obligation: failure.obligation,
+      order: lastOrder,
+      describe: () => this.#rows.describe(failure),
+    };
   }
 
   /**

@@ -63,7 +63,9 @@ const isOrdinary = (log: RunLog): boolean => countFaults(log) <= 1 && log.pauses
 function limitDisturbances(workload: Workload, maxFaults: number): Workload {
   let [retries, pauses] = [0, 0];
   const actions = workload.actions.filter((action) =>
-    action.kind === 'send' ? !action.original || ++retries <= maxFaults : action.kind !== 'pause' || ++pauses <= 1,
+    action.kind === 'send'
+      ? !action.original || ++retries <= maxFaults
+      : action.kind !== 'pause' || ++pauses <= 1,
   );
   return { ...workload, actions, maxFaults: Math.min(workload.maxFaults, Math.max(0, maxFaults - retries)) };
 }
@@ -73,7 +75,11 @@ function limitDisturbances(workload: Workload, maxFaults: number): Workload {
  *
  * @throws SearchLimitError once `shouldStop` returns true.
  */
-export function simulate(program: Program, lineage: Lineage, options: SimulationOptions = {}): SimulationResult {
+export function simulate(
+  program: Program,
+  lineage: Lineage,
+  options: SimulationOptions = {},
+): SimulationResult {
   const { seeds = SEEDS, shouldStop, strengths = ['normally', 'without faults', 'always'] } = options;
   const model = getModel(program.specification);
   if (!model || model.rules.length === 0) return {};
@@ -82,7 +88,8 @@ export function simulate(program: Program, lineage: Lineage, options: Simulation
 
   /** Returns undefined if the run can't be followed to its end. */
   const runOnce = (workload: Workload, extraPlacements: number, replay?: { setupCount: number }) => {
-    if (shouldStop?.()) throw new SearchLimitError('The judge ran out of time before it had finished its random runs.');
+    if (shouldStop?.())
+      throw new SearchLimitError('The judge ran out of time before it had finished its random runs.');
     const maxWork = work + MAX_WORK_PER_RUN * (replay ? 10 : 1);
     const spend = (amount = 1) => {
       work += amount;
@@ -91,7 +98,9 @@ export function simulate(program: Program, lineage: Lineage, options: Simulation
     try {
       const run = new SimulatedRun(program, model, workload, spend, replay);
       const { log } = run;
-      const result = log.isStuck ? undefined : new LogChecker(model, log, strengths, spend).check(extraPlacements);
+      const result = log.isStuck
+        ? undefined
+        : new LogChecker(model, log, strengths, spend).check(extraPlacements);
       return { workload, run, log, result };
     } catch (error) {
       if (isUndecidable(error)) return undefined;
@@ -116,9 +125,16 @@ export function simulate(program: Program, lineage: Lineage, options: Simulation
   let { maxFaults } = options;
   let rareViolation: Violation | undefined;
   let unprovenCount = 0;
-  for (let seed = 0; seed < seeds && work < seeds * WORK_PER_SEED + MAX_SHRINKING_WORK * Number(Boolean(rareViolation)); seed++) {
+  for (
+    let seed = 0;
+    seed < seeds && work < seeds * WORK_PER_SEED + MAX_SHRINKING_WORK * Number(Boolean(rareViolation));
+    seed++
+  ) {
     const drawn = drawWorkload(seed);
-    const trial = runOnce(maxFaults === undefined ? drawn : limitDisturbances(drawn, maxFaults), EXTRA_PLACEMENTS.trial);
+    const trial = runOnce(
+      maxFaults === undefined ? drawn : limitDisturbances(drawn, maxFaults),
+      EXTRA_PLACEMENTS.trial,
+    );
     if (trial?.result?.kind === 'passes') {
       bounds.runs++;
       bounds.requests += trial.log.requests.length;

@@ -51,7 +51,8 @@ export interface RunLog {
   isStuck: boolean;
 }
 
-export const countRetries = ({ requests }: RunLog): number => requests.filter(({ request }) => request.original).length;
+export const countRetries = ({ requests }: RunLog): number =>
+  requests.filter(({ request }) => request.original).length;
 
 /** A retry counts, because only a fault makes a client send one. */
 export const countFaults = (log: RunLog): number => log.faults.length + countRetries(log);

@@ -19,13 +19,21 @@ const MIN_TOLD_REQUESTS = 3;
 export function countSetupRequests({ requests }: RunLog): number {
   if (requests.length <= MAX_NAMED_REQUESTS) return 0;
   const firstOverlap = requests.findIndex(({ isAlone }) => !isAlone);
-  return Math.max(0, Math.min(firstOverlap === -1 ? Infinity : firstOverlap - 1, requests.length - MIN_TOLD_REQUESTS));
+  return Math.max(
+    0,
+    Math.min(firstOverlap === -1 ? Infinity : firstOverlap - 1, requests.length - MIN_TOLD_REQUESTS),
+  );
 }
 
 /** Values such as `seat-1` show in the steps, and it is the numbers and the choices that tell requests apart. */
-function describeRequest(model: ProblemModel, { request: { operation, values, original } }: SentRequest): string {
+function describeRequest(
+  model: ProblemModel,
+  { request: { operation, values, original } }: SentRequest,
+): string {
   if (original) return `a retry of its \`${operation.name}\``;
-  const chosen = operation.fields.filter((field) => model.listExamples(field).length > 1 && typeof values[field] === 'number');
+  const chosen = operation.fields.filter(
+    (field) => model.listExamples(field).length > 1 && typeof values[field] === 'number',
+  );
   const details = chosen.map((field) => `${field} = ${values[field]}`).join(', ');
   return `\`${operation.name}${details && ` (${details})`}\``;
 }
@@ -36,18 +44,21 @@ function createTitle(model: ProblemModel, log: RunLog): string {
     Object.values(data)
       .flat()
       .flatMap((row) => Object.entries(row))
-      .filter(([field, value]) => typeof value === 'number' && !listFields(model.list('operation')).includes(field))
+      .filter(
+        ([field, value]) => typeof value === 'number' && !listFields(model.list('operation')).includes(field),
+      )
       .map(([field, value]) => `\`${field}\` is ${value}`),
   );
   const setup = numbers.length > 0 && numbers.length <= 2 ? ` ${joinWithAnd(numbers)}.` : '';
   if (requests.length <= MAX_NAMED_REQUESTS) {
     const visits = Object.entries(groupBy(requests, ({ client }) => client)).map(
-      ([client, own]) => `${client} sends ${own.map((one) => describeRequest(model, one)).join(' and then ')}`,
+      ([client, own]) =>
+        `${client} sends ${own.map((one) => describeRequest(model, one)).join(' and then ')}`,
     );
     return `${[...visits.slice(0, -1), `${visits.length > 1 ? 'and ' : ''}${visits.at(-1)}`].join(', ')}.${setup}`;
   }
-  const counts = Object.entries(countBy(requests, ({ request }) => request.operation.name)).map(([name, count]) =>
-    formatCountWithNoun(count, `\`${name}\` request`),
+  const counts = Object.entries(countBy(requests, ({ request }) => request.operation.name)).map(
+    ([name, count]) => formatCountWithNoun(count, `\`${name}\` request`),
   );
   return `Clients send ${joinWithAnd(counts)}${countRetries(log) > 0 ? ', including a late retry' : ''}.${setup}`;
 }
@@ -60,19 +71,30 @@ export function createViolation(
   setupCount: number,
 ): Violation {
   const finding = failure?.describe();
-  const broken = failure && finding && {
-    rule: {
-      ...requireDefined(listRequirements(model).find(({ obligations }) => obligations.includes(failure.obligation)), 'the rule of a check'),
-      checked: 'at the end',
-      findViolation: () => finding,
-    } satisfies Rule,
-    message: finding.message,
-    finding,
+  const broken = failure &&
+    finding && {
+      rule: {
+        ...requireDefined(
+          listRequirements(model).find(({ obligations }) => obligations.includes(failure.obligation)),
+          'the rule of a check',
+        ),
+        checked: 'at the end',
+        findViolation: () => finding,
+      } satisfies Rule,
+      message: finding.message,
+      finding,
+    };
+  const scenario: Scenario = {
+    ...machine.environment.situation,
+    title: createTitle(model, log),
+    rules: broken ? [broken.rule] : [],
   };
-  const scenario: Scenario = { ...machine.environment.situation, title: createTitle(model, log), rules: broken ? [broken.rule] : [] };
   const lastOrder = Math.max(failure?.order ?? Infinity, ...log.requests.map(({ end }) => end?.order ?? 0));
   const setupOrder = setupCount > 0 ? (log.requests[setupCount]?.start.order ?? 0) : 0;
-  const [before, concurrent] = partition(moves.filter(({ order }) => order < lastOrder), ({ order }) => order < setupOrder);
+  const [before, concurrent] = partition(
+    moves.filter(({ order }) => order < lastOrder),
+    ({ order }) => order < setupOrder,
+  );
   return {
     scenario,
     machine,

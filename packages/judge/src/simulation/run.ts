@@ -39,7 +39,15 @@ interface Thread {
   heldUntil: number;
 }
 
-const FAULT_KINDS = ['duplicate', 'crash', 'crash and retry', 'time out', 'time out and retry', 'lose lease', 'server'];
+const FAULT_KINDS = [
+  'duplicate',
+  'crash',
+  'crash and retry',
+  'time out',
+  'time out and retry',
+  'lose lease',
+  'server',
+];
 
 /** The clock moves this far for each request, so that those that don't overlap have different times. */
 const REQUEST_SECONDS = 0.0002;
@@ -81,22 +89,24 @@ function createSituation(model: ProblemModel, { actions, refusal }: Workload, se
   );
   return {
     data: new Cast(model, actors).createData(),
-    clients: requests.map((request, index): Script => [
-      clients.get(request) ?? 'A',
-      {
-        operation: request.operation.name,
-        as: `${index}`,
-        fields: request.values,
-        isOmitted: index > 0 && index < setupCount - 1,
-      },
-    ]),
+    clients: requests.map(
+      (request, index): Script => [
+        clients.get(request) ?? 'A',
+        {
+          operation: request.operation.name,
+          as: `${index}`,
+          fields: request.values,
+          isOmitted: index > 0 && index < setupCount - 1,
+        },
+      ],
+    ),
     clientFields: { A: refusal?.subjects[0], B: refusal?.subjects[1] },
     refusedCalls: refusal && { [refusal.call]: ['A', 'B'] as const },
     // Third parties remember their refusals only for an observer.
     observer: { observeRequest() {}, observeCall() {} },
     maxFaults: Infinity,
     isLong: true,
-  } satisfies Situation & { maxFaults: number };
+  } satisfies Situation;
 }
 
 export class SimulatedRun {
@@ -141,7 +151,15 @@ export class SimulatedRun {
     const situation = createSituation(model, workload, replay?.setupCount ?? 0);
     const budget = { spend: (bytes: number) => spend(bytes === 0 ? 0 : WORK_PER_STEP) };
     this.machine = new Machine(program, situation, budget, workload.maxFaults > 0, !replay);
-    this.log = { requests: [], calls: [], rests: [], faults: [], data: situation.data, pauses: 0, isStuck: false };
+    this.log = {
+      requests: [],
+      calls: [],
+      rests: [],
+      faults: [],
+      data: situation.data,
+      pauses: 0,
+      isStuck: false,
+    };
     this.#workload = workload;
     this.#spend = spend;
     this.#isReplay = replay !== undefined;
@@ -180,7 +198,12 @@ export class SimulatedRun {
 
   #stamp(): Stamp {
     const seconds = this.#now - START_TIME;
-    return { order: ++this.#order, seconds, unpausedSeconds: seconds - this.#pausedSeconds, settles: this.#settles };
+    return {
+      order: ++this.#order,
+      seconds,
+      unpausedSeconds: seconds - this.#pausedSeconds,
+      settles: this.#settles,
+    };
   }
 
   #record(events: readonly Event[]): void {
@@ -197,7 +220,15 @@ export class SimulatedRun {
     const turn = this.#turn + this.#drawDelay(random, slowness);
     const isLate = findLandingTime(run.value) !== undefined && random() < 0.5;
     const heldUntil = isLate ? this.#now + Math.floor(drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
-    this.#threads.push({ run, random, turn, slowness, origin: parent.origin, blockedIn: undefined, heldUntil });
+    this.#threads.push({
+      run,
+      random,
+      turn,
+      slowness,
+      origin: parent.origin,
+      blockedIn: undefined,
+      heldUntil,
+    });
   }
 
   #noteReply(sent: SentRequest | undefined): void {
@@ -219,7 +250,12 @@ export class SimulatedRun {
       const fields = pick(values, this.machine.program.specification.calls?.[name]?.fields ?? []);
       const start = minBy([origin, this.#lastWriteStart ?? origin], ({ order }) => order) ?? origin;
       this.log.calls.push({ name, fields, isAccepted: isFound, start, end: this.#stamp() });
-    } else if (sent && isFound && /insert|update|delete|send/.test(statement.verb) && !move.state.runs[0]?.value.transaction)
+    } else if (
+      sent &&
+      isFound &&
+      /insert|update|delete|send/.test(statement.verb) &&
+      !move.state.runs[0]?.value.transaction
+    )
       sent.writeOrder ??= ++this.#order;
   }
 
@@ -230,14 +266,17 @@ export class SimulatedRun {
     for (const run of move.state.runs) this.#addThread(run, thread);
     this.#record(move.events);
     for (const event of move.events) this.#noteEvent(event, thread, move);
-    if (!move.state.runs[0]?.value.request) this.#noteReply(this.#sentByScript.get(thread.run.value.request?.script));
+    if (!move.state.runs[0]?.value.request)
+      this.#noteReply(this.#sentByScript.get(thread.run.value.request?.script));
   }
 
   /** Applies a move that was made in the whole state, and may have ended or replaced any thread. */
   #replaceState({ state, events }: Move): void {
     const added = [...state.runs];
     this.#world = state.world;
-    this.#threads = this.#threads.filter(({ run }) => added.includes(run) && added.splice(added.indexOf(run), 1));
+    this.#threads = this.#threads.filter(
+      ({ run }) => added.includes(run) && added.splice(added.indexOf(run), 1),
+    );
     for (const run of added) this.#addThread(run, { random: this.#random, origin: this.#stamp() });
     this.#record(events);
   }
@@ -309,7 +348,8 @@ export class SimulatedRun {
       thread.turn = this.#turn + this.#random() * 2;
     }
     // Those that are blocked may only be waiting for one that is held.
-    const canDeadlock = this.#threads.some(({ run }) => run.value.transaction) && this.#findHoldEnd() === Infinity;
+    const canDeadlock =
+      this.#threads.some(({ run }) => run.value.transaction) && this.#findHoldEnd() === Infinity;
     const victim = canDeadlock && draw(this.#random, machine.listDeadlockBreaks(this.#state));
     if (victim) this.#replaceState(victim);
     return Boolean(victim);
@@ -337,7 +377,10 @@ export class SimulatedRun {
 
   #findHoldEnd(): number {
     const now = this.#now;
-    return this.#threads.reduce((end, { heldUntil }) => (heldUntil > now ? Math.min(end, heldUntil) : end), Infinity);
+    return this.#threads.reduce(
+      (end, { heldUntil }) => (heldUntil > now ? Math.min(end, heldUntil) : end),
+      Infinity,
+    );
   }
 
   /** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
@@ -348,7 +391,9 @@ export class SimulatedRun {
     if (!move) return 0;
     this.#world = move.state.world;
     if (machine.program.timestamps.size > 0)
-      this.#world = machine.changeWorld(this.#world, (access) => access.set(machine.layout.counters, TIMESTAMP_COUNT, undefined));
+      this.#world = machine.changeWorld(this.#world, (access) =>
+        access.set(machine.layout.counters, TIMESTAMP_COUNT, undefined),
+      );
     for (const [index, thread] of this.#threads.entries()) thread.run = move.state.runs[index] ?? thread.run;
     return this.#now - before;
   }
@@ -371,8 +416,15 @@ export class SimulatedRun {
       const now = this.#now;
       if (now >= endTime || isDone()) return true;
       const holdEnd = this.#findHoldEnd();
-      const due = Math.min(holdEnd, (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) + OVERSHOOT_SECONDS);
-      const time = Math.min(endTime, holdEnd, wakes > PROMPT_WAKES ? Math.max(due, now + (now - startTime) / 2) : due);
+      const due = Math.min(
+        holdEnd,
+        (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) + OVERSHOOT_SECONDS,
+      );
+      const time = Math.min(
+        endTime,
+        holdEnd,
+        wakes > PROMPT_WAKES ? Math.max(due, now + (now - startTime) / 2) : due,
+      );
       const held = this.#threads.filter(({ heldUntil }) => heldUntil > now);
       const isPause = held.some(({ run }) => findLandingTime(run.value) === undefined);
       const seconds = this.#moveClock(time);
@@ -444,7 +496,10 @@ export class SimulatedRun {
     if (!position || !this.#canSend(request)) return;
 
     const isAlone =
-      this.#threads.length === 0 && log.faults.length === 0 && log.rests.length === 0 && this.#now < START_TIME + 1;
+      this.#threads.length === 0 &&
+      log.faults.length === 0 &&
+      log.rests.length === 0 &&
+      this.#now < START_TIME + 1;
     this.#moveClock(this.#now + REQUEST_SECONDS);
     const { client, as } = position;
     // One copy of a request can be refused because another has taken effect.

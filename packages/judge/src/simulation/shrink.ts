@@ -35,10 +35,17 @@ export function shrink(first: Trial, findTrouble: (workload: Workload) => Trial 
     const changed = { ...best.workload, ...change };
     const isShort = isCertain(best) && changed.actions.length <= MAX_RESCHEDULED_ACTIONS;
     for (const index of range(isShort ? schedules : 1)) {
-      const other = index > 0 && { seed: changed.seed + index * 7919, faultRate: FAULT_RATE, skippedFaults: 0 };
+      const other = index > 0 && {
+        seed: changed.seed + index * 7919,
+        faultRate: FAULT_RATE,
+        skippedFaults: 0,
+      };
       const trial = findTrouble({ ...changed, ...other });
       if (!trial || (isCertain(best) && !isCertain(trial))) continue;
-      best = { ...trial, workload: { ...trial.workload, maxFaults: trial.log.faults.length || changed.maxFaults } };
+      best = {
+        ...trial,
+        workload: { ...trial.workload, maxFaults: trial.log.faults.length || changed.maxFaults },
+      };
       return true;
     }
     return false;

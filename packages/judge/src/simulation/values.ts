@@ -4,7 +4,13 @@ import type { Lineage } from '../notation/lineage.ts';
 import { type FlowDesign, listComparisons, listFlowConditions, listOperands } from '../notation/syntax.ts';
 import type { Fields, Value } from '../problem/specification.ts';
 import { agreeOn } from '../problem/text/cast.ts';
-import { type ExampleSet, listFields, nameValue, type Operation, type ProblemModel } from '../problem/text/model.ts';
+import {
+  type ExampleSet,
+  listFields,
+  nameValue,
+  type Operation,
+  type ProblemModel,
+} from '../problem/text/model.ts';
 import { type Expression, listOperands as listRuleOperands, type Query } from '../problem/text/syntax.ts';
 import { draw, type Random } from './random.ts';
 
@@ -38,11 +44,15 @@ function listQuantities(node: Expression | Query): string[] {
 function listComparedFields({ flows, tables }: FlowDesign, lineage: Lineage) {
   const conditions = [
     ...flows.flatMap((flow) => listFlowConditions(flow).map((one) => ({ ...one, flow }))),
-    ...tables.flatMap(({ name, checks = [] }) => checks.map((where) => ({ where, table: name, flow: undefined }))),
+    ...tables.flatMap(({ name, checks = [] }) =>
+      checks.map((where) => ({ where, table: name, flow: undefined })),
+    ),
   ];
   return conditions.flatMap(({ where, flow, table }) =>
     listComparisons(where)
-      .filter((one) => listOperands(one).some((side) => side.kind === 'literal' && typeof side.value === 'number'))
+      .filter((one) =>
+        listOperands(one).some((side) => side.kind === 'literal' && typeof side.value === 'number'),
+      )
       .flatMap((one) =>
         listOperands(one)
           .filter(({ kind }) => kind === 'name' || kind === 'column')
@@ -165,12 +175,15 @@ export class ValueSource {
     const values: Record<string, Value> = {};
     for (const field of model.fieldNames)
       values[field] =
-        field in given ? (given[field] ?? null) : nameValue(field, this.#drawNumber(field, newFields.includes(field)));
+        field in given
+          ? (given[field] ?? null)
+          : nameValue(field, this.#drawNumber(field, newFields.includes(field)));
     for (const { fields, rows, usual } of this.#examples) {
       const fixed = fields.filter((field) => field in given);
       if (fixed.length === fields.length) continue;
       const isNew = fields.some((field) => newFields.includes(field));
-      const choices = fixed.length > 0 ? rows.filter((row) => agreeOn(fixed, row, given)) : isNew ? rows : usual;
+      const choices =
+        fixed.length > 0 ? rows.filter((row) => agreeOn(fixed, row, given)) : isNew ? rows : usual;
       Object.assign(values, draw(this.#random, choices));
     }
     return values;
@@ -220,13 +233,16 @@ export class ValueSource {
       this.#applyDependencies(values) &&
       !isTaken() &&
       Object.keys(given).every((name) => values[name] === given[name]) &&
-      this.#examples.every(({ fields, rows }) => fields.length === 1 || rows.some((row) => agreeOn(fields, row, values)));
+      this.#examples.every(
+        ({ fields, rows }) => fields.length === 1 || rows.some((row) => agreeOn(fields, row, values)),
+      );
     if (!isPossible) return undefined;
 
     for (const { name, list } of model.fields.values())
       if (list && !Array.isArray(values[name])) values[name] = [values[list.of] ?? null];
     if (identifier) this.#identities.add(getIdentity(operation, values));
-    for (const [index, { key }] of dependencies.entries()) this.#known[index]?.set(getKey(key, values), values);
+    for (const [index, { key }] of dependencies.entries())
+      this.#known[index]?.set(getKey(key, values), values);
     return values;
   }
 }

@@ -3,7 +3,13 @@
  * which finds more than one fixed mix does (Groce et al., "Swarm Testing", 2012).
  */
 import { difference, intersection, memoize, pick } from 'es-toolkit';
-import { type Fields, getLastCheckTime, getPromiseDays, type Specification, START_TIME } from '../problem/specification.ts';
+import {
+  type Fields,
+  getLastCheckTime,
+  getPromiseDays,
+  type Specification,
+  START_TIME,
+} from '../problem/specification.ts';
 import type { Send } from '../problem/text/cast.ts';
 import { listFields, type Operation } from '../problem/text/model.ts';
 import { listTimings } from '../problem/text/timings.ts';
@@ -58,12 +64,17 @@ const READS_PER_WAIT = 5;
 /** Returns the function that draws the workload of a seed. */
 export function prepareWorkloads(domain: Domain, specification: Specification): (seed: number) => Workload {
   const { model } = domain;
-  const days = Math.min(...model.rules.map((rule) => getPromiseDays(specification, { ...rule, requirement: rule.name })));
+  const days = Math.min(
+    ...model.rules.map((rule) => getPromiseDays(specification, { ...rule, requirement: rule.name })),
+  );
   const timings = listTimings(model).map(({ seconds }) => seconds);
   const setting: Setting = {
     domain,
     promiseSeconds: Math.min(MAX_SECONDS, getLastCheckTime(days) - START_TIME),
-    durations: [2, ...timings.flatMap((seconds) => [seconds + 1.5, seconds + 1.5, seconds - 0.1, seconds * 0.6])],
+    durations: [
+      2,
+      ...timings.flatMap((seconds) => [seconds + 1.5, seconds + 1.5, seconds - 0.1, seconds * 0.6]),
+    ],
     reads: model.reads,
     periods: model.fieldNames.filter((field) => model.fields.get(field)?.isPeriod),
     listInherited: memoize((operation) =>
@@ -125,7 +136,9 @@ class WorkloadBuilder {
     // A write can concern others than its sender, such as the recipient of a transfer.
     const own = predecessor ? [] : fields.filter((field) => model.listExamples(field).length > 0);
     const isOther = own.length > 0 && this.#random() < 0.4;
-    const values = isOther ? this.#values.draw(operation, pick(origin.values, difference(fields, own))) : origin.values;
+    const values = isOther
+      ? this.#values.draw(operation, pick(origin.values, difference(fields, own)))
+      : origin.values;
     if (values) this.#add({ operation, values, after: predecessor ? origin : undefined });
   }
 
@@ -140,7 +153,9 @@ class WorkloadBuilder {
     else {
       // A request that is about the same thing as one of another kind needn't come after it.
       const isRelated = origin && origin.operation !== operation && random() < 0.5;
-      const shared = isRelated ? difference(intersection(origin.operation.fields, operation.fields), periods) : [];
+      const shared = isRelated
+        ? difference(intersection(origin.operation.fields, operation.fields), periods)
+        : [];
       const kept = predecessor ? listInherited(operation) : shared.filter(() => random() < 0.7);
       const values = this.#values.draw(operation, pick(origin?.values ?? {}, kept));
       if (values) this.#writes.push(this.#add({ operation, values, after: predecessor && origin }));
@@ -149,7 +164,9 @@ class WorkloadBuilder {
 
   #addReads(): void {
     for (const read of this.#setting.reads) {
-      const origins = new Map(this.#listOrigins(read).map((one) => [`${read.fields.map((name) => one.values[name])}`, one]));
+      const origins = new Map(
+        this.#listOrigins(read).map((one) => [`${read.fields.map((name) => one.values[name])}`, one]),
+      );
       for (const origin of origins.values())
         if (this.#random() * origins.size < READS_PER_WAIT) this.#addRead(read, origin);
     }
@@ -169,13 +186,19 @@ class WorkloadBuilder {
   #addRandomWait(): void {
     const random = this.#random;
     const { promiseSeconds, durations } = this.#setting;
-    const leftSeconds = promiseSeconds - Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds / 2) - this.#seconds;
-    const seconds = random() < 0.65 ? draw(random, durations) : Math.ceil(drawMagnitude(random, Math.max(1, leftSeconds)));
+    const leftSeconds =
+      promiseSeconds - Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds / 2) - this.#seconds;
+    const seconds =
+      random() < 0.65 ? draw(random, durations) : Math.ceil(drawMagnitude(random, Math.max(1, leftSeconds)));
     const style = random();
     if (style < 0.15 && DEFAULT_HORIZON_SECONDS < leftSeconds)
       this.#addWait({ kind: 'settle', seconds: DEFAULT_HORIZON_SECONDS });
     else if (style < 0.3 && leftSeconds > 0)
-      this.#addWait({ kind: 'wait', seconds: Math.min(leftSeconds, Math.max(seconds, 3600)), maxWakes: draw(random, [1, 1, 2]) });
+      this.#addWait({
+        kind: 'wait',
+        seconds: Math.min(leftSeconds, Math.max(seconds, 3600)),
+        maxWakes: draw(random, [1, 1, 2]),
+      });
     else if (seconds < leftSeconds) this.#addWait({ kind: 'wait', seconds });
   }
 
@@ -213,9 +236,17 @@ class WorkloadBuilder {
       if (random() * size < 0.3) this.#values.renewPools(model.fieldNames.filter(() => random() < 0.5));
     }
     if (random() < 0.4) this.#addRandomWait();
-    this.#addWait({ kind: 'settle', seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds) });
+    this.#addWait({
+      kind: 'settle',
+      seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds),
+    });
 
-    const call = random() < 0.4 && draw(random, model.list('call').filter(({ canBeRefused }) => canBeRefused));
+    const call =
+      random() < 0.4 &&
+      draw(
+        random,
+        model.list('call').filter(({ canBeRefused }) => canBeRefused),
+      );
     const drawSubject = () => draw(random, this.#writes)?.values ?? {};
     return {
       seed: this.#seed,

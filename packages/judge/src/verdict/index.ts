@@ -99,6 +99,8 @@ export interface SearchBounds {
   readonly horizonSeconds: number;
   /** The further searches that the design called for, as phrases such as `a reader racing with the cache`. */
   readonly variants?: readonly string[];
+  /** The random runs that were checked to the end, and the most clients at a time in any of them. */
+  readonly simulation?: { readonly runs: number; readonly requests: number; readonly clients: number };
 }
 
 /** Something that the design survives, or that is too rare to reject it for. It never changes the verdict. */

@@ -1,10 +1,4 @@
-/**
- * Decides whether a run satisfies a problem's rules. All the uncertainty is handled here, so that no rule has to: a run
- * passes if some order of its concurrent requests, and some choice of the unanswered ones, satisfies all the rules at once.
- */
-import { getOrThrow } from '@quorum/util';
-import { groupBy, isEqual, memoize, pick, range, sum } from 'es-toolkit';
-import { SearchLimitError } from '../budget.ts';
+import { groupBy, isEqual, memoize, pick, range } from 'es-toolkit';
 import { type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../history.ts';
 import {
   type Fields,
@@ -14,12 +8,19 @@ import {
   START_TIME,
   type Value,
 } from '../specification.ts';
-import { addReply, createWorkLimit, type Failure, findFurthest, NO_OTHER_REFUSALS, type Obligation, RowChecker } from './checks.ts';
+import {
+  addReply,
+  createWorkLimit,
+  type Failure,
+  findFurthest,
+  NO_OTHER_REFUSALS,
+  type Obligation,
+  RowChecker,
+} from './checks.ts';
 import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
-import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
 import type { ProblemModel } from './model.ts';
 import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
-import { type Check, type Expression, REPLY } from './syntax.ts';
+import type { Check, Expression } from './syntax.ts';
 
 /** A call that took effect twice is two rows, each with its own `id`. */
 type CallRow = Row & { readonly id: string };
@@ -290,7 +291,9 @@ export class RunChecker {
       row &&
       this.#findInevitable((rows) => {
         const moment = { ...this.#createMoment(rows, this.#calls, row.seconds, getSeconds), current: row };
-        return this.#rows.isMet(check, moment, row) ? undefined : { obligation: check, moment, row, progress: 0 };
+        return this.#rows.isMet(check, moment, row)
+          ? undefined
+          : { obligation: check, moment, row, progress: 0 };
       });
     return failure && this.#describe(failure);
   }

@@ -54,7 +54,10 @@ export function addReply(
   const listNumbers = () => all.filter((value) => typeof value === 'number');
   const isOwn = (value: Value) => isValueOf(field, value) || String(value).startsWith(`${field} of `);
   const listOwn = () => (model.isNumeric(field) ? listNumbers() : all.filter(isOwn));
-  return { ...values, [REPLY]: result === 'value' ? all : result === 'number' ? sum(listNumbers()) : listOwn() };
+  return {
+    ...values,
+    [REPLY]: result === 'value' ? all : result === 'number' ? sum(listNumbers()) : listOwn(),
+  };
 }
 
 const selectRow = (evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) =>

@@ -306,9 +306,13 @@ export class ProblemModel {
   }
 
   /** Lists the keys that concern both of two journeys. */
-  listKeys(first: readonly Operation[], second: readonly Operation[]): string[][] {
+  listKeys(
+    first: readonly Operation[],
+    second: readonly Operation[],
+    keys: readonly string[][] = this.keys,
+  ): string[][] {
     const columns = [first, second].map((journey) => journey.flatMap(({ name }) => this.listColumns(name)));
-    return this.keys.filter(
+    return keys.filter(
       (key) => key.length === 0 || columns.every((all) => intersection(key, all).length > 0),
     );
   }

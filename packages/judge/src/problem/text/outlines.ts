@@ -1,16 +1,13 @@
 /**
- * Decides who sends what. Nothing here depends on a design, so every design meets the same scenarios.
+ * Decides who sends what in the scenarios that are searched exhaustively. They are few and small, because simulation
+ * covers the other mixes of requests and values.
  *
  * A *journey* is a write, after the operations that must come before it. A *key* is a set of fields by which a rule
- * matches rows, and therefore something for which two clients can contend. Faults multiply a search, so they are
- * injected where one client acts or two contend for a key. The other pairs are there to catch a wrong key or condition.
+ * matches rows, or by which a design finds them, and therefore something for which two clients can contend.
  */
 import { getOrThrow, joinWithAnd } from '@quorum/util';
 import { difference, intersection, pick, range, sumBy, takeWhile, uniq } from 'es-toolkit';
-import { formatSpokenDuration } from '../../units/spoken-duration.ts';
-import { LATE_RETRY_REQUESTS } from '../rules.ts';
 import type { Client, Fields } from '../specification.ts';
-import { TIMING } from '../timing.ts';
 import { type Actor, agreeOn, Cast, identifySend, type Send, type Visit } from './cast.ts';
 import { listFields, type Operation, type ProblemModel } from './model.ts';
 import { type Declaration, isComparison, isCount, ProblemTextError, type Query } from './syntax.ts';
@@ -27,8 +24,8 @@ export interface Outline {
   readonly refusedCall?: string;
   /** Exchanging A and B gives the same outline. */
   readonly isSymmetric?: boolean;
-  /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. The others are long. */
-  readonly kind?: 'written' | 'reader' | 'crowd' | 'late retry';
+  /** A `written` one is sent exactly as it is. A `reader` is another outline with a read added. A `crowd` is long. */
+  readonly kind?: 'written' | 'reader' | 'crowd';
   readonly later?: readonly Visit[];
   readonly startSeconds?: number;
   readonly endSeconds?: number;
@@ -187,65 +184,30 @@ function* addReaders(outline: Outline): Generator<Outline> {
     }
 }
 
-/**
- * Has each client make a journey. What they have in common, such as creating the thing that they share, comes first.
- *
- * @param variation.all Values for all clients.
- * @param variation.second Values for B only.
- */
+/** Has A and B each make a journey. What they have in common, such as creating the thing that they share, comes first. */
 function createRace(
   model: ProblemModel,
-  journeys: readonly Journey[],
+  [first, second]: readonly [Journey, Journey],
   shared: readonly string[],
-  variation: { all?: Fields; second?: Fields } = {},
 ): Outline {
   const cast = new Cast(model);
-  const visits = (['A', 'B', 'C'] as const).slice(0, journeys.length).map((client, index) => {
-    const fields = [variation.all, variation.second][index];
-    return cast.createVisit(cast.add(client, shared, { fields }), journeys[index] ?? []);
-  });
-  const [a, b] = cast.actors as [Actor, Actor];
+  const [a, b] = [cast.add('A', shared), cast.add('B', shared)];
+  const visits = [cast.createVisit(a, first), cast.createVisit(b, second)];
   const common = takeWhile(visits[0]?.sends ?? [], (send, index) =>
     visits.every(({ sends }) => sends.slice(0, -1).map(identifySend)[index] === identifySend(send)),
   );
   const clients = visits.map((visit) => ({ ...visit, sends: visit.sends.slice(common.length) }));
   const [same, another] = uniq(clients.map(describeVisit));
-  const [sender, ...otherSenders] = clients.map((visit) => `${visit.client} sends ${describeVisit(visit)}`);
-  const who = another
-    ? `${sender} while ${otherSenders.join(', and ')}`
-    : `${joinWithAnd(clients.map(({ client }) => client))} each send ${same}`;
-  const overlap = describeOverlap(
-    journeys.map(listFields).reduce((all, one) => intersection(all, one)),
-    a,
-    b,
-  );
+  const who = another ? `A sends ${same} while B sends ${another}` : `A and B each send ${same}`;
+  const overlap = describeOverlap(intersection(listFields(first), listFields(second)), a, b);
   return {
-    title: `${who}${overlap}.${describeSetup(cast, variation.all)}${describeValues(variation.second ?? {}, "B's ")}`,
+    title: `${who}${overlap}.${describeSetup(cast)}`,
     cast,
     before: common.length > 0 ? [{ client: 'C', sends: common }] : [],
     clients,
     hasFaults: true,
-    isSymmetric:
-      uniq(clients.slice(0, 2).map(describeVisit)).length === 1 &&
-      agreeOn(listFields(model.exampleSets), a.values, b.values),
+    isSymmetric: !another && agreeOn(listFields(model.exampleSets), a.values, b.values),
   };
-}
-
-const withoutFaults = (outline: Outline): Outline => ({ ...outline, hasFaults: false });
-
-/** Lists the largest sets of fields that two journeys can share while one field, or only their identifiers, differ. */
-function listNearMisses(model: ProblemModel, first: Journey, second: Journey): string[][] {
-  const fields = listFields([...first, ...second]);
-  function shareAllBut(different: readonly string[]): string[] {
-    let shared: string[] = [];
-    for (const field of fields.toReversed()) {
-      const more = model.addDetermined([...shared, field]);
-      if (intersection(more, different).length === 0) shared = more;
-    }
-    return shared;
-  }
-  const common = intersection(listFields(first), listFields(second));
-  return [...common.map((field) => shareAllBut([field])), shareAllBut([]), []];
 }
 
 function* listSolos(model: ProblemModel): Generator<Outline> {
@@ -257,48 +219,8 @@ function* listSolos(model: ProblemModel): Generator<Outline> {
       yield createSolo(model, journey, fields);
     const refusals = listRefusals(solo);
     yield* refusals;
-    for (const outline of [solo, ...refusals.map(withoutFaults)]) yield* addReaders(outline);
-  }
-}
-
-function* listContests(model: ProblemModel, first: Journey, second: Journey): Generator<Outline> {
-  for (const key of model.listKeys(first, second)) {
-    yield createRace(model, [first, second], key);
-    for (const all of listVariations(model, listDataFields(model)))
-      yield createRace(model, [first, second], key, { all });
-    for (const pair of [
-      [first, second],
-      [second, first],
-    ] as const) {
-      const race = createRace(model, pair, key);
-      const [a, b] = race.cast.actors as [Actor, Actor];
-      if (!agreeOn(listFields(model.exampleSets), a.values, b.values)) yield race;
-      for (const fields of listVariations(model, listFields(pair[1])))
-        yield createRace(model, pair, key, { second: fields });
-      const [, changed = {}] = listContrasts(model, pair[1], key);
-      if (Object.keys(changed).length > 1)
-        yield withoutFaults(createRace(model, pair, key, { second: changed }));
-    }
-  }
-}
-
-function* listOtherPairs(model: ProblemModel, first: Journey, second: Journey): Generator<Outline> {
-  const pair = [first, second];
-  const keys = model.listKeys(first, second);
-  for (const shared of listNearMisses(model, first, second)) yield createRace(model, pair, shared);
-  for (const key of [...keys, []]) yield* listRefusals(createRace(model, pair, key));
-  for (const key of keys) {
-    for (const all of listVariations(model, listFields(first))) yield createRace(model, pair, key, { all });
-    // With three values, a write can fall between two that came before it.
-    for (const { fields, rows } of first === second ? model.exampleSets : [])
-      if (rows.length >= 3 && difference(fields, difference(listFields(first), key)).length === 0)
-        for (const shift of range(3)) {
-          const [all, other, earlier] = range(3).map((index) => rows[(index + shift) % 3]);
-          yield addEarlier(createRace(model, pair, key, { all, second: other }), first, key, 1, earlier);
-        }
-    const contrasts = listContrasts(model, first, key);
-    for (const all of [{}, contrasts[1]])
-      yield addEarlier(createRace(model, pair, key, { all }), model.journeys[0] ?? [], key, 1, contrasts[0]);
+    for (const outline of [solo, ...refusals.map((one) => ({ ...one, hasFaults: false }))])
+      yield* addReaders(outline);
   }
 }
 
@@ -327,91 +249,21 @@ export function* listRowCounts(model: ProblemModel): Generator<[Query, number]> 
   }
 }
 
-/** Brings a count close to its limit, and lets clients race for the last places, of which there is one too few. */
-function* listCrowds(model: ProblemModel, clientCount = 2): Generator<Outline> {
+/** Brings a count close to its limit. Then two clients race to reach it, and two race for the last place. */
+function* listCrowds(model: ProblemModel): Generator<Outline> {
   for (const [query, count] of listRowCounts(model))
-    for (const journey of count >= clientCount ? model.journeys : []) {
+    for (const journey of count >= 2 ? model.journeys : []) {
       const isCounted = model.listSources(query.table).includes(journey.at(-1)?.name ?? '');
       if (!isCounted && !model.hasCalls(query.table)) continue;
       const key = model.getKey(query);
-      const race = createRace(
-        model,
-        range(clientCount).map(() => journey),
-        key,
-      );
-      yield {
-        ...addEarlier(race, journey, key, Math.ceil(count) + 1 - clientCount),
-        kind: 'crowd',
-        hasFaults: !query.limit,
-      };
+      const race = createRace(model, [journey, journey], key);
+      for (const placesLeft of query.limit || count === 2 ? [1] : [1, 2])
+        yield {
+          ...addEarlier(race, journey, key, Math.ceil(count) - placesLeft),
+          kind: 'crowd',
+          hasFaults: !query.limit,
+        };
     }
-}
-
-/** Requests that are refused partway through a window must not make it last longer. */
-function* listSecondWaves(model: ProblemModel): Generator<Outline> {
-  const windowed = [...listRowCounts(model)].filter(([query]) => query.windowSeconds);
-  const count = Math.max(1, ...windowed.map(([, rows]) => Math.ceil(rows)));
-  for (const { seconds } of listTimings(model).filter((one) => one.needsWrites && !one.isWindow))
-    for (const journey of model.journeys.filter((one) => one.at(-1)?.refusals))
-      for (const key of model.listKeys(journey, journey)) {
-        const solo = createSolo(model, journey);
-        const visits = addEarlierVisits(solo.cast, journey, key, 2 * count - 1);
-        const before = visits.map((visit, index) =>
-          index < count ? visit : { ...visit, atSeconds: seconds / 2 },
-        );
-        const title = `${solo.title} C began to send the same ${formatSpokenDuration(seconds / 2)} earlier.`;
-        yield { ...solo, title, before, startSeconds: seconds / 2, endSeconds: seconds, hasFaults: false };
-      }
-}
-
-/** Has A retry its last request after C has made some visits. */
-function createLateRetry(
-  model: ProblemModel,
-  journey: Journey,
-  between: { journey: Journey; shared: readonly string[]; count: number; fields?: Fields },
-  atSeconds = 0,
-): Outline {
-  const { cast, clients } = createSolo(model, journey);
-  const others = addEarlierVisits(cast, between.journey, between.shared, between.count, between.fields);
-  const retries = clients.map((visit) => ({ ...visit, sends: visit.sends.slice(-1), atSeconds }));
-  const times = between.count > 1 ? ` ${between.count} times` : '';
-  const when = between.count > 0 ? `after C has sent ${describeJourney(between.journey)}${times}` : 'later';
-  return {
-    title: `A sends ${describeJourney(journey.slice(-1))}, and retries it ${when}.`,
-    cast,
-    before: [...clients, ...others, ...retries],
-    clients: [],
-    startSeconds: atSeconds,
-    hasFaults: false,
-    kind: 'late retry',
-  };
-}
-
-/** A retry must not undo a newer request or restart a clock, and remembering the last few requests is not enough. */
-function* listLateRetries(model: ProblemModel): Generator<Outline> {
-  for (const journey of model.journeys) {
-    const { identifier, retrySeconds = 0 } = journey.at(-1) ?? {};
-    if (!identifier) continue;
-    for (const other of model.journeys)
-      for (const shared of model.listKeys(journey, other))
-        for (const fields of listContrasts(model, other, shared))
-          yield createLateRetry(model, journey, { journey: other, shared, count: 1, fields });
-    for (const { seconds, isWindow, holds, needsWrites } of listTimings(model)) {
-      if (isWindow || !needsWrites || !holds.includes('always')) continue;
-      const atSeconds = Math.min(seconds, TIMING.retryWindowSeconds) / 2;
-      yield {
-        ...createLateRetry(model, journey, { journey, shared: [], count: 0 }, atSeconds),
-        endSeconds: seconds,
-      };
-    }
-    const shared = model.fieldNames.filter((field) => field !== identifier.at(-1));
-    yield createLateRetry(
-      model,
-      journey,
-      { journey, shared, count: LATE_RETRY_REQUESTS - 1 },
-      retrySeconds * 0.98,
-    );
-  }
 }
 
 /** The clients share the rules' keys, unless a request gives other values. */
@@ -476,26 +328,26 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
 const listPairs = (journeys: readonly Journey[]) =>
   journeys.flatMap((second, index) => journeys.slice(0, index + 1).map((first) => [first, second] as const));
 
+/** Lists a race for each pair of journeys and each of these keys that concerns both. */
+function* listRaces(model: ProblemModel, keys: readonly string[][]): Generator<Outline> {
+  for (const pair of listPairs(model.journeys))
+    for (const key of model.listKeys(...pair, keys)) yield createRace(model, pair, key);
+}
+
 function* generateOutlines(model: ProblemModel): Generator<Outline> {
   const { journeys } = model;
-  const pairs = listPairs(journeys);
   yield* listSolos(model);
-  for (const pair of pairs) yield* listContests(model, ...pair);
+  yield* listRaces(model, model.keys);
   for (const journey of journeys)
     for (const earlier of journeys)
       for (const key of model.listKeys(journey, earlier)) {
-        const repeat = addEarlier(createSolo(model, journey), earlier, key);
         const [old, changed] = listContrasts(model, journey, key);
         const overwrite = addEarlier(createSolo(model, journey, changed), earlier, key, 1, old);
-        yield* [repeat, overwrite];
-        if (earlier === journeys[0]) for (const one of [repeat, overwrite]) yield* addReaders(one);
+        yield overwrite;
+        if (earlier === journeys[0]) yield* addReaders(overwrite);
       }
   for (const scenario of model.list('scenario')) yield createWritten(model, scenario);
-  for (const pair of pairs)
-    for (const outline of listOtherPairs(model, ...pair)) yield withoutFaults(outline);
   yield* listCrowds(model);
-  yield* listSecondWaves(model);
-  yield* listLateRetries(model);
 }
 
 /**
@@ -525,10 +377,7 @@ export function omitRepeats(visit: Visit, earlier: readonly Visit[]): Visit {
 function normalizeOutline(outline: Outline): Outline[] {
   if (outline.kind === 'written') return [outline];
   const before: Visit[] = [];
-  for (const visit of outline.before)
-    before.push(
-      outline.kind === 'late retry' && visit === outline.before.at(-1) ? visit : omitRepeats(visit, before),
-    );
+  for (const visit of outline.before) before.push(omitRepeats(visit, before));
   const clients = outline.clients.map((visit) => omitRepeats(visit, before));
   const isPossible = clients.every(
     (visit, index) =>
@@ -567,13 +416,14 @@ function identifyOutline({ before, clients, cast, refusedCall, kind, title, endS
 /**
  * Lists a problem's outlines, the simplest first.
  *
+ * @param keys With these, it lists only the races for them.
  * @throws ProblemTextError if there would be too many, or if a written scenario can't be run.
  */
-export function listOutlines(model: ProblemModel): Outline[] {
+export function listOutlines(model: ProblemModel, keys?: readonly string[][]): Outline[] {
   if (model.rules.length === 0) return [];
   const outlines = new Map<string, Outline>();
   const scenariosEach = listTimings(model).length + 1;
-  for (const generated of limitWork(generateOutlines(model))) {
+  for (const generated of limitWork(keys ? listRaces(model, keys) : generateOutlines(model))) {
     for (const outline of normalizeOutline(generated)) {
       const identity = identifyOutline(outline);
       if (Number(outline.hasFaults) > Number(outlines.get(identity)?.hasFaults ?? -1))

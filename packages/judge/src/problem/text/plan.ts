@@ -41,7 +41,6 @@ export interface Plan {
   readonly isWindow: boolean;
   /** At least this much time has passed once all work has finished. */
   readonly settlingSeconds: number;
-  readonly hasLateRetry: boolean;
   isValueOf(field: string, value: Value): boolean;
 }
 
@@ -249,7 +248,6 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     endSeconds,
     isWindow,
     settlingSeconds,
-    hasLateRetry: outline.kind === 'late retry',
     isValueOf: (field, value) => listValues(field).includes(value),
   };
 }

@@ -39,10 +39,7 @@ export const listRequirements = ({ rules }: ProblemModel): (Requirement & { obli
 /** @param strongest The scenario has only the disturbances that a rule of this strength must survive. */
 function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
   const { model } = plan;
-  // A retry is a fault, so the other rules say nothing about it.
-  const requirements = listRequirements(model).filter(
-    ({ holds }) => !plan.hasLateRetry || holds === 'always',
-  );
+  const requirements = listRequirements(model);
   const obligationsBySentence = new Map(requirements.map((one) => [one.requirement, one.obligations]));
 
   // The rules are checked together, and the search then asks each of them about the same run.
@@ -109,18 +106,19 @@ function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: T
   if (kind === 'reader') return needsReads;
   // A long outline has too many rows to try every choice of those that a read may miss.
   if (kind === 'crowd') return needsWrites;
-  return endSeconds === undefined && kind !== 'late retry';
+  return endSeconds === undefined;
 }
 
 /**
  * Lists each outline without a deadline, and with each that the rules state.
  *
+ * @param keys With these, it lists only the races for them.
  * @throws ProblemTextError if that is too much work.
  */
-export function listScenarios(model: ProblemModel, promiseDays: number): Scenario[] {
+export function listScenarios(model: ProblemModel, promiseDays: number, keys?: readonly string[][]): Scenario[] {
   const timings = listTimings(model);
   let work = 0;
-  return listOutlines(model)
+  return listOutlines(model, keys)
     .flatMap((outline) => {
       return [undefined, ...timings.filter((timing) => isTriedAt(outline, timing))].map((timing) => {
         const scenario = createScenario(outline, timing, promiseDays);

@@ -20,6 +20,7 @@ import type { Statement } from '../../notation/syntax.ts';
 import { createSearchBudget } from '../../problem/budget.ts';
 import { READER } from '../../problem/history.ts';
 import type { Scenario } from '../../problem/specification.ts';
+import { type SimulationOptions, simulate } from '../../simulation/index.ts';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import type { CauseKind } from '../../verdict/bugs.ts';
 import type { CounterexampleStep } from '../../verdict/index.ts';
@@ -33,7 +34,12 @@ import { listThresholds, moveThreshold, type Threshold, withoutFaults } from './
 interface Search {
   readonly program: Program;
   readonly scenarios: readonly Scenario[];
+  /** A variant that changes the design is also simulated, within these limits. */
+  readonly simulation?: Pick<SimulationOptions, 'strengths' | 'maxFaults'>;
 }
+
+/** Returns a violation, if it finds one. */
+type Method = (search: Search) => Violation | undefined;
 
 interface Variant extends Search {
   /** A phrase for the bounds of an accepted verdict. */
@@ -71,6 +77,7 @@ function createScaledVariant(original: Program, bounds: readonly RowBound[]): Va
   return {
     program: compileProgram(specification, scaleDown(design, bounds)),
     scenarios: specification.scenarios,
+    simulation: {},
     summary: `${joinWithAnd(uniq(bounds.map(quote)))} scaled down to ${formatCountWithNoun(SCALED_ROWS, 'row')}`,
     change:
       scaled.length > 0
@@ -90,6 +97,7 @@ function createReversedVariant(original: Program, queries: readonly Statement[])
   return {
     program: compileProgram(specification, reverseQueries(design, queries)),
     scenarios: specification.scenarios,
+    simulation: {},
     summary: 'rows in reverse order where there is no `order by`',
     change: `This run reverses the rows of ${joinWithAnd(queries.map(({ line }) => `the query on line ${line}`))}.`,
     reasons: queries.map(({ line }) => ({
@@ -105,16 +113,17 @@ function* listThresholdVariants(
   { specification, design }: Program,
   threshold: Threshold,
 ): Generator<Variant> {
-  const { value, line, excess, scenarios, canGoLower, isCount } = threshold;
+  const { value, line, excess, scenarios, simulation, canGoLower, isCount } = threshold;
   const compile = (amount: number) => compileProgram(specification, moveThreshold(design, threshold, amount));
   // A number that can't be raised either is one that the problem needs, such as how many parts make up a whole.
-  const raised = { program: compile(value), scenarios: specification.scenarios };
+  const raised = { program: compile(value), scenarios: specification.scenarios, simulation: {} };
   const cause = isCount
     ? 'A count can get that far over time, under load, or in the retries of an outage or a failover'
     : 'The problem allows values on both sides of that number';
   const createVariant = (amount: number): Variant => ({
     program: compile(-amount),
     scenarios,
+    simulation,
     summary: `the number ${formatRoundedCount(value)} on line ${line} scaled down`,
     change: `This run scales the number ${formatRoundedCount(value)} on line ${line} down to ${value - amount}.`,
     reasons: [
@@ -131,7 +140,11 @@ function* listThresholdVariants(
   // A counter that is at 0 for the first attempt needs one less for a single fault to use it up. For any other counter,
   // that would leave no attempt at all, which shows in the runs that have no fault.
   const lower = createVariant(excess + 1);
-  const faultless = { program: lower.program, scenarios: withoutFaults(specification.scenarios) };
+  const faultless = {
+    program: lower.program,
+    scenarios: withoutFaults(specification.scenarios),
+    simulation: { maxFaults: 0 },
+  };
   yield isCount ? { ...lower, controls: [faultless, raised] } : lower;
 }
 
@@ -167,37 +180,57 @@ function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
     };
 }
 
-/**
- * Searches the variants of a design that has passed the problem's own scenarios.
- *
- * @returns The first violation, if any, and what was searched.
- * @throws SearchLimitError if a variant is too large, or `shouldStop` returns true.
- */
-export function searchVariants(
-  program: Program,
-  lineage: Lineage,
-  shouldStop?: () => boolean,
-): { found?: VariantViolation; stateCount: number; summaries: string[] } {
-  let stateCount = 0;
-  const summaries = new Set<string>();
-  function findViolation({ program, scenarios }: Search): Violation | undefined {
+function findFirst(
+  variants: Iterable<Variant>,
+  find: Method,
+  findInControl = find,
+): VariantViolation | undefined {
+  for (const variant of variants) {
+    const violation = find(variant);
+    if (violation && !variant.controls?.some(findInControl))
+      return findFirst(variant.parts ?? [], find) ?? { violation, variant };
+  }
+  return undefined;
+}
+
+/** The variants of a design that has passed the problem's own scenarios. Each method throws SearchLimitError if `shouldStop` returns true. */
+export class Variants {
+  stateCount = 0;
+  readonly #variants: readonly Variant[];
+  readonly #lineage: Lineage;
+  readonly #shouldStop: (() => boolean) | undefined;
+
+  constructor(program: Program, lineage: Lineage, shouldStop?: () => boolean) {
+    this.#variants = [...listVariants(program, lineage)];
+    this.#lineage = lineage;
+    this.#shouldStop = shouldStop;
+  }
+
+  get summaries(): string[] {
+    return uniq(this.#variants.map(({ summary }) => summary));
+  }
+
+  readonly #search: Method = ({ program, scenarios }) => {
     for (const scenario of scenarios) {
       // Each search gives its memory back, so each has a budget of its own.
-      const result = searchForViolation(program, [scenario], createSearchBudget(shouldStop));
-      stateCount += result.stateCount;
+      const result = searchForViolation(program, [scenario], createSearchBudget(this.#shouldStop));
+      this.stateCount += result.stateCount;
       if (result.violation) return result.violation;
     }
     return undefined;
+  };
+
+  /** @throws SearchLimitError if a variant is too large. */
+  search(): VariantViolation | undefined {
+    return findFirst(this.#variants, this.#search);
   }
-  function findFirst(variants: Iterable<Variant>): VariantViolation | undefined {
-    for (const variant of variants) {
-      summaries.add(variant.summary);
-      const violation = findViolation(variant);
-      if (violation && !variant.controls?.some(findViolation))
-        return findFirst(variant.parts ?? []) ?? { violation, variant };
-    }
-    return undefined;
+
+  /** @param seeds How many all the variants get together. */
+  simulate(seeds: number): VariantViolation | undefined {
+    const variants = this.#variants.filter(({ simulation }) => simulation);
+    const options = { seeds: Math.ceil(seeds / variants.length), shouldStop: this.#shouldStop, maxFaults: 1 };
+    const run: Method = ({ program, simulation }) =>
+      simulate(program, this.#lineage, { ...options, ...simulation }).violation;
+    return findFirst(variants, run, (control) => this.#search(control) ?? run(control));
   }
-  const found = findFirst(listVariants(program, lineage));
-  return { found, stateCount, summaries: [...summaries] };
 }

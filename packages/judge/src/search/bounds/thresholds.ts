@@ -29,6 +29,7 @@ import {
   receivesFrom,
 } from '../../notation/syntax.ts';
 import { type Scenario, type Specification, START_TIME } from '../../problem/specification.ts';
+import type { SimulationOptions } from '../../simulation/index.ts';
 import { countMostRows } from './limits.ts';
 
 /** We assume that requests fail for this long when a server is lost. */
@@ -82,6 +83,8 @@ export interface Threshold {
   readonly isCount: boolean;
   /** The problem's scenarios, with only the rules that are still promised when the quantity is that large. */
   readonly scenarios: readonly Scenario[];
+  /** The same for simulation. */
+  readonly simulation: Pick<SimulationOptions, 'strengths' | 'maxFaults'>;
 }
 
 const isArithmetic = (expression: Expression) => 'left' in expression;
@@ -354,14 +357,13 @@ class ThresholdFinder {
     if (!canFailuresReach && outageSeconds > 0) return undefined;
 
     // A large count can be a backlog, which excuses a deadline. And only a pause lets a run fall a long distance behind.
+    const isUnusual = ({ withinSeconds }: Scenario) =>
+      distances.length > 0 || (quantity.isCount && withinSeconds !== undefined);
     const promised = scenarios
-      .map((scenario) => {
-        const isUnusual = distances.length > 0 || (quantity.isCount && scenario.withinSeconds !== undefined);
-        return {
-          ...scenario,
-          rules: scenario.rules.filter(({ holds }) => !isUnusual || holds !== 'normally'),
-        };
-      })
+      .map((one) => ({
+        ...one,
+        rules: one.rules.filter(({ holds }) => !isUnusual(one) || holds !== 'normally'),
+      }))
       .filter(({ rules }) => rules.length > 0);
     const excess = Math.min(...moved.map((use) => use.lastBefore)) - 1;
     return {
@@ -372,6 +374,10 @@ class ThresholdFinder {
       canGoLower: distances.length === 0 && (quantity.isCount ? canFailuresReach : excess > 0),
       isCount: quantity.isCount,
       scenarios: canFailuresReach ? promised : withoutFaults(promised),
+      simulation: {
+        ...(scenarios.some(isUnusual) && { strengths: ['without faults', 'always'] }),
+        ...(!canFailuresReach && { maxFaults: 0 }),
+      },
     };
   }
 }
