@@ -32,7 +32,7 @@ describe('a deadline that each read renews', () => {
   const judgeSessions = (renewal: string, ...edits: Edit[]) =>
     judge(
       'sessions',
-      /logs out/,
+      /logs out on A/,
       `
 db: postgres, standby
 memory: redis, 1 replica
@@ -58,7 +58,7 @@ on check:
   it('keeps a session alive after its logout, and the counterexample shows two of the reads', async () => {
     const verdict = await judgeSessions('fresh = now + 10 s');
     expect(verdict).toMatchObject(
-      rejectedBy('Races', /still works.*`check` is sent again at intervals of 7/),
+      rejectedBy('Races', /succeeded.*`check` is sent again at intervals of 7/),
     );
     expect(verdict.counterexample.filter(({ text }) => text.includes('writes `fresh'))).toHaveLength(2);
   });
