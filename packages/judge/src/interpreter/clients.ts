@@ -2,7 +2,13 @@
 import { requireDefined } from '@quorum/util';
 import { pick } from 'es-toolkit';
 import type { StatementOf } from '../notation/syntax.ts';
-import { getReplyKey, type History, type Reply, type ThirdPartyCall } from '../problem/history.ts';
+import {
+  getReplyKey,
+  type History,
+  nameOutput,
+  type Reply,
+  type ThirdPartyCall,
+} from '../problem/history.ts';
 import type { Fields, Value } from '../problem/specification.ts';
 import type { CallLog, Environment } from './environment.ts';
 import type { Outcome } from './events.ts';
@@ -24,7 +30,8 @@ export function createRequestRun(
     ({ flow: { trigger } }) => trigger.kind === 'operation' && trigger.operation === request?.operation,
   );
   if (!request || flow === -1) return undefined;
-  const getReply = (name: string) => findReply?.(getReplyKey(request.client, name))?.values ?? [];
+  const getReply = (name: string, client = request.client) =>
+    findReply?.(getReplyKey(client, name))?.values ?? [];
   const fields = {
     ...environment.getFields(request.client),
     ...(typeof request.fields === 'function' ? request.fields(previousReply, getReply) : request.fields),
@@ -127,7 +134,7 @@ export function callThirdParty(frame: Frame, statement: StatementOf<'call'>): Ou
   const key = !parts || parts.includes(null) ? null : parts.join(', ');
   const { outcome, isAccepted } = environment.call(new OutsideView(frame), name, known, key);
   const outputs = Object.fromEntries(
-    returns.map((output) => [output, isAccepted ? `${output} of ${Object.values(known)[0]}` : null]),
+    returns.map((output) => [output, isAccepted ? nameOutput(output, Object.values(known)[0]) : null]),
   );
   return {
     isFound: isAccepted,

@@ -61,7 +61,10 @@ export class Environment {
 
   #identifyRequest(client: Script[0], request: Request): string {
     const { operation, fields } = typeof request === 'string' ? { operation: request, fields: {} } : request;
-    const values = { ...this.getFields(client), ...(typeof fields === 'object' && fields) };
+    const values = {
+      ...this.getFields(client),
+      ...(typeof fields === 'function' ? fields([], () => []) : fields),
+    };
     return JSON.stringify([
       operation,
       this.specification.operations[operation]?.fields.map((name) => values[name]),
@@ -141,7 +144,7 @@ export class Environment {
     const isAccepted = outcome !== 'refused';
     // The third party forgets a refusal that had no key, so it is recorded apart from the call's later attempts.
     if (!isAccepted && !isKeyed && this.situation.observer)
-      log.recordCall(`${id} refused`, { name, subject, fields: known, isAccepted, count: 1 });
+      log.recordCall(`${id} refused`, { name, subject, fields: known, isAccepted, count: 1, at });
     if (outcome === 'ignored' || (!isAccepted && !isKeyed)) return { outcome, isAccepted };
     const count = Math.min(MAX_CALL_COUNT, (earlier?.count ?? 0) + 1);
     log.recordCall(id, { name, subject, fields: known, isAccepted, count, at });

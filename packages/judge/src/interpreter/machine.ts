@@ -61,7 +61,7 @@ interface RunRecord {
   /** Its next instruction, if that touches nothing that another run can change. */
   readonly independentStatement: Statement | undefined;
   /** The call that must have been accepted before its client sends the request. */
-  readonly awaitedCall: string | undefined;
+  readonly awaitedCall: { readonly afterCall?: string; readonly callFields?: Fields } | undefined;
   /** The run after time has passed and any wait has ended. */
   woken: InternedRun | undefined;
   heldUp: InternedRun | undefined;
@@ -224,7 +224,7 @@ export class Machine {
       otherMemos: undefined,
       isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
       independentStatement: instruction.isIndependent ? statement : undefined,
-      awaitedCall: request && !hasStarted(run) ? this.environment.findRequest(request)?.afterCall : undefined,
+      awaitedCall: request && !hasStarted(run) ? this.environment.findRequest(request) : undefined,
       woken: undefined,
       heldUp: undefined,
     };
@@ -249,7 +249,14 @@ export class Machine {
       // A request that depends on earlier replies differs from one world to the next.
       return typeof fields === 'function' ? create() : getOrCompute(this.#firstRuns, script, create);
     });
-    return { world: state.world, runs: [...state.runs, ...runs] };
+    const { world } = state;
+    return { world, runs: [...state.runs.filter((run) => !this.#awaitsCall(world, run)), ...runs] };
+  }
+
+  #awaitsCall(world: World, run: InternedRun): boolean {
+    const { awaitedCall } = this.#getRecord(run);
+    if (!awaitedCall?.afterCall) return false;
+    return !this.getHistory(world).hasCall(awaitedCall.afterCall, awaitedCall.callFields);
   }
 
   /** Lists the runs that wait for no time, signal or call. Equal runs are listed once. */
@@ -260,9 +267,7 @@ export class Machine {
       const isWaiting = run.value.execution
         ? !this.#isWorkflowReady(world, run.value)
         : (run.value.phase.wakesAt ?? 0) > now;
-      if (isWaiting || ready.includes(run)) continue;
-      const { awaitedCall } = this.#getRecord(run);
-      if (!awaitedCall || this.getHistory(world).countCalls(awaitedCall) > 0) ready.push(run);
+      if (!isWaiting && !ready.includes(run) && !this.#awaitsCall(world, run)) ready.push(run);
     }
     return ready;
   }

@@ -31,6 +31,9 @@ export interface ThirdPartyCall {
   readonly at?: number;
 }
 
+/** Returns the value that a call gives for its subject, such as `page of url-A`. */
+export const nameOutput = (field: string, subject: Value | undefined): string => `${field} of ${subject}`;
+
 /** Replies are keyed by the client and the request's name. The order of events is not recorded. */
 export interface Observations {
   readonly replies: Readonly<Record<string, Reply>>;
@@ -87,6 +90,13 @@ export class History {
   listCalls(name: string, subject?: Value): ThirdPartyCall[] {
     return Object.values(this.observations.calls).filter(
       (call) => call.name === name && call.isAccepted && (subject === undefined || call.subject === subject),
+    );
+  }
+
+  /** Whether a call with these values has taken effect. */
+  hasCall(name: string, values: Fields = {}): boolean {
+    return this.listCalls(name).some(({ fields }) =>
+      Object.entries(values).every(([field, value]) => fields[field] === value),
     );
   }
 

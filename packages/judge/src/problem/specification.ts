@@ -183,13 +183,21 @@ export type Request =
       readonly as?: string;
       /**
        * Values for this request only. A function receives the values of the script's previous reply, and can look up
-       * those of any reply that the client has had, by the request's name. They are empty if there is no such reply.
+       * those of any earlier reply, by the request's name and, unless it is its own, the client. They are empty if there is none.
        */
       readonly fields?:
         | Fields
-        | ((previousReply: readonly Value[], getReply: (request: string) => readonly Value[]) => Fields);
-      /** The client waits until this call has been accepted, as a viewer waits for a video to be published. */
+        | ((
+            previousReply: readonly Value[],
+            getReply: (request: string, client?: Client) => readonly Value[],
+          ) => Fields);
+      /**
+       * The client waits until this call has been accepted, as a viewer waits for a video to be published. It gives up
+       * when the next script begins.
+       */
       readonly afterCall?: string;
+      /** The values that this call must have. */
+      readonly callFields?: Fields;
       /** For the first request of a script: it is sent only if the reply with this key, from an earlier script, was `ok`. */
       readonly afterRequest?: string;
       /**

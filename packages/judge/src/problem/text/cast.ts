@@ -12,6 +12,8 @@ export interface Actor {
 export interface Send {
   readonly operation: Operation;
   readonly values: Fields;
+  /** The values that the text states for this very request, which no reply replaces. */
+  readonly stated?: Fields;
 }
 
 /** Requests that one client sends in turn, each once the one before has succeeded. */

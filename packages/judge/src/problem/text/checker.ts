@@ -3,7 +3,7 @@
  * passes if some order of its concurrent requests, and some choice of the unanswered ones, satisfies all the rules at once.
  */
 import { getOrThrow } from '@quorum/util';
-import { groupBy, isEqual, memoize, pick, range, sum } from 'es-toolkit';
+import { groupBy, isEqual, memoize, pick, range } from 'es-toolkit';
 import { SearchLimitError } from '../budget.ts';
 import { type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../history.ts';
 import {
@@ -14,11 +14,13 @@ import {
   START_TIME,
   type Value,
 } from '../specification.ts';
+import { identifySend } from './cast.ts';
 import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
 import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
 import type { ProblemModel } from './model.ts';
 import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
-import { type Check, type Expression, REPLY } from './syntax.ts';
+import { addReply, readGiven } from './replies.ts';
+import { type Check, type Expression, REPLY, TIME } from './syntax.ts';
 
 /** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
 export const NO_OTHER_REFUSALS = 'no other refusals';
@@ -56,12 +58,12 @@ const listCallIds = (calls: Iterable<readonly [string, ThirdPartyCall]>, names?:
     .flatMap(([id, { count }]) => range(count).map((copy) => `${id} ${copy}`))
     .sort();
 
-const createCallRows = (history: History): CallRow[] =>
+const createCallRows = (model: ProblemModel, history: History): CallRow[] =>
   Object.entries(history.observations.calls).flatMap(([key, call]) =>
     listCallIds([[key, call]]).map((id) => ({
       id,
       table: call.name,
-      values: call.fields,
+      values: model.getCallValues(call),
       status: call.isAccepted ? 'ok' : 'refused',
       position: Number.MAX_SAFE_INTEGER,
       seconds: 0,
@@ -75,7 +77,7 @@ export function isTrueOfCall(
   { table, values }: Pick<Row, 'table' | 'values'>,
   history: History,
 ): boolean {
-  const calls = createCallRows(history);
+  const calls = createCallRows(model, history);
   const current = { table, values, position: 0, seconds: 0 };
   const moment: Moment = {
     current,
@@ -89,6 +91,10 @@ export function isTrueOfCall(
     query: { table },
   });
 }
+
+/** The plan doesn't say whether or when such a request is sent, so the observer does. */
+const isSendingNoted = (model: ProblemModel, { operation }: PlannedRequest) =>
+  operation.awaitedCall !== undefined || model.isTimed(operation.name);
 
 /** Checks one history of a scenario. */
 export class RunChecker {
@@ -113,9 +119,12 @@ export class RunChecker {
     this.#history = history;
     this.#hasFault = hasFault;
     this.#requests = plan.requests.filter(
-      (one) => hasBegun(one) && (!one.previous || this.#getReply(one.previous)?.status === 'ok'),
+      (one) =>
+        hasBegun(one) &&
+        (!isSendingNoted(plan.model, one) || this.#getNote('sent', one.key)) &&
+        (!one.previous || this.#getReply(one.previous)?.status === 'ok'),
     );
-    this.#calls = createCallRows(history).map((row) => this.#placeCall(row));
+    this.#calls = createCallRows(plan.model, history).map((row) => this.#placeCall(row));
   }
 
   #getReply(key: string): Reply | undefined {
@@ -143,20 +152,14 @@ export class RunChecker {
     };
   }
 
-  /** A reply may have more than was asked for, such as the ID beside each post. */
-  #readResult({ operation: { result, returns: [field = ''] = [] } }: PlannedRequest, reply: Reply): Value {
-    const values = toList(reply.values);
-    if (result === 'value') return values;
-    const numbers = values.filter((value) => typeof value === 'number');
-    if (result === 'number') return sum(numbers);
-    return this.#model.isNumeric(field) ? numbers : values.filter((one) => this.#plan.isValueOf(field, one));
-  }
-
-  readonly #getValues = memoize((request: PlannedRequest): Fields => {
-    const reply = this.#getReply(request.key);
-    return request.operation.result && reply?.status === 'ok'
-      ? { ...request.values, [REPLY]: this.#readResult(request, reply) }
-      : request.values;
+  readonly #getValues = memoize(({ key, operation, values, givers }: PlannedRequest): Fields => {
+    const replies = givers.map((one) => this.#getReply(one.key)?.values ?? []);
+    const sent = {
+      ...values,
+      ...(givers[0] && readGiven(givers[0].operation, replies)),
+      ...pick(this.#getNote('sent', key) ?? {}, [TIME]),
+    };
+    return addReply(this.#model, { operation, values: sent }, this.#getReply(key), this.#plan.isValueOf);
   });
 
   #chooseOrder(choose: Choose): PlannedRequest[] {
@@ -175,7 +178,10 @@ export class RunChecker {
     const effective = new Set<string>();
     return this.#chooseOrder(choose).map((request, position): Row => {
       this.#spend();
-      const { key, client, operation, identity, phase, seconds } = request;
+      const { key, client, operation, phase, seconds, givers } = request;
+      const values = this.#getValues(request);
+      const identity =
+        operation.identifier && givers.length > 0 ? identifySend({ operation, values }) : request.identity;
       const answer = this.#getReply(key)?.status ?? NO_REPLY;
       // After a fault, one copy of a request can be refused while another takes effect.
       const isInDoubt = answer === NO_REPLY || (answer !== 'ok' && this.#hasFault && phase === 'clients');
@@ -186,7 +192,7 @@ export class RunChecker {
       if (outcome === 'ok') effective.add(identity);
       return {
         table: operation.name,
-        values: this.#getValues(request),
+        values,
         status: isRepeat || outcome === NO_REPLY ? undefined : outcome,
         position,
         seconds,
@@ -427,7 +433,9 @@ export function createObserver(plan: Plan): Observer {
         const prompt = startSeconds + shortestWindowSeconds / 2;
         note.seconds = isConcurrent ? (getSeconds(log) <= prompt ? prompt : null) : getSeconds(log);
       }
-      if (!isEqual(note, {})) log.addNote(`${event} ${key}`, note);
+      if (event === 'sent' && model.isTimed(request.operation.name)) note[TIME] = log.trueTime;
+      if (!isEqual(note, {}) || (event === 'sent' && isSendingNoted(model, request)))
+        log.addNote(`${event} ${key}`, note);
     },
     observeCall(id, { name }, log) {
       const checks = model.listImmediateChecks(name);

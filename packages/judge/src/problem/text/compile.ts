@@ -1,9 +1,10 @@
 /** Turns a valid problem into the specification that the five tests read. */
-import { formatRoundedCount, joinWithAnd } from '@quorum/util';
+import { formatRoundedCount, getOrThrow, joinWithAnd } from '@quorum/util';
 import { mapValues, omit, once, pick } from 'es-toolkit';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
 import {
   type CallSpecification,
+  type Fields,
   getPromiseDays,
   type OperationSpecification,
   type Script,
@@ -14,6 +15,7 @@ import { Cast } from './cast.ts';
 import { isTrueOfCall } from './checker.ts';
 import type { Operation, ProblemModel } from './model.ts';
 import { DEFAULT_DISTINCT_VALUES } from './parse.ts';
+import { listGivers, sendBack } from './replies.ts';
 import { listDeepScenarios, listRequirements, listScenarios } from './scenarios.ts';
 import {
   type Declaration,
@@ -48,18 +50,24 @@ function compileField(model: ProblemModel, name: string): Specification['fields'
 
 function compileOperation(operation: Operation): OperationSpecification {
   const { description, result, returns = [], pageSize, identifier, predecessor, retrySeconds } = operation;
+  const { hasNumber, gives, awaitedCall } = operation;
   const page = pageSize ? `up to ${pageSize} values of ` : '';
   const retryWindow = retrySeconds ? `, and can come up to ${formatSpokenDuration(retrySeconds)} later` : '';
   const sentences = joinSentences([
     description,
     result &&
       !/\breturns\b/i.test(description) &&
-      `Returns ${result === 'field' ? page + quoteFields(returns) : `a ${result}`}.`,
+      `Returns ${result === 'field' ? page + quoteFields(returns) + (hasNumber ? ', each with a number' : '') : `a ${result}`}.`,
+    gives &&
+      !description &&
+      `Later requests send ${result === 'field' ? 'the highest number' : 'it'} back as \`:${gives.field}\`.`,
     predecessor && `It comes after a successful \`${predecessor}\`.`,
+    awaitedCall && `It answers a call of \`${awaitedCall}\`.`,
     identifier && `A retry has the same ${quoteFields(identifier)}${retryWindow}.`,
   ]);
   return {
     ...pick(operation, ['fields', 'refusals', 'returns', 'pageSize', 'p99Ms']),
+    ...(gives && result === 'value' && { generates: gives }),
     description: sentences || 'A client sends it.',
   };
 }
@@ -80,6 +88,7 @@ function compileCall(model: ProblemModel, call: Declaration<'call'>): CallSpecif
         ignoredIf && 'Depending on the earlier calls, it may do nothing.',
       ]),
     ...((refusedIf ?? ignoredIf) && { answer }),
+    ...(model.isTimed(name) && { isTimed: true }),
   };
 }
 
@@ -88,9 +97,21 @@ function compileLoad(model: ProblemModel, load: Declaration<'load'>): Traffic {
   const first = model.operations.get((given[0] ?? requests[0])?.operation ?? '');
   const prerequisites = (first ? model.listJourney(first) : []).slice(0, -1);
   const earlier = [...prerequisites.map(({ name }) => ({ operation: name, fields: {} })), ...given];
+  const sent: { operation: Operation; client: 'A'; values: Fields; as: string }[] = [];
   const createScript = (list: readonly RequestText[], prefix: string): Script => [
     'A',
-    ...list.map((request, index) => ({ ...request, as: `${prefix} ${index}` })),
+    ...list.map(({ operation: name, fields }, index) => {
+      const operation = getOrThrow(model.operations, name);
+      const send = { operation, client: 'A', values: {}, stated: fields, as: `${prefix} ${index}` } as const;
+      const givers = listGivers(model, send, sent);
+      sent.push(send);
+      return {
+        operation: name,
+        as: send.as,
+        fields: sendBack(fields, givers),
+        ...model.getAwaitedCall(operation, {}),
+      };
+    }),
   ];
   const usual = model
     .list('field')

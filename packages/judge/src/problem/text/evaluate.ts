@@ -1,10 +1,18 @@
 /** Evaluates conditions and queries over what a check can see. */
 import { requireDefined } from '@quorum/util';
-import { groupBy, sum, uniq } from 'es-toolkit';
+import { groupBy, range, sum, uniq } from 'es-toolkit';
 import { SearchLimitError } from '../budget.ts';
 import type { Fields, Value } from '../specification.ts';
-import type { ProblemModel } from './model.ts';
-import { type Comparison, type Expression, hasAggregate, isComparison, type Query, REPLY } from './syntax.ts';
+import { listReplyColumns, type ProblemModel } from './model.ts';
+import {
+  type Comparison,
+  type Expression,
+  hasAggregate,
+  isComparison,
+  type Query,
+  REPLY,
+  REPLY_TABLE,
+} from './syntax.ts';
 
 /** A request, a call or a row of the existing data. */
 export interface Row {
@@ -126,7 +134,7 @@ export class Evaluation {
 
   #isSeen(row: Row, windowSeconds?: number, lagSeconds?: number): boolean {
     const moment = this.#moment;
-    if (row === moment.current) return true;
+    if (row === moment.current || row.table === REPLY_TABLE) return true;
     if (windowSeconds) {
       if (moment.isAtLeast(row, windowSeconds)) return false;
       if (!moment.isYoungerThan(row, windowSeconds) && !this.#decide(row, `${windowSeconds}`)) return false;
@@ -159,6 +167,20 @@ export class Evaluation {
     return this.#moment.listRows(table).filter((row) => hasOutcome(row) && isWanted(row));
   }
 
+  /** Pairs up the columns of the nearest enclosing reply by position. A column that is too short ends in nulls. */
+  #listReplyRows(scope: Scope | undefined): Row[] {
+    const { row, query, parent } = requireDefined(scope, 'a row with a reply');
+    if (!this.model.listColumns(query.table).includes(REPLY)) return this.#listReplyRows(parent);
+    this.hasReadLostReply ||= row.request?.isAssumed === true;
+    const columns = (row.values[REPLY_TABLE] ?? []) as readonly (readonly Value[])[];
+    const names = listReplyColumns(this.model.operations.get(row.table));
+    return range(Math.max(0, ...columns.map(({ length }) => length))).map((index) => {
+      const values: Record<string, Value> = {};
+      for (const [column, name] of names.entries()) values[name] = columns[column]?.[index] ?? null;
+      return { ...row, table: REPLY_TABLE, values };
+    });
+  }
+
   /** Returns a query's rows, or for each of its groups, the last row. */
   select(
     query: Query,
@@ -179,7 +201,11 @@ export class Evaluation {
       );
     };
     this.#spend();
-    let scopes = this.#listCandidates(query, lagSeconds, isCandidate)
+    const candidates =
+      query.table === REPLY_TABLE
+        ? this.#listReplyRows(parent).filter(isCandidate)
+        : this.#listCandidates(query, lagSeconds, isCandidate);
+    let scopes = candidates
       .map((row): Scope => ({ row, query, parent, lagSeconds }))
       .filter(
         (scope) =>
@@ -217,7 +243,8 @@ export class Evaluation {
     const { row, query, parent } = requireDefined(scope, `a row with ${name}`);
     const isOwner = table
       ? table === (query.alias ?? query.table)
-      : !isOutermost && this.model.listColumns(query.table).includes(name);
+      : !isOutermost &&
+        (row.table === REPLY_TABLE ? name in row.values : this.model.listColumns(query.table).includes(name));
     if (!isOwner && parent) return this.readColumn(column, parent);
     this.hasReadLostReply ||= name === REPLY && row.request?.isAssumed === true;
     return row.values[name] ?? null;

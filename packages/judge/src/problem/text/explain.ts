@@ -2,7 +2,7 @@
 import { capitalize, joinWithAnd, joinWithOr } from '@quorum/util';
 import { partition, uniq } from 'es-toolkit';
 import { formatSpokenDuration } from '../../units/spoken-duration.ts';
-import type { Value } from '../specification.ts';
+import { START_TIME, type Value } from '../specification.ts';
 import { type Evaluation, type Row, type Scope, subtract, toList } from './evaluate.ts';
 import type { ProblemModel } from './model.ts';
 import {
@@ -12,6 +12,7 @@ import {
   isComparison,
   type Query,
   REPLY,
+  REPLY_TABLE,
 } from './syntax.ts';
 
 const MAX_LISTED_VALUES = 4;
@@ -30,8 +31,16 @@ const RELATIONS = {
 
 const AGGREGATE_WORDS = { count: 'number of', sum: 'total', min: 'lowest', max: 'highest', last: 'latest' };
 
+function formatItem(item: string | number): string {
+  const seconds = Number(item) - START_TIME;
+  if (!(Math.abs(seconds) < START_TIME / 2)) return String(item);
+  return seconds === 0
+    ? 'the start'
+    : `${formatSpokenDuration(Math.abs(seconds))} ${seconds < 0 ? 'before' : 'after'} the start`;
+}
+
 function formatValue(value: Value): string {
-  const items = toList(value).map(String);
+  const items = toList(value).map(formatItem);
   const rest = items.length > MAX_LISTED_VALUES ? items.splice(MAX_LISTED_VALUES - 1) : [];
   return joinWithAnd([...items, ...(rest.length > 0 ? [`${rest.length} more`] : [])]) || 'nothing';
 }
@@ -47,6 +56,7 @@ function describeKey(fields: readonly string[], getValue: (field: string) => Val
 
 /** Says what happened, such as "A's `hold` succeeded". */
 export function describeRow(model: ProblemModel, { table, values, status, request }: Row): string {
+  if (table === REPLY_TABLE) return `the reply has ${formatValue(Object.values(values))}`;
   const { fields = [] } =
     model.calls.get(table) ?? model.data.get(table) ?? model.operations.get(table) ?? {};
   const key = describeKey(fields.slice(0, 1), (field) => values[field] ?? null);
@@ -81,6 +91,7 @@ class Explainer {
 
   #describeRows(query: Query, isPlural: boolean): string {
     const { table, relation, outcome } = query;
+    if (table === REPLY_TABLE) return `row${isPlural ? 's' : ''} in the reply${this.#describeFilters(query)}`;
     const { calls, operations } = this.#evaluation.model;
     const noun = calls.has(table) ? 'call' : operations.has(table) ? 'request' : 'row';
     const adjective =
@@ -104,7 +115,8 @@ class Explainer {
     const rows = this.#describeRows(query, true);
     if (!operand) return `the number of ${rows}`;
     const column = operand.kind === 'column' ? `\`${operand.name}\`` : 'value';
-    if (output.kind !== 'aggregate') return `the ${column}${this.#describeFilters(query)}`;
+    const source = query.table === REPLY_TABLE ? ' in the reply' : '';
+    if (output.kind !== 'aggregate') return `the ${column}${source}${this.#describeFilters(query)}`;
     return `the ${AGGREGATE_WORDS[output.name]} ${column}${output.name === 'count' ? ' values in' : ' of'} ${rows}`;
   }
 

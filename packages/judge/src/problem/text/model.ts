@@ -12,6 +12,7 @@ import {
   uniqBy,
   uniqWith,
 } from 'es-toolkit';
+import { nameOutput, type ThirdPartyCall } from '../history.ts';
 import type { Fields, Value } from '../specification.ts';
 import {
   type Bodies,
@@ -20,8 +21,11 @@ import {
   type Expression,
   listChildren,
   listOperands,
+  NUMBER,
   type Query,
   REPLY,
+  REPLY_TABLE,
+  TIME,
 } from './syntax.ts';
 
 export type Operation = Declaration<'operation'>;
@@ -48,6 +52,9 @@ export const nameValue = (field: string, tag: string | number): string =>
 
 export const listFields = (parts: readonly { readonly fields: readonly string[] }[]): string[] =>
   uniq(parts.flatMap(({ fields }) => fields));
+
+export const listReplyColumns = ({ returns = [], hasNumber }: Partial<Operation> = {}): readonly string[] =>
+  hasNumber ? [...returns, NUMBER] : returns;
 
 export class ProblemModel {
   readonly declarations: readonly Declaration[];
@@ -192,16 +199,53 @@ export class ProblemModel {
     uniq(
       this.listSources(table).flatMap((source) => {
         const operation = this.operations.get(source);
-        const { fields = [] } = operation ?? this.calls.get(source) ?? {};
+        const call = this.calls.get(source);
+        const { fields = [] } = operation ?? call ?? {};
         return (
           this.data.get(source)?.fields ?? [
             ...this.addDetermined(fields),
+            ...(call?.returns ?? []),
             ...(operation?.result ? [REPLY] : []),
+            ...(operation?.gives ? [operation.gives.field] : []),
+            ...(this.isTimed(source) ? [TIME] : []),
           ]
         );
       }),
     ),
   );
+
+  /** Whether an operation's or a call's times are recorded. That multiplies the states, so a check must ask for them. */
+  readonly isTimed = memoize(
+    (source: string): boolean =>
+      !this.fieldNames.includes(TIME) &&
+      (this.operations.has(source) || this.calls.has(source)) &&
+      this.checks.some(
+        (check) =>
+          this.listQueries(check).some(({ table }) => table === source) &&
+          this.listNodes([check.subject, check.condition]).some((one) => 'name' in one && one.name === TIME),
+      ),
+  );
+
+  /** Returns a call's fields, with what it gave and when it began. */
+  getCallValues({ name, subject, fields, isAccepted, at }: ThirdPartyCall): Fields {
+    const given = isAccepted ? (this.calls.get(name)?.returns ?? []) : [];
+    return {
+      ...Object.fromEntries(given.map((field) => [field, nameOutput(field, subject)])),
+      ...(at !== undefined && { [TIME]: at }),
+      ...fields,
+    };
+  }
+
+  /** Returns the operation whose result these requests can send back. */
+  findGiver({ fields }: Operation): Operation | undefined {
+    return this.list('operation').find(({ gives }) => gives && fields.includes(gives.field));
+  }
+
+  /** Returns the call for which a request waits, if any, with the values that the call must have. */
+  getAwaitedCall({ awaitedCall, fields }: Operation, values: Fields) {
+    const call = this.calls.get(awaitedCall ?? '');
+    return call && { afterCall: call.name, callFields: pick(values, intersection(call.fields, fields)) };
+  }
 
   hasCalls(table: string): boolean {
     return this.listSources(table).some((source) => this.calls.has(source));
@@ -224,7 +268,9 @@ export class ProblemModel {
 
   /** Whether an operation only observes: it has an answer to give, and nothing depends on its having been sent. */
   readonly isRead = memoize((name: string): boolean => {
-    const { result, refusals, identifier } = this.operations.get(name) ?? {};
+    const { result, refusals, identifier, gives, fields } = this.operations.get(name) ?? {};
+    // The rules for a cursor look at the earlier pages, although reading those changed nothing.
+    if (gives) return !identifier && Boolean(fields?.includes(gives.field));
     const hasConsequence = (check: Check) =>
       this.listQueries(check).some(
         (query) => query.table === name && (query !== check.subject || (!result && check.afterSeconds)),
@@ -278,7 +324,9 @@ export class ProblemModel {
   readonly #listAllKeys = once(() =>
     uniqBy(
       [
-        ...this.nodes.flatMap((node) => ('query' in node ? [this.getKey(node.query)] : [])),
+        ...this.nodes.flatMap((node) =>
+          'query' in node && node.query.table !== REPLY_TABLE ? [this.getKey(node.query)] : [],
+        ),
         ...this.nodes.flatMap((node) =>
           'groupBy' in node && node.groupBy
             ? [this.getKey({ ...node, sameFields: [...node.sameFields, ...node.groupBy] })]

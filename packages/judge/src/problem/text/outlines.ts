@@ -444,7 +444,7 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
         };
         cast.actors.push({ client, values });
         sent.push({ client, operation, values });
-        return { operation, values };
+        return { operation, values, stated: request.fields };
       });
       return { client, sends, atSeconds: seconds };
     });

@@ -1,6 +1,6 @@
 /** The grammar of checks, conditions and queries. */
 import type { ProblemReader } from './reader.ts';
-import { AGGREGATES, type Check, COMPARISONS, type Expression, type Query } from './syntax.ts';
+import { AGGREGATES, type Check, COMPARISONS, type Expression, type Query, REPLY_TABLE } from './syntax.ts';
 
 type BinaryKind = Extract<Expression, { left: Expression }>['kind'];
 
@@ -149,7 +149,7 @@ export function readQuery(reader: ProblemReader): Query {
   const relation = reader.acceptOneOf(['other', 'earlier', 'later']);
   const prefix = reader.acceptOneOf(['successful', 'acknowledged', 'refused', 'attempted']);
   const { at } = reader;
-  const table = reader.readName('a table');
+  const table = reader.accept(REPLY_TABLE) ? REPLY_TABLE : reader.readName('a table');
   const isRefused = !prefix && reader.accept('refused');
   const hasRefusal = isRefused && !reader.isAt('the', 1) && reader.accept('with');
   const refusal = hasRefusal ? reader.readName('a reply') : undefined;

@@ -138,7 +138,20 @@ function readResult(reader: ProblemReader): Partial<Bodies['operation']> {
   if (reader.accept('a'))
     return { result: reader.acceptOneOf(['number', 'value']) ?? reader.failUnexpected() };
   const page = reader.accept('up to') && { pageSize: Math.floor(reader.readFigure(1, 1e6)) };
-  return { result: 'field', ...page, returns: readFields(reader) };
+  const returns = [reader.readReference('field')];
+  let hasNumber = false;
+  while (reader.accept('and'))
+    if (reader.accept('a number')) hasNumber = true;
+    else returns.push(reader.readReference('field'));
+  return { result: 'field', ...page, returns, hasNumber };
+}
+
+function readGivenField(reader: ProblemReader): Bodies['operation']['gives'] {
+  const field = reader.readReference('field');
+  if (!reader.accept('of up to')) return { field, maxLength: Infinity };
+  const maxLength = reader.readFigure(1);
+  reader.expect('characters');
+  return { field, maxLength };
 }
 
 const readOperation = (reader: ProblemReader) =>
@@ -148,9 +161,11 @@ const readOperation = (reader: ProblemReader) =>
     {
       'identified by': () => ({ identifier: readFields(reader) }),
       'only after': () => ({ predecessor: reader.readReference('operation') }),
+      'in response to': () => ({ awaitedCall: reader.readReference('call') }),
       changes: () => ({ changedFields: readFields(reader) }),
       'can refuse with': () => ({ refusals: reader.readJoined('or', () => reader.readName()) }),
       returns: () => readResult(reader),
+      gives: () => ({ gives: readGivenField(reader) }),
       p99: () => ({ p99Ms: reader.readMilliseconds() }),
       'retried for up to': () => ({ retrySeconds: reader.readSeconds() }),
     },

@@ -6,6 +6,7 @@ import { type Actor, agreeOn, Cast, identifySend, type Visit } from './cast.ts';
 import { type Row, toList } from './evaluate.ts';
 import { listFields, nameValue, type Operation, type ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listRowCounts, type Outline, omitRepeats } from './outlines.ts';
+import { listGivers, sendBack } from './replies.ts';
 import type { Timing } from './timings.ts';
 
 /** Stands for the time in which all work finishes. It is far longer than any duration in a rule. */
@@ -27,6 +28,10 @@ export interface PlannedRequest {
   readonly seconds: number;
   /** The key of the request that must succeed for this one to be sent. */
   readonly previous?: string;
+  /** The earlier requests whose result it sends back. Its `values` have what it sends if they have none. */
+  readonly givers: readonly PlannedRequest[];
+  /** The name of the request in its client's script. */
+  readonly as: string;
 }
 
 /** What the checker knows of a scenario. Times are in seconds from its start. */
@@ -163,10 +168,13 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     let previous: string | undefined;
     const planned = sends.flatMap((send, index) => {
       const { operation, values } = send;
-      const prerequisite = requests.findLast(
+      const earlier = requests.filter(
+        (one) => phase !== 'clients' || one.phase === 'before' || one.script === script,
+      );
+      const givers = listGivers(model, { ...send, client }, earlier);
+      const prerequisite = earlier.findLast(
         (one) =>
           one.operation.name === operation.predecessor &&
-          (phase !== 'clients' || one.phase === 'before' || one.script === script) &&
           agreeOn(
             difference(
               intersection(one.operation.fields, operation.fields),
@@ -193,13 +201,15 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
         script,
         seconds,
         previous: previous ?? afterRequest,
+        givers,
+        as,
       });
       previous = key;
-      const fields = pick(values, operation.fields);
       return {
         operation: operation.name,
         as,
-        fields,
+        fields: sendBack(pick(values, operation.fields), givers),
+        ...model.getAwaitedCall(operation, values),
         afterRequest,
         isOmitted,
         ...(index === 0 && phase !== 'clients' && start),
@@ -250,7 +260,6 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     isWindow,
     settlingSeconds,
     hasLateRetry: outline.kind === 'late retry',
-    isValueOf: (field, value) =>
-      listValues(field).includes(value) || String(value).startsWith(`${field} of `),
+    isValueOf: (field, value) => listValues(field).includes(value),
   };
 }

@@ -32,6 +32,24 @@ export class ProblemTextError extends Error {
 /** The column that has what an operation returned. */
 export const REPLY = 'reply';
 
+/** The table that has a row for each item of the nearest enclosing reply. No declared table can have this name. */
+export const REPLY_TABLE = 'the reply';
+
+/** The column of that table that has the numbers which belong to no field. */
+export const NUMBER = 'number';
+
+/** The column that has when a request was sent or a call began, unless a field has this name. */
+export const TIME = 'time';
+
+/** The table that has a row for each item of the nearest enclosing reply. No declared table can have this name. */
+export const REPLY_TABLE = 'the reply';
+
+/** The column of that table that has the numbers which belong to no field. */
+export const NUMBER = 'number';
+
+/** The column that has when a request was sent or a call began, unless a field has this name. */
+export const TIME = 'time';
+
 export const AGGREGATES = ['count', 'sum', 'min', 'max', 'last'] as const;
 export const COMPARISONS = ['=', '!=', '<', '<=', '>', '>=', 'in', 'contains'] as const;
 export type Comparison = (typeof COMPARISONS)[number];
@@ -131,6 +149,18 @@ export interface Bodies {
     changedFields?: string[];
     /** What the reply has. With `field`, `returns` names it. */
     result?: 'number' | 'value' | 'field';
+    /** Each item of the reply also has a number that the design chooses, such as a position. */
+    hasNumber?: boolean;
+    /** The field in which later requests send its result back, and the most characters that the design may use for it. */
+    gives?: { readonly field: string; readonly maxLength: number };
+    /** A client sends it only once this call has taken effect, with the same values. */
+    awaitedCall?: string;
+    /** Each item of the reply also has a number that the design chooses, such as a position. */
+    hasNumber?: boolean;
+    /** The field in which later requests send its result back, and the most characters that the design may use for it. */
+    gives?: { readonly field: string; readonly maxLength: number };
+    /** A client sends it only once this call has taken effect, with the same values. */
+    awaitedCall?: string;
     retrySeconds?: number;
   };
   call: Mutable<CallSpecification> & { canBeRefused?: true; refusedIf?: Expression; ignoredIf?: Expression };

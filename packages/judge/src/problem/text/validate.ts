@@ -2,18 +2,21 @@
 import { findClosestMatch, joinWithOr } from '@quorum/util';
 import { difference, round, sum, uniq } from 'es-toolkit';
 import { FAILED_STATUS, RETRY_STATUS } from '../../notation/syntax.ts';
-import { MAX_EXAMPLES, type ProblemModel } from './model.ts';
+import { listReplyColumns, MAX_EXAMPLES, type ProblemModel } from './model.ts';
 import { SUCCEEDS } from './scenarios.ts';
 import {
   type Bodies,
   type Check,
   type Declaration,
   type Expression,
+  NUMBER,
   type Position,
   type ProblemMessage,
   ProblemTextError,
   type Query,
   REPLY,
+  REPLY_TABLE,
+  TIME,
 } from './syntax.ts';
 
 /** The scenarios grow with the square of the operations, and every rule is checked in all of them. */
@@ -81,7 +84,7 @@ type Scope = readonly (Pick<Query, 'table' | 'alias'> & {
 type ValueType = 'condition' | 'number' | 'text' | 'any';
 
 const UNORDERED_CALLS =
-  'The judge doesn’t record when calls happen or in which order. To say that one comes first, check it in a `for each` of the other.';
+  'Calls have no order or age here. Compare their `time`, or to say that one comes first, check it in a `for each` of the other.';
 
 class QueryValidator {
   readonly #model: ProblemModel;
@@ -105,15 +108,15 @@ class QueryValidator {
     const model = this.#model;
     const { table, at, relation, refusal, sameFields, groupBy = [], where, having, order } = query;
     const tables = [model.operations, model.calls, model.data, model.views].flatMap((one) => [...one.keys()]);
-    assertKnown(table, tables, at, 'There is no operation, call, data or view');
-    if (query.outcome !== 'successful' && (model.views.has(table) || model.data.has(table)))
+    if (table !== REPLY_TABLE) assertKnown(table, tables, at, 'There is no operation, call, data or view');
+    if (query.outcome !== 'successful' && !model.operations.has(table) && !model.calls.has(table))
       fail(at, `Only an operation or a call can be ${query.outcome}.`);
     if (refusal)
       assertKnown(refusal, model.operations.get(table)?.refusals ?? [], at, `\`${table}\` has no refusal`);
     const [anchor] = outer;
     if (!anchor && (relation || sameFields.length > 0))
       fail(at, `\`${relation ?? 'with the same'}\` compares with an enclosing row, and there is none here.`);
-    const columns = model.listColumns(table);
+    const columns = table === REPLY_TABLE ? this.#listReplyColumns(query, outer) : model.listColumns(table);
     for (const field of [...sameFields, ...groupBy])
       assertKnown(field, columns, at, `\`${table}\` has no field`);
     for (const name of sameFields) this.#findOwner({ kind: 'column', name, at }, outer);
@@ -131,6 +134,16 @@ class QueryValidator {
     if (having) this.validateCondition(having, scope);
     if (order?.by) this.#getValueType(order.by, scope);
     return scope;
+  }
+
+  #listReplyColumns({ at, relation, windowSeconds, lagSeconds }: Query, scope: Scope): string[] {
+    const model = this.#model;
+    const { table = '' } = scope.find(({ columns }) => columns.includes(REPLY)) ?? {};
+    const columns = model.listSources(table).flatMap((one) => listReplyColumns(model.operations.get(one)));
+    if (columns.length === 0)
+      fail(at, '`the reply` needs an enclosing row of an operation that returns a field.');
+    if (relation ?? windowSeconds ?? lagSeconds) fail(at, 'The rows of `the reply` all come at once.');
+    return columns;
   }
 
   validateCondition(expression: Expression, scope: Scope): void {
@@ -186,6 +199,7 @@ class QueryValidator {
         return typeof expression.value === 'number' ? 'number' : 'text';
       case 'column':
         this.#findOwner(expression, scope);
+        if (difference([NUMBER, TIME], this.#model.fieldNames).includes(expression.name)) return 'number';
         return expression.name === REPLY ? 'any' : this.#model.isNumeric(expression.name) ? 'number' : 'text';
       case 'not':
         this.validateCondition(expression.operand, scope);
@@ -284,6 +298,8 @@ export function validateDeclaration(model: ProblemModel, declaration: Declaratio
       }
       assertNotReserved('operation', [name], at);
       assertNotReserved('refusal', declaration.refusals ?? [], at);
+      if (declaration.gives && (!declaration.result || (declaration.returns && !declaration.hasNumber)))
+        fail(at, '`gives` needs `returns a value`, `returns a number` or `returns … and a number`.');
       break;
     case 'call':
       assertNotReserved('field', declaration.fields, at);
