@@ -23,7 +23,9 @@ on board:
   select player, total from totals
   return :player, :total`;
   expect(judge(problem, design)).toBe('accepted');
-  expect(judge(problem, design.replace('total + ', ''))).toMatchInlineSnapshot();
+  expect(judge(problem, design.replace('total + ', ''))).toMatchInlineSnapshot(
+    `"A sends \`score\`. C's \`board\` returned player-A, but its \`number\` is 3, and should be 6."`,
+  );
 });
 
 describe('a value that a client sends back', () => {
@@ -31,7 +33,7 @@ describe('a value that a client sends back', () => {
     const problem = `field cursor: tested with 0
 operation append (entry, log): identified by entry
 operation follow (log, cursor): returns entry and a number, gives cursor
-let seen = (select (select entry from the reply where number <= this cursor) from earlier follow with the same log)
+let seen = (select (select entry from the reply where number <= this cursor) from follow with the same log)
 when nothing fails "A reader gets each entry once."
   for each follow, in the end: reply = (select entry from append with the same log where entry not in seen)
 scenario "B follows a log to which both append."
@@ -47,8 +49,12 @@ on follow:
   select entry, position from entries where log = :log and position > :cursor
   return :entry, :position`;
     expect(judge(problem, design)).toBe('accepted');
-    expect(judge(problem, design.replace('> :cursor', '>= :cursor'))).toMatchInlineSnapshot();
-    expect(judge(problem, design.replace('  transaction:\n', ''))).toMatchInlineSnapshot();
+    expect(judge(problem, design.replace('> :cursor', '>= :cursor'))).toMatchInlineSnapshot(
+      `"A sends \`append\`. C's \`follow\` for log-A returned entry-A and entry-C1, but it should be entry-C1."`,
+    );
+    expect(judge(problem, design.replace('  transaction:\n', ''))).toMatchInlineSnapshot(
+      `"B follows a log to which both append. B's \`follow\` for log-1 returned nothing, but it should be entry-A."`,
+    );
   });
 
   it('can be an ID that the design makes up', () => {
