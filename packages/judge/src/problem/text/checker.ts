@@ -340,7 +340,10 @@ export class RunChecker {
 
   #describe({ obligation, moment, row, progress, witnesses = [] }: Failure): Finding {
     const model = this.#model;
-    const replyCount = this.#requests.slice(0, progress).filter(({ key }) => this.#getReply(key)).length;
+    // The search can add requests of its own, whose replies count too.
+    const replyCount =
+      Object.keys(this.#history.observations.replies).length -
+      this.#requests.slice(progress).filter(({ key }) => this.#getReply(key)).length;
     const rows = new Set([row, ...witnesses]);
     const listKeys = () => [...rows].flatMap(({ request }) => request?.key ?? []);
     if (obligation === NO_OTHER_REFUSALS) {
