@@ -8,7 +8,12 @@ import { findLostRecord } from './capacity/retention.ts';
 import { sampleVisit, type VisitSample } from './capacity/sample.ts';
 import { findSweeperBacklog } from './capacity/sweepers.ts';
 import { type Catalog, getCatalog } from './catalog/index.ts';
-import { describeDeadlock, describeVariantViolation, describeViolation } from './explain/counterexample.ts';
+import {
+  describeDeadlock,
+  describeSeveralFaults,
+  describeVariantViolation,
+  describeViolation,
+} from './explain/counterexample.ts';
 import { compileProgram, type Program } from './interpreter/program.ts';
 import { isUndecidable } from './interpreter/sequential.ts';
 import { testFaults } from './load/faults.ts';
@@ -23,6 +28,7 @@ import { createSearchBudget, SearchLimitError } from './problem/budget.ts';
 import { listRequestedOperations, type Specification } from './problem/specification.ts';
 import { searchVariants } from './search/bounds/index.ts';
 import { searchForViolation, type Violation } from './search/index.ts';
+import { walkScenarios } from './simulation/walks.ts';
 import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict/index.ts';
 
 export interface JudgeOptions {
@@ -43,7 +49,7 @@ type TestResult = { readonly test: TestName } & TestFindings;
 function* runTests(
   specification: Specification,
   design: FlowDesign,
-  { shouldStop, catalog = getCatalog() }: JudgeOptions,
+  { shouldStop, catalog = getCatalog(), isDeep }: JudgeOptions,
 ): Generator<TestResult> {
   const lineage = traceLineage(specification, design);
   yield { test: 'Paths', failure: testPaths(specification, design, lineage) };
@@ -56,9 +62,20 @@ function* runTests(
       if (violation) return { failure: describeViolation(violation) };
       const { found, stateCount, summaries } = searchVariants(program, lineage, shouldStop);
       if (found) return { failure: describeVariantViolation(found) };
+      const walked = specification.requirements ? {} : walkScenarios(program, isDeep ? 10 : 1, shouldStop);
+      if (walked.violation && !walked.hasSeveralFaults)
+        return { failure: describeViolation(walked.violation) };
       return {
-        bounds: bounds && { ...bounds, states: bounds.states + stateCount, variants: summaries },
-        warnings: deadlock ? [describeDeadlock(deadlock)] : [],
+        bounds: bounds && {
+          ...bounds,
+          states: bounds.states + stateCount,
+          variants: summaries,
+          walks: walked.walks,
+        },
+        warnings: [
+          ...(walked.violation ? [describeSeveralFaults(walked.violation)] : []),
+          ...(deadlock ? [describeDeadlock(deadlock)] : []),
+        ],
       };
     });
   yield* runTrafficTests(program, lineage, catalog, shouldStop);

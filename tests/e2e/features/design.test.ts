@@ -175,7 +175,11 @@ it.each(['Discord', 'Slack', 'the web app'])(
     await user.getOpenForm();
     await user.submit({ design: DEADLOCKING_WALLET_DESIGN });
     const verdict = await readReply('What was tested');
-    expect(verdict.text).toMatch(/Accepted.*Warning:.*deadlock.*is blocked at.*:recipient for update/s);
+    expect(verdict.text).toMatch(/Accepted.*Warning:.*deadlock/s);
+    await user.press(verdict, 'Explain the warning');
+    await user.waitForMessages((all) =>
+      all.some(({ text }) => /is blocked at.*:recipient for update/.test(text)),
+    );
     await user.press(verdict, 'What was tested');
     await user.waitForMessages((all) => all.some(({ text }) => text.includes('The Races test searched')));
   },

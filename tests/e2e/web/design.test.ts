@@ -468,6 +468,7 @@ it('shows the bounds and the deadlock of an accepted design on a phone', async (
   await click(page, 'Submit');
   await page.getByText('What was tested').click();
   await page.getByText('The Races test searched').waitFor();
+  await page.getByText('Transactions can deadlock').click();
   await click(page, /for B\) is blocked at/);
   expect(await auditViewOn('phone', page, 'deadlock')).toEqual([]);
   await page.context().close();

@@ -364,11 +364,10 @@ class Narrator {
         );
       default:
         if (run.request) {
-          const isThird =
-            move.state.runs.filter(({ value }) => isEqual(value.request, run.request)).length > 2;
+          const copies = move.state.runs.filter(({ value }) => isEqual(value.request, run.request)).length;
           return {
-            text: `${client} times out and retries, so ${isThird ? 'three' : 'two'} copies of ${work} are on their way.`,
-            event: { kind: 'fault', from: caller, label: isThird ? 'sends again' : 'sends twice' },
+            text: `${client} times out and retries, so ${copies > 3 ? 'several' : copies > 2 ? 'three' : 'two'} copies of ${work} are on their way.`,
+            event: { kind: 'fault', from: caller, label: copies > 2 ? 'sends again' : 'sends twice' },
           };
         }
         if (trigger.kind === 'timer')

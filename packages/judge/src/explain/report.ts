@@ -2,7 +2,6 @@
 
 import { formatCountWithNoun, joinWithAnd, truncate } from '@quorum/util';
 import type { NotationError } from '../notation/syntax.ts';
-import { TIMING } from '../problem/timing.ts';
 import { formatAmount, formatBill, formatUtilization } from '../units/rounding.ts';
 import { formatSpokenDuration } from '../units/spoken-duration.ts';
 import type {
@@ -148,21 +147,31 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
 /** Says how far the search behind an accepted verdict went. Returns undefined for other verdicts, and for those without bounds. */
 export function describeBounds({ verdict, bounds }: Verdict): string | undefined {
   if (verdict !== 'accepted' || !bounds) return undefined;
-  const { scenarios, states, clients, faults, pauseSeconds, horizonSeconds, variants = [] } = bounds;
-  const { retryWindowSeconds } = TIMING;
-  const withFault =
-    faults > 0 && pauseSeconds > retryWindowSeconds
-      ? ` (${formatSpokenDuration(retryWindowSeconds)} beside a fault)`
-      : '';
+  const {
+    scenarios,
+    clients,
+    faults,
+    pauseSeconds,
+    horizonSeconds,
+    variants = [],
+    simulation,
+    walks,
+  } = bounds;
   const limits = [
     `up to ${formatCountWithNoun(clients, 'client')} at a time`,
-    faults > 0 ? `at most ${formatCountWithNoun(faults, 'fault')}` : 'no faults',
-    pauseSeconds > 0
-      ? `at most 1 pause of up to ${formatSpokenDuration(pauseSeconds)}${withFault}`
-      : 'no pauses',
+    faults > 0 ? formatCountWithNoun(faults, 'fault') : 'no faults',
+    pauseSeconds > 0 ? '1 pause' : 'no pauses',
   ];
-  const further = variants.length > 0 ? ` It also searched with ${joinWithAnd(variants)}.` : '';
-  return `The Races test searched ${formatCountWithNoun(states, 'state')} in ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}. It waited up to ${formatSpokenDuration(horizonSeconds)} for timers and expirations.${further}`;
+  const sentences = [
+    `The Races test searched ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}.`,
+    `It waited up to ${formatSpokenDuration(horizonSeconds)} for timers.`,
+    variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
+    simulation &&
+      `Then it made ${formatCountWithNoun(simulation.runs, 'random run')} of up to ${formatCountWithNoun(simulation.requests, 'request')} from ${formatCountWithNoun(simulation.clients, 'client')}.`,
+    walks &&
+      `Then it took ${formatCountWithNoun(walks.runs, 'random walk')} through those scenarios, with up to ${walks.faults} faults.`,
+  ];
+  return sentences.filter(Boolean).join(' ');
 }
 
 /** A rejection is about one thing, so it leaves out the bill unless the sizes are what failed. */

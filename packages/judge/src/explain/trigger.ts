@@ -3,14 +3,25 @@
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { uniq } from 'es-toolkit';
 import type { Event } from '../interpreter/events.ts';
+import { getInstruction, type Program } from '../interpreter/program.ts';
+import type { Run } from '../interpreter/run.ts';
 import type { Violation } from '../search/index.ts';
 
 const RETRY = 'retry';
 
-function nameFault(event: Event): string | undefined {
+const nameRepeat = ({ request }: Run): string => (request ? RETRY : 'duplicate delivery');
+
+function hasOnlyReplyLeft(program: Program, run: Run): boolean {
+  const instruction = getInstruction(program, run);
+  return instruction.kind === 'statement' && instruction.statement.verb === 'return' && !run.transaction;
+}
+
+function nameFault(program: Program, event: Event): string | undefined {
   switch (event.kind) {
-    case 'crash':
     case 'crash and retry':
+      // A reply that is lost on its way has the same effect, and is far more common than a crash.
+      return hasOnlyReplyLeft(program, event.run) ? nameRepeat(event.run) : 'crash';
+    case 'crash':
     case 'instance crash':
       return 'crash';
     case 'time out':
@@ -24,7 +35,7 @@ function nameFault(event: Event): string | undefined {
     case 'rebalance':
       return 'rebalance';
     case 'duplicate':
-      return event.run.request ? RETRY : 'duplicate delivery';
+      return nameRepeat(event.run);
     default:
       return undefined;
   }
@@ -45,9 +56,9 @@ function countFault(name: string, count: number): string {
 }
 
 /** Returns a phrase such as `nothing unusual`, `a retry` or `one crash and a long pause`. */
-export function describeTrigger({ before, moves, later, hasLateRetry }: Violation): string {
+export function describeTrigger({ machine, before, moves, later, hasLateRetry }: Violation): string {
   const events = [...before, ...moves, ...later].flatMap((move) => move.events);
-  const faults = events.flatMap((event) => nameFault(event) ?? []);
+  const faults = events.flatMap((event) => nameFault(machine.program, event) ?? []);
   if (hasLateRetry) faults.push(RETRY);
   const phrases = [
     ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),

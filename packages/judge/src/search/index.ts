@@ -67,7 +67,7 @@ export interface Violation {
 /** The moves to a state in which transactions wait for each other's locks. */
 export type Deadlock = Pick<Violation, 'machine' | 'before' | 'moves'>;
 
-type ScenarioBounds = Omit<SearchBounds, 'scenarios' | 'states' | 'variants'>;
+type ScenarioBounds = Pick<SearchBounds, 'clients' | 'faults' | 'pauseSeconds' | 'horizonSeconds'>;
 
 /**
  * A node is the number of a state in the `StateSet`, whose label is the disturbances. Those that have the same label are

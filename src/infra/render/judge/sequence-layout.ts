@@ -15,7 +15,7 @@ import type { ColorRole } from '../palette.ts';
 import { measureTextWidth, sanitizeLabel, wrapText } from '../text-metrics.ts';
 import { DIAGRAM_MARGIN_PX } from '../timeline/captions.ts';
 import { DIAGRAM_WIDTH_PX } from '../timeline/frame.ts';
-import type { SequenceRow, SequenceView } from './sequence.ts';
+import { MAX_CLIENT_LIFELINES, type SequenceRow, type SequenceView } from './sequence.ts';
 
 /** The lifelines share the width between these edges. The step numbers are to their left. */
 const LEFT = DIAGRAM_MARGIN_PX + 48;
@@ -29,6 +29,9 @@ const CLIENT_COLORS: Readonly<Record<string, ColorRole>> = {
   A: 'arrow data',
   B: 'arrow request',
   C: 'accent',
+  D: 'arrow decide',
+  E: 'arrow grant',
+  F: 'text',
 };
 
 type GetLifelineX = (participant: string) => number;
@@ -194,8 +197,12 @@ function layoutLegend(draft: DiagramBuilder, rows: readonly SequenceRow[], y: nu
     layoutArrow(draft, x, x + 52, y, color, style);
     x += 88 + Math.round(draft.addText(label, x + 64, y, { paint: 'muted', size: FONT_SIZE }));
   };
-  for (const [client, color] of Object.entries(CLIENT_COLORS))
-    if (rows.some((row) => row.client === client)) addEntry(`For ${client}`, color);
+  const colors = Object.entries(CLIENT_COLORS).filter(([client]) =>
+    rows.some((row) => row.client === client),
+  );
+  // More entries wouldn't fit, and each label names its client then.
+  if (colors.length <= MAX_CLIENT_LIFELINES)
+    for (const [client, color] of colors) addEntry(`For ${client}`, color);
   if (rows.some((row) => row.kind === 'reply')) addEntry('Reply', 'arrow quiet', { isReply: true });
   if (rows.some((row) => row.hasFailed))
     addEntry('No match, duplicate or refusal', 'arrow quiet', { hasFailed: true });

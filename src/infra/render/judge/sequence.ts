@@ -21,6 +21,9 @@ export type SequenceRow = SequenceEvent &
 /** More rows would make the image too tall to read in chat. The verdict's text still lists every step. */
 const MAX_ROWS = 24;
 
+/** More lifelines would leave no room for the components' names, so more clients share one. */
+export const MAX_CLIENT_LIFELINES = 3;
+
 /** A label wraps after about this many characters, and each further line takes half a row. */
 const CHARACTERS_PER_LINE = 50;
 
@@ -34,10 +37,11 @@ export function buildSequenceView(
   { headline, counterexample }: Verdict,
   { isAbridged = false } = {},
 ): SequenceView | undefined {
-  const hasSeveralClients = uniq(counterexample.flatMap(({ event }) => event?.client ?? [])).length > 1;
+  const clients = uniq(counterexample.flatMap(({ event }) => event?.client ?? []));
   const allRows = counterexample
     .flatMap(toRow)
-    .map((row) => (hasSeveralClients ? { ...row, label: addClientToLabel(row) } : row))
+    .map((row) => (clients.length > 1 ? { ...row, label: addClientToLabel(row) } : row))
+    .map((row) => (clients.length > MAX_CLIENT_LIFELINES ? moveToSharedLifeline(row) : row))
     // A refusal's label says so, and a cross would suggest that the reply was lost.
     .map((row) => (row.kind === 'reply' ? { ...row, hasFailed: false } : row));
   const rows = selectRows(isAbridged ? abridgeRows(allRows) : allRows);
@@ -100,6 +104,13 @@ function selectRows(rows: readonly SequenceRow[]): SequenceRow[] {
 function addClientToLabel({ kind, label, client }: SequenceEvent): string {
   if (client === undefined || kind === 'request' || kind === 'reply') return label;
   return kind === 'fault' ? `${label} (for ${client})` : `${client}: ${label}`;
+}
+
+function moveToSharedLifeline(row: SequenceRow): SequenceRow {
+  const { kind, from, to, client, label } = row;
+  const move = (name?: string) => (name === `client ${client}` ? 'clients' : name);
+  const isNamed = kind !== 'request' && kind !== 'reply';
+  return { ...row, from: move(from), to: move(to), label: isNamed ? label : `${client}: ${label}` };
 }
 
 /** Clients come first and third parties last. The design's components are between them, in order of appearance. */

@@ -31,6 +31,16 @@ it('puts clients first and third parties last, and numbers the rows as the verdi
   ]);
 });
 
+it('gives six clients one lifeline, and tells them apart by name and by color', () => {
+  const clients = [...'ABCDEF'];
+  const view = buildView(
+    clients.map((client) => ({ kind: 'request', from: `client ${client}`, to: 'api', label: 'bid', client })),
+  )!;
+  expect(view.participants).toEqual(['clients', 'api']);
+  expect(view.rows.map(({ label }) => label)).toEqual(clients.map((client) => `${client}: bid`));
+  expect(new Set(layoutSequence(view).links.map(({ stroke }) => stroke)).size).toBe(6);
+});
+
 it('keeps the end of a long counterexample with long names inside an image that chat can show', () => {
   const events = Array.from(
     { length: 60 },

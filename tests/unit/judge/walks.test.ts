@@ -1,0 +1,100 @@
+import { judgeDesign } from '@quorum/judge';
+import type { Scenario, Specification } from '@quorum/judge/problem';
+import { describeVerdict, formatVerdict } from '@quorum/judge/report';
+import { describe, expect, it } from 'vitest';
+import { createRule } from '../../support/judge-scenarios.ts';
+
+const createSpecification = (changes: Partial<Scenario> = {}): Specification => ({
+  simplifications: [],
+  fields: { id: { distinct: 1 } },
+  operations: {
+    save: { description: '', fields: ['id'] },
+    open: { description: '', fields: ['id'], refusals: ['missing'] },
+  },
+  scenarios: [
+    {
+      title: 'A saves a note.',
+      clients: [['A', 'save']],
+      later: [['A', 'open']],
+      rules: [createRule('always', (history) => history.isOk('A', 'save') && !history.isOk('A', 'open'))],
+      ...changes,
+    },
+  ],
+  traffic: [],
+  peakToAverage: 1,
+  faults: [],
+  monthlyBudget: 0,
+  notJudged: [],
+  hints: [],
+});
+
+const copyTo = (...stores: string[]) =>
+  [
+    ...stores.flatMap((store, i) => [`store${i}: ${store}`, `table notes${i} in store${i}, key (id)`]),
+    'on save:',
+    ...stores.map((_, i) => `  insert into notes${i} (:id) on conflict do nothing`),
+    'on open:',
+    ...stores.flatMap((_, i) => [`  select 1 from notes${i} where id = :id`, '  if found: return ok']),
+    '  return missing',
+  ].join('\n');
+
+const TWO_COPIES = copyTo('redis', 'redis');
+const DURABLE = copyTo('postgres, standby');
+
+describe('random walks', () => {
+  it('warn of a bug that takes two faults, with no others in its trace', () => {
+    const verdict = judgeDesign(createSpecification(), TWO_COPIES);
+    expect(verdict).toMatchObject({
+      verdict: 'accepted',
+      warnings: [
+        { kind: 'several-faults', headline: expect.stringContaining('takes 2 failovers in one run') },
+      ],
+    });
+    expect(formatVerdict(verdict)).toMatch(/random walks.*Warning:.*The rule holds.*The rule is broken/s);
+    expect(describeVerdict(verdict, { omitsWarningSteps: true }).paragraphs.join()).not.toContain(
+      'fails over',
+    );
+    expect(judgeDesign(createSpecification(), TWO_COPIES)).toEqual(verdict);
+  });
+
+  it('don’t hold several faults against a deadline', () => {
+    expect(judgeDesign(createSpecification({ withinSeconds: 60 }), TWO_COPIES)).toMatchObject({
+      verdict: 'accepted',
+      warnings: [],
+    });
+  });
+
+  it('find nothing in a right design, with ten times the seeds on request', () => {
+    const [usual, deep] = [false, true].map((isDeep) =>
+      judgeDesign(createSpecification(), DURABLE, { isDeep }),
+    );
+    expect(deep).toMatchObject({
+      warnings: [],
+      bounds: { walks: { runs: 10 * usual!.bounds!.walks!.runs } },
+    });
+  });
+
+  it('give no verdict if they are stopped', () => {
+    let callCount = 0;
+    const judge = (shouldStop: () => boolean) =>
+      judgeDesign(createSpecification(), DURABLE, { isDeep: true, shouldStop });
+    judge(() => ++callCount < 0);
+    expect(judge(() => --callCount <= 0).verdict).toBe('not-judged');
+  });
+});
+
+it.each([
+  ['nothing unusual', {}, DURABLE.replace('if found', 'if not found')],
+  ['one failover', {}, copyTo('redis')],
+  [
+    'one crash',
+    { rules: [createRule('always', (history) => !history.isOk('A', 'open'))] },
+    DURABLE.replace('on save:', '$&\n  select 1 from notes0 where id = :id'),
+  ],
+  ['a retry', {}, DURABLE.replace('on conflict do nothing', 'else:\n    delete from notes0 where id = :id')],
+])('leads a rejection with “%s”', (phrase, changes, design) => {
+  const verdict = judgeDesign(createSpecification(changes), design);
+  expect(describeVerdict(verdict).paragraphs[0]).toBe(
+    `It takes ${phrase} to trigger this bug. ${verdict.headline}`,
+  );
+});
