@@ -26,10 +26,12 @@ import { testPaths } from './paths/index.ts';
 import { createBrief } from './problem/brief.ts';
 import { createSearchBudget, SearchLimitError } from './problem/budget.ts';
 import { listRequestedOperations, type Specification } from './problem/specification.ts';
+import { getModel } from './problem/text/model.ts';
 import { Variants } from './search/bounds/index.ts';
 import { listAllScenarios } from './search/contention.ts';
 import { searchForViolation, type Violation } from './search/index.ts';
 import { SEEDS, simulate } from './simulation/index.ts';
+import { walkScenarios } from './simulation/walks.ts';
 import { createUnjudgedVerdict, type TestFailure, type TestName, type Verdict } from './verdict/index.ts';
 
 export interface JudgeOptions {
@@ -59,17 +61,19 @@ function testRaces(program: Program, lineage: Lineage, { shouldStop, isDeep }: J
   const searchedVariant = variants.search();
   if (searchedVariant) return { failure: describeVariantViolation(searchedVariant) };
 
-  const seeds = isDeep ? 10 * SEEDS : SEEDS;
-  const simulation = simulate(program, lineage, { seeds, shouldStop });
+  const effort = isDeep ? 10 : 1;
+  const simulation = getModel(program.specification)
+    ? simulate(program, lineage, { seeds: effort * SEEDS, shouldStop })
+    : walkScenarios(program, effort, shouldStop);
   if (simulation.violation) return { failure: describeViolation(simulation.violation) };
-  const simulatedVariant = variants.simulate(seeds / 2);
+  const simulatedVariant = variants.simulate((effort * SEEDS) / 2);
   if (simulatedVariant) return { failure: describeVariantViolation(simulatedVariant) };
   return {
     bounds: bounds && {
       ...bounds,
       states: bounds.states + variants.stateCount,
       variants: variants.summaries,
-      ...(simulation.bounds && { simulation: simulation.bounds }),
+      ...simulation.bounds,
     },
     warnings: [
       ...(simulation.rareViolation ? [describeSeveralFaults(simulation.rareViolation)] : []),

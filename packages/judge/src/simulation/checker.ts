@@ -7,7 +7,6 @@ import { NO_REPLY } from '../problem/history.ts';
 import type { Fields, Finding, Rule } from '../problem/specification.ts';
 import { identifySend } from '../problem/text/cast.ts';
 import {
-  addReply,
   type Failure,
   findFurthest,
   NO_OTHER_REFUSALS,
@@ -16,6 +15,7 @@ import {
 } from '../problem/text/checks.ts';
 import { type Moment, type Row, toList } from '../problem/text/evaluate.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
+import { addReply } from '../problem/text/replies.ts';
 import type { Check } from '../problem/text/syntax.ts';
 import { getMarginSeconds } from '../problem/text/timings.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';

@@ -53,8 +53,8 @@ export interface SimulationResult {
   readonly violation?: Violation;
   /** One that needs more than that, even after shrinking. */
   readonly rareViolation?: Violation;
-  /** What was run and checked to the end. It is absent if the problem has no rules in text. */
-  readonly bounds?: SearchBounds['simulation'];
+  /** What was run and checked to the end. */
+  readonly bounds?: Pick<SearchBounds, 'simulation' | 'walks'>;
 }
 
 const isOrdinary = (log: RunLog): boolean => countFaults(log) <= 1 && log.pauses <= 1;
@@ -137,7 +137,7 @@ export function simulate(
     );
     if (trial?.result?.kind === 'passes') {
       bounds.runs++;
-      bounds.requests += trial.log.requests.length;
+      bounds.requests = Math.max(bounds.requests, trial.log.requests.length);
       bounds.clients = Math.max(bounds.clients, Math.min(drawn.clients, trial.log.requests.length));
     } else if (trial && (isCertain(trial) || unprovenCount < MAX_UNDECIDED_RUNS)) {
       const proof = prove(trial);
@@ -150,5 +150,5 @@ export function simulate(
       }
     }
   }
-  return { rareViolation, bounds };
+  return { rareViolation, bounds: { simulation: bounds } };
 }

@@ -8,8 +8,8 @@ import {
   START_TIME,
   type Value,
 } from '../specification.ts';
+import { identifySend } from './cast.ts';
 import {
-  addReply,
   createWorkLimit,
   type Failure,
   findFurthest,
@@ -20,7 +20,8 @@ import {
 import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
 import type { ProblemModel } from './model.ts';
 import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
-import type { Check, Expression } from './syntax.ts';
+import { addReply, readGiven } from './replies.ts';
+import { type Check, type Expression, TIME } from './syntax.ts';
 
 /** A call that took effect twice is two rows, each with its own `id`. */
 type CallRow = Row & { readonly id: string };
@@ -31,12 +32,12 @@ const listCallIds = (calls: Iterable<readonly [string, ThirdPartyCall]>, names?:
     .flatMap(([id, { count }]) => range(count).map((copy) => `${id} ${copy}`))
     .sort();
 
-const createCallRows = (history: History): CallRow[] =>
+const createCallRows = (model: ProblemModel, history: History): CallRow[] =>
   Object.entries(history.observations.calls).flatMap(([key, call]) =>
     listCallIds([[key, call]]).map((id) => ({
       id,
       table: call.name,
-      values: call.fields,
+      values: model.getCallValues(call),
       status: call.isAccepted ? 'ok' : 'refused',
       position: Number.MAX_SAFE_INTEGER,
       seconds: 0,
@@ -50,7 +51,7 @@ export function isTrueOfCall(
   { table, values }: Pick<Row, 'table' | 'values'>,
   history: History,
 ): boolean {
-  const calls = createCallRows(history);
+  const calls = createCallRows(model, history);
   const current = { table, values, position: 0, seconds: 0 };
   const moment: Moment = {
     current,
@@ -64,6 +65,10 @@ export function isTrueOfCall(
     query: { table },
   });
 }
+
+/** The plan doesn't say whether or when such a request is sent, so the observer does. */
+const isSendingNoted = (model: ProblemModel, { operation }: PlannedRequest) =>
+  operation.awaitedCall !== undefined || model.isTimed(operation.name);
 
 /** Checks one history of a scenario. */
 export class RunChecker {
@@ -90,9 +95,12 @@ export class RunChecker {
     this.#history = history;
     this.#hasFault = hasFault;
     this.#requests = plan.requests.filter(
-      (one) => hasBegun(one) && (!one.previous || this.#getReply(one.previous)?.status === 'ok'),
+      (one) =>
+        hasBegun(one) &&
+        (!isSendingNoted(plan.model, one) || this.#getNote('sent', one.key)) &&
+        (!one.previous || this.#getReply(one.previous)?.status === 'ok'),
     );
-    this.#calls = createCallRows(history).map((row) => this.#placeCall(row));
+    this.#calls = createCallRows(plan.model, history).map((row) => this.#placeCall(row));
   }
 
   #getReply(key: string): Reply | undefined {
@@ -120,9 +128,15 @@ export class RunChecker {
     };
   }
 
-  readonly #getValues = memoize((request: PlannedRequest) =>
-    addReply(this.#model, request, this.#getReply(request.key), this.#plan.isValueOf),
-  );
+  readonly #getValues = memoize(({ key, operation, values, givers }: PlannedRequest): Fields => {
+    const replies = givers.map((one) => this.#getReply(one.key)?.values ?? []);
+    const sent = {
+      ...values,
+      ...(givers[0] && readGiven(givers[0].operation, replies)),
+      ...pick(this.#getNote('sent', key) ?? {}, [TIME]),
+    };
+    return addReply(this.#model, { operation, values: sent }, this.#getReply(key), this.#plan.isValueOf);
+  });
 
   #chooseOrder(choose: Choose): PlannedRequest[] {
     const { before = [], clients = [], later = [] } = groupBy(this.#requests, ({ phase }) => phase);
@@ -140,7 +154,10 @@ export class RunChecker {
     const effective = new Set<string>();
     return this.#chooseOrder(choose).map((request, position): Row => {
       this.#spend();
-      const { key, client, operation, identity, phase, seconds } = request;
+      const { key, client, operation, phase, seconds, givers } = request;
+      const values = this.#getValues(request);
+      const identity =
+        operation.identifier && givers.length > 0 ? identifySend({ operation, values }) : request.identity;
       const answer = this.#getReply(key)?.status ?? NO_REPLY;
       // After a fault, one copy of a request can be refused while another takes effect.
       const isInDoubt = answer === NO_REPLY || (answer !== 'ok' && this.#hasFault && phase === 'clients');
@@ -151,7 +168,7 @@ export class RunChecker {
       if (outcome === 'ok') effective.add(identity);
       return {
         table: operation.name,
-        values: this.#getValues(request),
+        values,
         status: isRepeat || outcome === NO_REPLY ? undefined : outcome,
         position,
         seconds,
@@ -266,8 +283,11 @@ export class RunChecker {
   }
 
   #describe(failure: Failure): Finding {
-    const answered = this.#requests.slice(0, failure.progress).filter(({ key }) => this.#getReply(key));
-    return { ...this.#rows.describe(failure), replyCount: answered.length };
+    // The search can add requests of its own, whose replies count too.
+    const replyCount =
+      Object.keys(this.#history.observations.replies).length -
+      this.#requests.slice(failure.progress).filter(({ key }) => this.#getReply(key)).length;
+    return { ...this.#rows.describe(failure), replyCount };
   }
 
   /**
@@ -346,7 +366,9 @@ export function createObserver(plan: Plan): Observer {
         const prompt = startSeconds + shortestWindowSeconds / 2;
         note.seconds = isConcurrent ? (getSeconds(log) <= prompt ? prompt : null) : getSeconds(log);
       }
-      if (!isEqual(note, {})) log.addNote(`${event} ${key}`, note);
+      if (event === 'sent' && model.isTimed(request.operation.name)) note[TIME] = log.trueTime;
+      if (!isEqual(note, {}) || (event === 'sent' && isSendingNoted(model, request)))
+        log.addNote(`${event} ${key}`, note);
     },
     observeCall(id, { name }, log) {
       const checks = model.listImmediateChecks(name);

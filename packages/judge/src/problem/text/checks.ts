@@ -1,12 +1,10 @@
 /** Makes one check of one row at one moment, and words its failure. The search and simulation each choose the moments. */
 import { getOrThrow } from '@quorum/util';
-import { sum } from 'es-toolkit';
 import { SearchLimitError } from '../budget.ts';
-import type { Reply } from '../history.ts';
-import type { Fields, Finding, Value } from '../specification.ts';
-import { canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
+import type { Finding } from '../specification.ts';
+import { canSatisfy, Evaluation, type Moment, type Row } from './evaluate.ts';
 import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
-import type { Operation, ProblemModel } from './model.ts';
+import type { ProblemModel } from './model.ts';
 import { type Check, REPLY } from './syntax.ts';
 
 /** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
@@ -34,30 +32,6 @@ export interface Failure {
   readonly progress: number;
   /** The earlier rows that rule out the other orders and choices. */
   readonly witnesses?: readonly Row[];
-}
-
-/**
- * Returns a request's values, with its result if it got one. A reply may have more than was asked for, such as the ID
- * beside each post.
- *
- * @param isValueOf Whether some request, example or row of data has this value in this field.
- */
-export function addReply(
-  model: ProblemModel,
-  { operation, values }: { readonly operation: Operation; readonly values: Fields },
-  reply: Reply | undefined,
-  isValueOf: (field: string, value: Value) => boolean,
-): Fields {
-  const { result, returns: [field = ''] = [] } = operation;
-  if (!result || reply?.status !== 'ok') return values;
-  const all = toList(reply.values);
-  const listNumbers = () => all.filter((value) => typeof value === 'number');
-  const isOwn = (value: Value) => isValueOf(field, value) || String(value).startsWith(`${field} of `);
-  const listOwn = () => (model.isNumeric(field) ? listNumbers() : all.filter(isOwn));
-  return {
-    ...values,
-    [REPLY]: result === 'value' ? all : result === 'number' ? sum(listNumbers()) : listOwn(),
-  };
 }
 
 const selectRow = (evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) =>
