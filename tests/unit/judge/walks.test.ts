@@ -40,6 +40,7 @@ const copyTo = (...stores: string[]) =>
 
 const TWO_COPIES = copyTo('redis', 'redis');
 const DURABLE = copyTo('postgres, standby');
+const TOGGLE = DURABLE.replace('on conflict do nothing', 'else:\n    delete from notes0 where id = :id');
 
 describe('random walks', () => {
   it('warn of a bug that takes two faults, with no others in its trace', () => {
@@ -91,7 +92,12 @@ it.each([
     { rules: [createRule('always', (history) => !history.isOk('A', 'open'))] },
     DURABLE.replace('on save:', '$&\n  select 1 from notes0 where id = :id'),
   ],
-  ['a retry', {}, DURABLE.replace('on conflict do nothing', 'else:\n    delete from notes0 where id = :id')],
+  ['a retry', {}, TOGGLE],
+  [
+    'a retry',
+    { clients: [['A', 'save', { operation: 'save', as: 'retry' }]] as const, hasRetry: true },
+    TOGGLE,
+  ],
 ])('leads a rejection with “%s”', (phrase, changes, design) => {
   const verdict = judgeDesign(createSpecification(changes), design);
   expect(describeVerdict(verdict).paragraphs[0]).toBe(

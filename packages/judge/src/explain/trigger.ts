@@ -56,10 +56,17 @@ function countFault(name: string, count: number): string {
 }
 
 /** Returns a phrase such as `nothing unusual`, `a retry` or `one crash and a long pause`. */
-export function describeTrigger({ machine, before, moves, later, hasLateRetry }: Violation): string {
+export function describeTrigger({
+  scenario,
+  machine,
+  before,
+  moves,
+  later,
+  hasLateRetry,
+}: Violation): string {
   const events = [...before, ...moves, ...later].flatMap((move) => move.events);
   const faults = events.flatMap((event) => nameFault(machine.program, event) ?? []);
-  if (hasLateRetry) faults.push(RETRY);
+  if (hasLateRetry || scenario.hasRetry) faults.push(RETRY);
   const phrases = [
     ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),
     ...uniq(events.flatMap((event) => nameAccident(event) ?? [])),

@@ -64,6 +64,7 @@ export function createOverlappingRetry(
   };
   return {
     title: `A and B are two copies of the same \`${operation}\` request.`,
+    hasRetry: true,
     ...situation,
     clients: [
       ['A', operation],
@@ -105,6 +106,7 @@ export function createLateRetry(
   );
   return {
     title: `A sends ${LATE_RETRY_REQUESTS} different \`${operation}\` requests, and then a retry of the first.`,
+    hasRetry: true,
     ...scenario,
     clients: [],
     withinSeconds: RETRY_OVERLAP_SECONDS,

@@ -96,6 +96,11 @@ function createScenario(outline: Outline, timing: Timing | undefined, promiseDay
     ...plan.situation,
     title: outline.title,
     isWritten: outline.kind === 'written',
+    // A value that is sent back is unknown until the run, so such requests only look equal.
+    hasRetry: plan.requests.some(
+      ({ identity, givers }, index) =>
+        givers.length === 0 && plan.requests.findIndex((one) => one.identity === identity) < index,
+    ),
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
     rules: createRules(plan, strongest ?? 'normally'),
@@ -115,7 +120,11 @@ function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: T
  * @param keys With these, it lists only the races for them.
  * @throws ProblemTextError if that is too much work.
  */
-export function listScenarios(model: ProblemModel, promiseDays: number, keys?: readonly string[][]): Scenario[] {
+export function listScenarios(
+  model: ProblemModel,
+  promiseDays: number,
+  keys?: readonly string[][],
+): Scenario[] {
   const timings = listTimings(model);
   let work = 0;
   return listOutlines(model, keys)
