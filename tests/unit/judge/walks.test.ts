@@ -95,7 +95,7 @@ it.each([
   ['a retry', {}, TOGGLE],
   [
     'a retry',
-    { clients: [['A', 'save', { operation: 'save', as: 'retry' }]] as const, hasRetry: true },
+    { clients: [['A', 'save', { operation: 'save', as: 'retry' }]] as const, retryCount: 1 },
     TOGGLE,
   ],
 ])('leads a rejection with “%s”', (phrase, changes, design) => {

@@ -1,7 +1,7 @@
 /** Says what it takes to trigger a bug, which tells a reader how much the bug matters. */
 
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
-import { uniq } from 'es-toolkit';
+import { range, uniq } from 'es-toolkit';
 import type { Event } from '../interpreter/events.ts';
 import { getInstruction, type Program } from '../interpreter/program.ts';
 import type { Run } from '../interpreter/run.ts';
@@ -42,9 +42,11 @@ function nameFault(program: Program, event: Event): string | undefined {
 }
 
 /** Slow work has no name here, because it stays within its normal bounds. */
-function nameAccident(event: Event): string | undefined {
-  if (event.kind === 'time' && event.delay?.cause === 'pause')
+function nameAccident(event: Event, pauseCount: number): string | undefined {
+  if (event.kind === 'time' && event.delay?.cause === 'pause') {
+    if (pauseCount > 1) return `${pauseCount} long pauses`;
     return event.delay.holdsWork ? 'a long pause' : 'a spike in replication lag';
+  }
   if (event.kind === 'slow clock') return 'ordinary clock skew';
   if (event.kind === 'collision' || event.kind === 'equal timestamp') return 'a chance collision';
   return undefined;
@@ -62,14 +64,14 @@ export function describeTrigger({
   before,
   moves,
   later,
-  hasLateRetry,
+  pauseCount = 1,
 }: Violation): string {
   const events = [...before, ...moves, ...later].flatMap((move) => move.events);
   const faults = events.flatMap((event) => nameFault(machine.program, event) ?? []);
-  if (hasLateRetry || scenario.hasRetry) faults.push(RETRY);
+  faults.push(...range(scenario.retryCount ?? 0).map(() => RETRY));
   const phrases = [
     ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),
-    ...uniq(events.flatMap((event) => nameAccident(event) ?? [])),
+    ...uniq(events.flatMap((event) => nameAccident(event, pauseCount) ?? [])),
   ];
   return phrases.length > 0 ? joinWithAnd(phrases) : 'nothing unusual';
 }

@@ -64,7 +64,7 @@ export function createOverlappingRetry(
   };
   return {
     title: `A and B are two copies of the same \`${operation}\` request.`,
-    hasRetry: true,
+    retryCount: 1,
     ...situation,
     clients: [
       ['A', operation],
@@ -106,7 +106,7 @@ export function createLateRetry(
   );
   return {
     title: `A sends ${LATE_RETRY_REQUESTS} different \`${operation}\` requests, and then a retry of the first.`,
-    hasRetry: true,
+    retryCount: 1,
     ...scenario,
     clients: [],
     withinSeconds: RETRY_OVERLAP_SECONDS,

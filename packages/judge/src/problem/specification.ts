@@ -302,8 +302,8 @@ export interface Scenario extends Situation {
   readonly title: string;
   /** The text of a problem spells it out, where the others are generated. */
   readonly isWritten?: boolean;
-  /** One of its requests is a retry of another, so a verdict says that the bug takes one. */
-  readonly hasRetry?: boolean;
+  /** How many of its requests are retries of others, which a verdict counts among what a bug takes. */
+  readonly retryCount?: number;
   /** Whether A and B do the same things. By default, the search works that out from the scripts. */
   readonly isSymmetric?: boolean;
   /** Faults are injected only if one of these holds `always`. */

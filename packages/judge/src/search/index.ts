@@ -60,8 +60,8 @@ export interface Violation {
   readonly before: readonly Move[];
   readonly moves: readonly Move[];
   readonly later: readonly Move[];
-  /** A client sends an earlier request again, which is a retry although no event says so. */
-  readonly hasLateRetry?: boolean;
+  /** Only a simulated run can have more than one pause, and its events don't show where each begins. */
+  readonly pauseCount?: number;
 }
 
 /** The moves to a state in which transactions wait for each other's locks. */

@@ -87,6 +87,7 @@ export function createViolation(
   const scenario: Scenario = {
     ...machine.environment.situation,
     title: createTitle(model, log),
+    retryCount: countRetries(log),
     rules: broken ? [broken.rule] : [],
   };
   const lastOrder = Math.max(failure?.order ?? Infinity, ...log.requests.map(({ end }) => end?.order ?? 0));
@@ -102,6 +103,6 @@ export function createViolation(
     before: before.map(({ move }) => move),
     moves: concurrent.map(({ move }) => move),
     later: [],
-    hasLateRetry: countRetries(log) > 0,
+    pauseCount: log.pauses,
   };
 }

@@ -97,10 +97,10 @@ function createScenario(outline: Outline, timing: Timing | undefined, promiseDay
     title: outline.title,
     isWritten: outline.kind === 'written',
     // A value that is sent back is unknown until the run, so such requests only look equal.
-    hasRetry: plan.requests.some(
+    retryCount: plan.requests.filter(
       ({ identity, givers }, index) =>
         givers.length === 0 && plan.requests.findIndex((one) => one.identity === identity) < index,
-    ),
+    ).length,
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
     rules: createRules(plan, strongest ?? 'normally'),
