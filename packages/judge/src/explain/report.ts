@@ -167,7 +167,7 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
     `It waited up to ${formatSpokenDuration(horizonSeconds)} for timers.`,
     variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
     simulation &&
-      `Then it made ${formatCountWithNoun(simulation.runs, 'random run')} of up to ${formatCountWithNoun(simulation.requests, 'request')} from ${formatCountWithNoun(simulation.clients, 'client')}.`,
+      `Then it made ${formatCountWithNoun(simulation.runs, 'random run')}, with ${formatCountWithNoun(simulation.requests, 'request')} in all from up to ${formatCountWithNoun(simulation.clients, 'client')}.`,
     walks &&
       `Then it took ${formatCountWithNoun(walks.runs, 'random walk')} through those scenarios, with up to ${walks.faults} faults.`,
   ];

@@ -102,14 +102,19 @@ export class Clock {
     return deadlines;
   }
 
-  /** Lists the future times at which something is due, earliest first. */
-  #listDeadlines({ world, runs }: State): number[] {
+  /** Visits the future times at which something is due, in no order and with repeats. */
+  #visitDeadlines({ world, runs }: State, visit: (time: number) => void): void {
     const now = this.#machine.layout.getTime(world);
-    const deadlines: number[] = [];
-    const add = (time: number) => time > now && !deadlines.includes(time) && deadlines.push(time);
+    const add = (time: number) => time > now && visit(time);
     for (const part of this.#timedParts) for (const time of this.#listStoredDeadlines(world, part)) add(time);
     for (const { value } of runs) add(value.phase.wakesAt ?? 0);
     for (const time of this.#machine.program.bucketEnds) add(time);
+  }
+
+  /** Lists those times, earliest first. */
+  #listDeadlines(state: State): number[] {
+    const deadlines: number[] = [];
+    this.#visitDeadlines(state, (time) => deadlines.includes(time) || deadlines.push(time));
     return deadlines.sort((a, b) => a - b);
   }
 
@@ -171,7 +176,11 @@ export class Clock {
   }
 
   findNextDeadline(state: State): number | undefined {
-    return this.#listDeadlines(state)[0];
+    let next: number | undefined;
+    this.#visitDeadlines(state, (time) => {
+      next = Math.min(time, next ?? time);
+    });
+    return next;
   }
 
   /** Lets time pass until a moment before the next deadline, unless that moment has come already. */

@@ -73,7 +73,7 @@ function runUntilStuck(
   throw new EndlessWorkError(moves);
 }
 
-function findFirstStep(machine: Machine, state: State): Move | undefined {
+export function findFirstStep(machine: Machine, state: State): Move | undefined {
   for (const run of machine.listReadyRuns(state)) {
     const [move] = machine.listSteps(state, [run]);
     if (move) return move;
@@ -85,9 +85,9 @@ function findFirstStep(machine: Machine, state: State): Move | undefined {
 export const finishRuns = (machine: Machine, state: State): Move[] => runUntilStuck(machine, state);
 
 /** A timer that only polls, or copies the same rows again, changes nothing. */
-export function isUseful(machine: Machine, state: State, tick: Move): boolean {
+function isUseful(machine: Machine, state: State, tick: Move): boolean {
   const { world, runs } = getLastState(tick.state, finishRuns(machine, tick.state));
-  return !machine.worlds.isSameWorld(world, state.world) || runs.length !== state.runs.length;
+  return world !== state.world || runs.length !== state.runs.length;
 }
 
 export const findUsefulTick = (machine: Machine, state: State): Move | undefined =>

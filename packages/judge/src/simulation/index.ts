@@ -137,7 +137,7 @@ export function simulate(
     );
     if (trial?.result?.kind === 'passes') {
       bounds.runs++;
-      bounds.requests = Math.max(bounds.requests, trial.log.requests.length);
+      bounds.requests += trial.log.requests.length;
       bounds.clients = Math.max(bounds.clients, Math.min(drawn.clients, trial.log.requests.length));
     } else if (trial && (isCertain(trial) || unprovenCount < MAX_UNDECIDED_RUNS)) {
       const proof = prove(trial);

@@ -10,7 +10,7 @@ import { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import type { Program } from '../interpreter/program.ts';
 import { findLandingTime, type InternedRun, isRetrying } from '../interpreter/run.ts';
-import { isUseful } from '../interpreter/sequential.ts';
+import { findFirstStep } from '../interpreter/sequential.ts';
 import { TIMESTAMP_COUNT } from '../interpreter/timestamps.ts';
 import { findEntry, type World } from '../interpreter/world.ts';
 import { SearchLimitError } from '../problem/budget.ts';
@@ -67,6 +67,9 @@ const MAX_MOVES_PER_ACTION = 500;
 /** The work of a step, where an expression in a rule is 1. */
 const WORK_PER_STEP = 40;
 
+/** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
+const roundTime = (time: number): number => Math.round(time * 1e4) / 1e4;
+
 /** A request that follows or repeats another comes from the same client. */
 function assignClients(requests: readonly Request[]): Map<Request, Sender> {
   const clients = new Map<Request, Sender>();
@@ -117,6 +120,7 @@ export class SimulatedRun {
   readonly #workload: Workload;
   readonly #spend: (work: number) => void;
   readonly #isReplay: boolean;
+  readonly #hasTimers: boolean;
   readonly #random: Random;
   readonly #style;
   readonly #sentByScript = new Map<string | undefined, SentRequest>();
@@ -163,6 +167,7 @@ export class SimulatedRun {
     this.#workload = workload;
     this.#spend = spend;
     this.#isReplay = replay !== undefined;
+    this.#hasTimers = program.design.flows.some(({ trigger }) => trigger.kind === 'timer');
     this.#random = random;
     this.#world = this.machine.initialState.world;
     this.#stepsLeft = MAX_MOVES_PER_ACTION * (workload.actions.length + 2);
@@ -219,7 +224,7 @@ export class SimulatedRun {
     const slowness = run.value.request ? (parent.slowness ?? 1) : this.#style.backgroundSlowness;
     const turn = this.#turn + this.#drawDelay(random, slowness);
     const isLate = findLandingTime(run.value) !== undefined && random() < 0.5;
-    const heldUntil = isLate ? this.#now + Math.floor(drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
+    const heldUntil = isLate ? roundTime(this.#now + drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
     this.#threads.push({
       run,
       random,
@@ -359,15 +364,23 @@ export class SimulatedRun {
     while (this.#step());
   }
 
+  /** Whether a tick would change anything if it ran alone. One that only polls, or copies the same rows again, doesn't. */
+  #isUseful(tick: InternedRun): boolean {
+    const { machine } = this;
+    let state: State = { world: this.#world, runs: [tick] };
+    for (let move = findFirstStep(machine, state); move; move = findFirstStep(machine, state))
+      state = move.state;
+    return state.runs.length > 0 || !machine.worlds.isSameWorld(state.world, this.#world);
+  }
+
   /** Starts the timers that have something to do, and returns whether there were any. */
   #startTicks(random: Random): boolean {
     const { machine } = this;
-    if (machine.listDueTicks(this.#world).length === 0) return false;
-    const idle = { world: this.#world, runs: [] };
+    if (!this.#hasTimers || machine.listDueTicks(this.#world).length === 0) return false;
     let hasStarted = false;
     for (const { state, events } of machine.listTicks(this.#state)) {
       const run = state.runs.at(-1);
-      if (!run || !isUseful(machine, idle, { state: { ...idle, runs: [run] }, events })) continue;
+      if (!run || !this.#isUseful(run)) continue;
       this.#addThread(run, { random, origin: this.#stamp() });
       this.#record(events);
       hasStarted = true;
@@ -383,11 +396,20 @@ export class SimulatedRun {
     );
   }
 
-  /** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
+  /** Without a timer, nothing notices a stored time or an expiry until it next runs, so the clock needn't stop there. */
+  #findNextDeadline(): number {
+    const { clock } = this.machine;
+    if (this.#hasTimers) return clock.findNextDeadline(this.#state) ?? Infinity;
+    const now = this.#now;
+    return Math.min(
+      ...this.#threads.map(({ run }) => run.value.phase.wakesAt ?? 0).filter((time) => time > now),
+    );
+  }
+
   #moveClock(time: number): number {
     const { machine } = this;
     const before = this.#now;
-    const move = machine.clock.waitUntil(this.#state, Math.ceil(time * 1e4) / 1e4);
+    const move = machine.clock.waitUntil(this.#state, roundTime(time));
     if (!move) return 0;
     this.#world = move.state.world;
     if (machine.program.timestamps.size > 0)
@@ -416,10 +438,7 @@ export class SimulatedRun {
       const now = this.#now;
       if (now >= endTime || isDone()) return true;
       const holdEnd = this.#findHoldEnd();
-      const due = Math.min(
-        holdEnd,
-        (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) + OVERSHOOT_SECONDS,
-      );
+      const due = Math.min(holdEnd, this.#findNextDeadline() + OVERSHOOT_SECONDS);
       const time = Math.min(
         endTime,
         holdEnd,
@@ -442,7 +461,7 @@ export class SimulatedRun {
   }
 
   #wait({ kind, seconds, maxWakes }: Wait): void {
-    const endTime = this.#now + seconds;
+    const endTime = roundTime(this.#now + seconds);
     if (kind === 'pause') {
       for (let steps = this.#random() * 8; steps > 1 && this.#step(); steps--);
       const now = this.#now;
@@ -466,7 +485,7 @@ export class SimulatedRun {
 
   #awaitReplies(mustWait: () => boolean): void {
     while (mustWait() && this.#step());
-    if (mustWait()) this.#passTime(this.#now + PATIENCE_SECONDS, Infinity, () => !mustWait());
+    if (mustWait()) this.#passTime(roundTime(this.#now + PATIENCE_SECONDS), Infinity, () => !mustWait());
   }
 
   #countInFlight(): number {

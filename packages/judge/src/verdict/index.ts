@@ -99,7 +99,7 @@ export interface SearchBounds {
   readonly horizonSeconds: number;
   /** The further searches that the design called for, as phrases such as `a reader racing with the cache`. */
   readonly variants?: readonly string[];
-  /** The random workloads of a problem in text, and the most requests and clients that one had. */
+  /** The random workloads of a problem in text, their requests in all, and the most clients that one had. */
   readonly simulation?: { readonly runs: number; readonly requests: number; readonly clients: number };
   /** The random walks through the scenarios of a problem in TypeScript, and the most faults that one may have. */
   readonly walks?: { readonly runs: number; readonly faults: number };
