@@ -22,7 +22,7 @@ import { readGiven } from '../problem/text/replies.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { RunLog, SentRequest, Stamp } from './log.ts';
 import { createRandom, draw, drawMagnitude, drawSeed, type Random } from './random.ts';
-import { RETRY_SECONDS, type Request, type Wait, type Workload } from './workload.ts';
+import { getRetrySeconds, type Request, type Wait, type Workload } from './workload.ts';
 
 /** A run of a flow, with its place in the schedule. */
 interface Thread {
@@ -64,6 +64,9 @@ const PATIENCE_SECONDS = 4;
 
 /** Only work that feeds itself takes this many moves for each action of the workload. */
 const MAX_MOVES_PER_ACTION = 500;
+
+/** A slow request takes this long for a step, in which time others can come and go. */
+const SLOWNESS = 16;
 
 /** The work of a step, where an expression in a rule is 1. */
 const WORK_PER_STEP = 40;
@@ -190,9 +193,9 @@ export class SimulatedRun {
     this.#style = {
       // Most delays are short. A rare long one lets many steps overtake, as in PCT (Burckhardt et al. 2010).
       stallRate: draw(random, [0, 0.05, 0.25]),
-      slowRate: draw(random, [0, 0.3]),
+      slowRate: draw(random, [0, 0.2, 0.4]),
       backgroundSlowness: draw(random, [0.1, 1, 1, 20]),
-      thinkTime: draw(random, [0, 0, 1, 4, 30]),
+      thinkTime: draw(random, [0, 0, 1, 8, 8]),
       tickRate: draw(random, [0, 0.3]),
       faultKinds: FAULT_KINDS.filter(() => random() < 0.7),
       // A fault that strikes the same statement again and again is an outage.
@@ -533,9 +536,8 @@ export class SimulatedRun {
     if (this.#awaitsCall(request)) return false;
     if (!original) return !after || this.#sent.get(after)?.reply?.status === 'ok';
     const { reply, start } = this.#sent.get(original) ?? {};
-    const windowSeconds = operation.retrySeconds ? operation.retrySeconds - RETRY_SECONDS : RETRY_SECONDS;
     const age = this.#now - START_TIME - (start?.seconds ?? -Infinity);
-    return age < windowSeconds && (reply?.status === 'ok' || reply?.status === NO_REPLY);
+    return age < getRetrySeconds(operation) && (reply?.status === 'ok' || reply?.status === NO_REPLY);
   }
 
   #send(request: Request, script: string): void {
@@ -578,7 +580,7 @@ export class SimulatedRun {
     this.#sentByScript.set(script, sent);
     log.requests.push(sent);
     if (!request.operation.result) this.#lastWriteStart = sent.start;
-    const slowness = random() < slowRate ? 5 : 1;
+    const slowness = random() < slowRate ? SLOWNESS : 1;
     for (const run of machine.startScripts({ world: this.#world, runs: [] }, [script]).runs)
       this.#addThread(run, { random, origin: sent.start, slowness });
     this.#record([]);

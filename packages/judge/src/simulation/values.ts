@@ -1,5 +1,5 @@
 /** Draws the values of a workload's requests, so that they often collide, and never contradict the problem's declarations. */
-import { difference, intersection, uniq } from 'es-toolkit';
+import { difference, intersection, isSubset, uniq } from 'es-toolkit';
 import type { Lineage } from '../notation/lineage.ts';
 import { type FlowDesign, listComparisons, listFlowConditions, listOperands } from '../notation/syntax.ts';
 import type { Fields, Value } from '../problem/specification.ts';
@@ -11,7 +11,7 @@ import {
   type Operation,
   type ProblemModel,
 } from '../problem/text/model.ts';
-import { type Expression, listOperands as listRuleOperands, type Query } from '../problem/text/syntax.ts';
+import { type Expression, isCount, listOperands as listRuleOperands, type Query } from '../problem/text/syntax.ts';
 import { draw, type Random } from './random.ts';
 
 /** What is the same for all the workloads of a problem and a design. */
@@ -25,9 +25,12 @@ export interface Domain {
   readonly newFields: ReadonlyMap<Operation, readonly string[]>;
   /** The fields by which the rules match requests that differ. */
   readonly contendedFields: readonly string[];
+  /** Those, and the fields that identify a request or a row of data. Any other only goes along with them. */
+  readonly keyFields: readonly string[];
 }
 
 const MAX_RANGE_STEPS = 10;
+const MIN_BAG_SIZE = 6;
 
 const listColumnNames = (nodes: readonly (Expression | undefined)[]) =>
   nodes.flatMap((node) => (node?.kind === 'column' ? node.name : []));
@@ -39,6 +42,10 @@ function listQuantities(node: Expression | Query): string[] {
     node.kind === 'aggregate' ? /sum|min|max/.test(node.name) : /^[-+*/<>]/.test(node.kind);
   return isArithmetic ? listColumnNames(listRuleOperands(node)) : [];
 }
+
+/** Lists the fields that a part of a rule compares with a count, which any whole number can be. */
+const listCounts = (node: Expression | Query): string[] =>
+  'left' in node && [node.left, node.right].some(isCount) ? listColumnNames([node.left, node.right]) : [];
 
 /** Lists the fields that a design compares with a number, each with whether that is a test for equality. */
 function listComparedFields({ flows, tables }: FlowDesign, lineage: Lineage) {
@@ -67,13 +74,14 @@ function listComparedFields({ flows, tables }: FlowDesign, lineage: Lineage) {
  * beyond. A design that names some of its values may rightly rely on there being no others, or none beyond.
  */
 function findRanges(model: ProblemModel, design: FlowDesign, lineage: Lineage): Map<string, number[]> {
-  const quantities = model.nodes.flatMap(listQuantities);
+  const counts = model.nodes.flatMap(listCounts);
+  const quantities = [...counts, ...model.nodes.flatMap(listQuantities)];
   const listed = listFields(model.list('data').filter(({ rows }) => rows));
   const compared = listComparedFields(design, lineage);
   const ranges = new Map<string, number[]>();
   for (const { name, examples = [] } of model.list('field')) {
     const tested = examples.filter((value) => typeof value === 'number');
-    const uses = compared.filter(({ field }) => field === name);
+    const uses = compared.filter(({ field }) => field === name && !counts.includes(name));
     const isFree = quantities.includes(name) && !listed.includes(name) && !uses.some((use) => use.isEquality);
     if (!isFree || tested.length < 2 || !examples.every(Number.isInteger)) continue;
     const [low, high] = [Math.min(...tested), Math.max(...tested)];
@@ -101,12 +109,18 @@ export function createDomain(model: ProblemModel, design: FlowDesign, lineage: L
       ...difference(fields, identifier ?? []).filter(impliesIdentifier),
     ];
   };
+  const canShare = ({ name, identifier }: Operation, key: readonly string[]) =>
+    !model.isRead(name) && isSubset(model.listColumns(name), key) && !(identifier && isSubset(key, identifier));
+  const contendedFields = uniq(
+    model.keys.filter((key) => !model.isIdentifying(key) || model.list('operation').some((one) => canShare(one, key))).flat(),
+  );
   return {
     model,
     dependencies: dependencies.filter(({ fields }) => fields.length > 0),
     ranges: findRanges(model, design, lineage),
     newFields: new Map(model.list('operation').map((one) => [one, listNewFields(one)])),
-    contendedFields: uniq(model.keys.filter((key) => !model.isIdentifying(key)).flat()),
+    contendedFields,
+    keyFields: uniq([...contendedFields, ...dependencies.flatMap(({ key }) => key)]),
   };
 }
 
@@ -127,35 +141,39 @@ export class ValueSource {
   readonly #poolSizes = new Map<string, number>();
   readonly #poolStarts = new Map<string, number>();
   /** The rows that this workload prefers, out of each set of examples. */
-  readonly #examples: readonly (ExampleSet & { readonly usual: readonly Fields[] })[];
+  readonly #examples: readonly (ExampleSet & { readonly usual: readonly Fields[]; readonly bag: Fields[] })[];
   readonly #known: readonly Map<string, Fields>[];
   readonly #identities = new Set<string>();
   readonly #lastNumbers = new Map<string, number>();
 
   constructor(domain: Domain, random: Random) {
-    const { model, ranges, contendedFields, dependencies } = domain;
+    const { model, ranges, contendedFields, keyFields, dependencies } = domain;
     this.#domain = domain;
     this.#random = random;
     this.#known = dependencies.map(() => new Map());
-    const isHot = random() < 0.6;
+    // Most workloads are about one thing, or about two that differ in one field, which shows a wrong key or condition.
+    const isHot = random() < 0.8;
+    const different = random() < 0.35 ? draw(random, keyFields) : undefined;
     for (const field of model.fieldNames) {
-      const size = isHot && contendedFields.includes(field) ? 1 : draw(random, [1, 1, 2, 2, 3, 0, 0]);
+      const isShared = isHot && field !== different && (contendedFields.includes(field) || (keyFields.includes(field) && random() < 0.6));
+      const size = isShared ? 1 : draw(random, keyFields.includes(field) ? [2, 2, 3, 0] : [1, 2, 0, 0]);
       this.#poolSizes.set(field, size);
       this.#lastNumbers.set(field, size);
     }
-    const isWide = random() < 0.5;
+    const isWide = random() < 0.8;
     this.#examples = model.exampleSets.map(({ fields, rows }) => {
       const [field = ''] = fields;
       const range = isWide && fields.length === 1 ? ranges.get(field) : undefined;
       const all = range?.map((value) => ({ [field]: value })) ?? rows;
-      const isFixed = random() < (isHot && intersection(fields, contendedFields).length > 0 ? 0.5 : 0.2);
-      return { fields, rows, usual: isFixed ? [draw(random, all) ?? {}] : all };
+      const isFixed = random() < (isHot && intersection(fields, contendedFields).length > 0 ? 0.5 : 0.15);
+      return { fields, rows, usual: isFixed ? [draw(random, all) ?? {}] : all, bag: [] };
     });
   }
 
   /** Gives these fields pools that no request has used, as when a day ends. */
-  renewPools(fields: readonly string[]): void {
+  renewPools(fields: readonly string[], size?: number): void {
     for (const field of fields) {
+      if (size) this.#poolSizes.set(field, size);
       const start = this.#lastNumbers.get(field) ?? 0;
       this.#poolStarts.set(field, start);
       this.#lastNumbers.set(field, start + (this.#poolSizes.get(field) ?? 0));
@@ -178,13 +196,16 @@ export class ValueSource {
         field in given
           ? (given[field] ?? null)
           : nameValue(field, this.#drawNumber(field, newFields.includes(field)));
-    for (const { fields, rows, usual } of this.#examples) {
+    for (const { fields, rows, usual, bag } of this.#examples) {
       const fixed = fields.filter((field) => field in given);
       if (fixed.length === fields.length) continue;
-      const isNew = fields.some((field) => newFields.includes(field));
-      const choices =
-        fixed.length > 0 ? rows.filter((row) => agreeOn(fixed, row, given)) : isNew ? rows : usual;
-      Object.assign(values, draw(this.#random, choices));
+      if (fixed.length > 0 || fields.some((field) => newFields.includes(field))) {
+        Object.assign(values, draw(this.#random, rows.filter((row) => agreeOn(fixed, row, given))));
+        continue;
+      }
+      // A bag holds a range once, so that a few requests in a row differ, and a short list several times.
+      while (bag.length === 0 || (bag.length < MIN_BAG_SIZE && usual.length < MIN_BAG_SIZE)) bag.push(...usual);
+      Object.assign(values, ...bag.splice(Math.floor(this.#random() * bag.length), 1));
     }
     return values;
   }

@@ -2,7 +2,7 @@
  * Draws a workload from a seed. It knows no shapes of scenario. Each seed turns features on or off and sets their rates,
  * which finds more than one fixed mix does (Groce et al., "Swarm Testing", 2012).
  */
-import { difference, intersection, memoize, pick } from 'es-toolkit';
+import { difference, intersection, isSubset, memoize, pick } from 'es-toolkit';
 import {
   type Fields,
   getLastCheckTime,
@@ -56,8 +56,22 @@ export interface Workload {
 /** Short runs are cheap, and find most bugs. These count the requests, without the reads that follow a wait. */
 const SIZES = [2, 2, 2, 3, 3, 3, 3, 4, 4, 4, 4, 6, 6, 6, 6, 8, 8, 14, 14, 25, 25, 60] as const;
 
+/** What a seed concentrates on, as the chances that it has each feature. Features that are all on at once hide each other. */
+const PROFILES = [
+  // Waves of clients that come at once.
+  { clients: [3, 4, 6, 6], waves: 0.8, faults: 0.3, retries: 0, pauses: 0, waits: [0], sweeps: 0.1 },
+  // One request after another, over a long time.
+  { clients: [1], waves: 0, faults: 0.1, retries: 0.55, pauses: 0, waits: [0, 0, 1, 2], sweeps: 0.7 },
+  // Anything.
+  { clients: [1, 2, 3, 6], waves: 0, faults: 0.5, retries: 0.2, pauses: 0.4, waits: [0, 1, 2, 5], sweeps: 0.2 },
+] as const;
+
 /** Late retries and pauses each get less than half of the retry window, so that together they stay within it. */
-export const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
+const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
+
+/** Returns for how long a request is retried. */
+export const getRetrySeconds = ({ retrySeconds = 0 }: Operation): number =>
+  Math.max(RETRY_SECONDS, retrySeconds - RETRY_SECONDS);
 
 const MAX_SECONDS = 3650 * 86_400;
 
@@ -70,14 +84,11 @@ export function prepareWorkloads(domain: Domain, specification: Specification): 
   const days = Math.min(
     ...model.rules.map((rule) => getPromiseDays(specification, { ...rule, requirement: rule.name })),
   );
-  const timings = listTimings(model).map(({ seconds }) => seconds);
   const setting: Setting = {
     domain,
     promiseSeconds: Math.min(MAX_SECONDS, getLastCheckTime(days) - START_TIME),
-    durations: [
-      2,
-      ...timings.flatMap((seconds) => [seconds + 1.5, seconds + 1.5, seconds - 0.1, seconds * 0.6]),
-    ],
+    // A deadline is passed by more than a rule's margin. A window's end has that margin already.
+    durations: listTimings(model).map(({ seconds, isWindow }) => (isWindow ? seconds - 0.1 : seconds + 1.1)),
     reads: model.reads,
     periods: model.fieldNames.filter((field) => model.fields.get(field)?.isPeriod),
     listInherited: memoize((operation) =>
@@ -91,8 +102,8 @@ interface Setting {
   readonly domain: Domain;
   /** After this long, data may rightly have expired. */
   readonly promiseSeconds: number;
-  /** The waits that end on either side of a time in the rules. */
-  readonly durations: readonly [number, ...number[]];
+  /** The waits that end on either side of a time in the rules, the shortest first. */
+  readonly durations: readonly number[];
   readonly reads: readonly Operation[];
   readonly periods: readonly string[];
   /** Lists the fields that a request takes from its predecessor. */
@@ -107,6 +118,8 @@ class WorkloadBuilder {
   readonly #actions: (Request | Wait)[] = [];
   /** The requests other than reads and retries. */
   readonly #writes: Request[] = [];
+  readonly #times = new Map<Request | undefined, number>();
+  #mix: Operation[] = [];
   #seconds = 0;
   #periodStartSeconds = 0;
 
@@ -130,6 +143,7 @@ class WorkloadBuilder {
       giver,
     } as const;
     this.#actions.push(added);
+    this.#times.set(added, this.#seconds);
     return added;
   }
 
@@ -166,11 +180,11 @@ class WorkloadBuilder {
     if (values) this.#add({ operation, values, after: predecessor ? origin : undefined });
   }
 
-  #addRequest(operation: Operation): void {
+  #addRequest(operation: Operation, preferred?: Request): void {
     const random = this.#random;
     const { domain, reads, listInherited, periods } = this.#setting;
     const origins = this.#listOrigins(operation);
-    const origin = random() < 0.5 ? origins.at(-1) : draw(random, origins);
+    const origin = origins.find((one) => one === preferred) ?? (random() < 0.5 ? origins.at(-1) : draw(random, origins));
     const predecessor = domain.model.operations.get(operation.predecessor ?? '');
     if (!origin && predecessor) this.#addRequest(predecessor);
     else if (reads.includes(operation)) origin && this.#addRead(operation, origin);
@@ -203,67 +217,132 @@ class WorkloadBuilder {
       this.#periodStartSeconds = this.#seconds;
       this.#values.renewPools(this.#setting.periods);
     }
-    if (wait.kind === 'settle' || this.#random() < 0.6) this.#addReads();
+    if (wait.kind === 'settle' || this.#random() < 0.7) this.#addReads();
   }
 
   /** Half of the promise is kept for the work at the end. */
-  #addRandomWait(): void {
+  get #leftSeconds(): number {
+    const { promiseSeconds } = this.#setting;
+    return promiseSeconds - Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds / 2) - this.#seconds;
+  }
+
+  /** Returns a time in the rules, or a part of one. */
+  #drawDuration(): number {
+    return (draw(this.#random, this.#setting.durations) ?? 2) * draw(this.#random, [1, 1, 0.5, 0.7]);
+  }
+
+  #addRandomWait(maxSeconds: number): void {
     const random = this.#random;
-    const { promiseSeconds, durations } = this.#setting;
-    const leftSeconds =
-      promiseSeconds - Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds / 2) - this.#seconds;
-    const seconds =
-      random() < 0.65 ? draw(random, durations) : Math.ceil(drawMagnitude(random, Math.max(1, leftSeconds)));
+    const limit = Math.min(maxSeconds, this.#leftSeconds);
+    if (limit < 1) return;
     const style = random();
-    if (style < 0.15 && DEFAULT_HORIZON_SECONDS < leftSeconds)
-      this.#addWait({ kind: 'settle', seconds: DEFAULT_HORIZON_SECONDS });
-    else if (style < 0.3 && leftSeconds > 0)
-      this.#addWait({
-        kind: 'wait',
-        seconds: Math.min(leftSeconds, Math.max(seconds, 3600)),
-        maxWakes: draw(random, [1, 1, 2]),
-      });
-    else if (seconds < leftSeconds) this.#addWait({ kind: 'wait', seconds });
+    if (style < 0.15 && DEFAULT_HORIZON_SECONDS < limit) this.#addWait({ kind: 'settle', seconds: DEFAULT_HORIZON_SECONDS });
+    else if (style < 0.3) this.#addWait({ kind: 'wait', seconds: Math.min(limit, 3600), maxWakes: draw(random, [1, 1, 2]) });
+    else {
+      const seconds = style < 0.55 ? Math.floor(drawMagnitude(random, limit)) : this.#drawDuration();
+      this.#addWait({ kind: 'wait', seconds: Math.min(limit, seconds) });
+    }
+  }
+
+  #drawMix(): void {
+    const operations = this.#setting.domain.model.list('operation');
+    this.#mix = operations.flatMap((one) => Array<Operation>(draw(this.#random, [0, 1, 1, 4])).fill(one));
+  }
+
+  /** Adds one request of the mix, which changes if it has none that can be sent. */
+  #addFromMix(preferredOrigin?: Request): void {
+    const { length } = this.#actions;
+    for (let attempt = 0; attempt < 6 && this.#actions.length === length; attempt++) {
+      if (attempt > 1) this.#drawMix();
+      const operation = draw(this.#random, this.#mix);
+      if (operation) this.#addRequest(operation, preferredOrigin);
+    }
+  }
+
+  /** The oldest request has had the most chances to be overtaken or forgotten. */
+  #drawOldWrite(writes: readonly Request[]): Request | undefined {
+    return this.#random() < 0.5 ? writes[0] : draw(this.#random, writes);
+  }
+
+  #getAge(request: Request | undefined): number {
+    return this.#seconds - (this.#times.get(request) ?? 0);
+  }
+
+  #addRetry(): void {
+    const getLeft = (one: Request) => getRetrySeconds(one.operation) - 10 - this.#getAge(one);
+    const original = this.#drawOldWrite(this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0));
+    if (!original) return;
+    const wanted = draw(this.#random, [0, Infinity, this.#drawDuration()]);
+    const seconds = Math.min(wanted, getLeft(original), this.#leftSeconds);
+    if (seconds > 0) this.#addWait({ kind: 'wait', seconds });
+    this.#add({ ...original, original });
+  }
+
+  /** Follows one write through the times in the rules, and sends more requests at some of them. */
+  #addSweep(): void {
+    const retry = this.#actions.filter((action) => action.kind === 'send').findLast(({ original }) => original);
+    const anchor = retry?.original ?? this.#drawOldWrite(this.#writes);
+    for (const duration of this.#setting.durations) {
+      const seconds = duration - this.#getAge(anchor);
+      if (seconds <= 0 || seconds > this.#leftSeconds || this.#random() < 0.45) continue;
+      this.#addWait({ kind: 'wait', seconds });
+      this.#drawMix();
+      for (let count = draw(this.#random, [0, 1, 1, 2, 4]); count > 0; count--) this.#addFromMix(anchor);
+    }
+  }
+
+  /** The clients of a wave all do the same thing, or one of two, to something that is new. */
+  #addWave(clients: number): void {
+    const { domain, reads } = this.#setting;
+    const writes = difference(domain.model.list('operation'), reads);
+    // An operation that is sent once for each key, such as one that closes an auction, can't contend with itself.
+    const repeatable = writes.filter(({ identifier }) => !identifier || !isSubset(domain.contendedFields, identifier));
+    const first = draw(this.#random, repeatable.length > 0 ? repeatable : writes);
+    const second = this.#random() < 0.6 ? first : draw(this.#random, writes);
+    if (!first || !second) return;
+    if (this.#random() < 0.8) this.#values.renewPools(domain.contendedFields, 1);
+    for (const operation of new Set([first, second].flatMap((one) => domain.model.listJourney(one).slice(0, -1))))
+      this.#addRequest(operation, this.#writes.at(-1));
+    const origin = this.#writes.at(-1);
+    for (let count = 0; count < clients; count++) this.#addRequest(draw(this.#random, [first, second]), origin);
+    this.#addWait({ kind: 'wait', seconds: Math.min(this.#leftSeconds, this.#drawDuration(), 120) });
   }
 
   build(): Workload {
     const random = this.#random;
-    const { domain, durations, promiseSeconds } = this.#setting;
+    const { domain, promiseSeconds } = this.#setting;
     const { model } = domain;
     const size = SIZES[this.#seed % SIZES.length] ?? 0;
+    const profile = PROFILES[this.#seed % PROFILES.length] ?? PROFILES[0];
     const strengths = model.rules.map(({ holds }) => holds);
-    // Only the rules that hold `always` apply after a fault or a retry, so many runs have neither.
-    const isDisturbed = strengths.includes('always') && random() < 0.55;
-    const retryRate = isDisturbed ? draw(random, [0, 0, 1, 2]) * Math.max(0.06, 0.6 / size) : 0;
-    const maxFaults = isDisturbed ? draw(random, retryRate > 0 ? [0, 0, 0, 1] : [1, 1, 2, 4, 8]) : 0;
-    const canPause = strengths.some((holds) => holds !== 'normally') && random() < (isDisturbed ? 0.3 : 0.15);
-    let pauseSeconds = canPause ? RETRY_SECONDS * (retryRate > 0 ? 1 : 2) : 0;
-    const waitRate = Math.min(0.6, draw(random, [0, 0, 1, 2, 5]) / size);
-    const operations = model.list('operation');
-    const drawMix = () => operations.flatMap((one) => Array<Operation>(draw(random, [0, 1, 1, 4])).fill(one));
+    const canFail = strengths.includes('always');
+    const hasRetries = canFail && random() < profile.retries;
+    const maxFaults = canFail && random() < profile.faults ? draw(random, [1, 1, 2, 4, 8]) : 0;
+    const canPause = strengths.some((holds) => holds !== 'normally') && random() < profile.pauses;
+    let pauseSeconds = canPause ? RETRY_SECONDS * (hasRetries ? 1 : 2) : 0;
+    const waitRate = Math.min(0.6, draw(random, profile.waits) / size);
+    // The first retry comes after this many requests, and until then little time passes.
+    const retryCount = hasRetries ? Math.ceil(size * Math.min(1, 1.5 * random())) : 0;
 
-    let mix = drawMix();
-    for (let count = 0, attempts = 0; count < size && attempts < 4 * size; attempts++) {
-      if (mix.length === 0 || attempts > 2 * count + 2 || random() * size < 1) mix = drawMix();
-      const { length } = this.#actions;
-      const original = random() < retryRate ? draw(random, this.#writes) : undefined;
-      const operation = draw(random, mix);
-      if (original?.operation.identifier) this.#add({ ...original, original });
-      else if (operation) this.#addRequest(operation);
-      if (this.#actions.length === length) continue;
-      count++;
+    const clients = draw(random, profile.clients);
+    const hasWaves = random() < profile.waves;
+    for (let count = 0; hasWaves && count < Math.min(size, 20); count += clients) this.#addWave(clients);
+    this.#drawMix();
+    for (let count = 1; count <= (hasWaves ? 1 : size); count++) {
+      this.#addFromMix();
+      if (hasRetries && (count === retryCount || random() < 0.05)) this.#addRetry();
       if (pauseSeconds > 0 && random() * size < 1.5) {
-        const seconds = Math.min(pauseSeconds, draw(random, [pauseSeconds, 70, draw(random, durations)]));
+        const seconds = Math.min(pauseSeconds, draw(random, [pauseSeconds, 70, this.#drawDuration()]));
         pauseSeconds -= seconds;
         this.#addWait({ kind: 'pause', seconds });
-      } else if (random() < waitRate) this.#addRandomWait();
-      if (random() * size < 0.3) this.#values.renewPools(model.fieldNames.filter(() => random() < 0.5));
+      } else if (random() < waitRate) this.#addRandomWait(count < retryCount ? RETRY_SECONDS / 3 : Infinity);
+      if (random() * size < 1) this.#drawMix();
+      if (random() * size < 0.2) this.#values.renewPools(model.fieldNames.filter(() => random() < 0.5));
     }
-    if (random() < 0.4) this.#addRandomWait();
-    this.#addWait({
-      kind: 'settle',
-      seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds),
-    });
+    if (random() < 0.3) this.#addReads();
+    if (random() < profile.sweeps) this.#addSweep();
+    if (random() < 0.2) this.#addRandomWait(Infinity);
+    this.#addWait({ kind: 'settle', seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds) });
 
     const call =
       random() < 0.4 &&
@@ -275,7 +354,7 @@ class WorkloadBuilder {
     return {
       seed: this.#seed,
       actions: this.#actions,
-      clients: draw(random, [1, 1, 2, 3, 4, 6, 6]),
+      clients,
       faultRate: Math.min(0.3, (draw(random, [0.3, 1]) * maxFaults) / size),
       skippedFaults: 0,
       maxFaults,
