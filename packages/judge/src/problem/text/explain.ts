@@ -201,7 +201,14 @@ class Explainer {
     if (condition.kind === 'every' && isWanted)
       return this.#evaluation
         .select(condition.query, this.#scope)
-        .flatMap((scope) => new Explainer(this.#evaluation, scope).listFacts(condition.output, true))
+        .flatMap((scope) =>
+          new Explainer(this.#evaluation, scope)
+            .listFacts(condition.output, true)
+            // Otherwise, "it" would mean the outermost row's reply.
+            .map((fact) =>
+              REPLY in scope.row.values ? `${describeRow(this.#evaluation.model, scope.row)}, and ${fact}` : fact,
+            ),
+        )
         .slice(0, 1);
     if (condition.kind !== 'exists') return ['that must not happen'];
     const { query } = condition;

@@ -423,6 +423,7 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
   const cast = new Cast(model);
   const sent: (Actor & Send)[] = [];
   let seconds = 0;
+  let repeatCount = 0;
   const steps = lines.flatMap((line) => {
     if ('waitSeconds' in line) {
       seconds += line.waitSeconds;
@@ -430,6 +431,12 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
     }
     const visits = line.senders.map(({ client, requests }): Visit => {
       let values = defaults.actors.find((one) => one.client === client)?.values ?? {};
+      if (line.repeat) {
+        const tag = String(++repeatCount).padStart(3, '0');
+        const operations = requests.map(({ operation }) => getOrThrow(model.operations, operation));
+        const renewed = difference(operations.flatMap(({ identifier = [] }) => identifier), shared);
+        values = { ...values, ...pick(defaults.add(client, shared, { tag }).values, renewed) };
+      }
       const sends = requests.map((request) => {
         const operation = getOrThrow(model.operations, request.operation);
         // A client that has not sent the predecessor itself goes on from whoever did last.
@@ -446,7 +453,7 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
         sent.push({ client, operation, values });
         return { operation, values, stated: request.fields };
       });
-      return { client, sends, atSeconds: seconds };
+      return { client, sends, atSeconds: seconds, isOmitted: line.repeat === 'omitted' };
     });
     return [{ visits, seconds }];
   });

@@ -1,6 +1,6 @@
 /** The grammar of a problem's declarations. */
 import { DAY_MS, formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
-import { zipObject } from 'es-toolkit';
+import { range, sumBy, zipObject } from 'es-toolkit';
 import type { Fault, Fields, Rule, Specification, Value } from '../specification.ts';
 import { readCheck, readCondition, readQuery } from './parse-queries.ts';
 import type { ProblemReader } from './reader.ts';
@@ -15,6 +15,7 @@ const DEFAULT_CALL_MS = 100;
 /** The Load test can't draw times from a distribution that is much slower or wider than this. */
 const MAX_CALL_DAYS = 5;
 const MAX_P99_TO_MEDIAN = 100_000;
+const MAX_REPEATED_REQUESTS = 100;
 const BYTES_PER_UNIT = { bytes: 1, kb: 1e3, mb: 1e6, gb: 1e9 };
 
 /**
@@ -214,6 +215,24 @@ function readRule(reader: ProblemReader, holds: Rule['holds']): Parsed<'rule'> {
   return { kind: 'rule', name, holds, promiseDays, checks };
 }
 
+/** Reads `12 times every 30 s`, and returns the lines with the repeats of the last one added. */
+function readRepeats(reader: ProblemReader, lines: Bodies['scenario']['lines']) {
+  const line = lines.at(-1);
+  if (!line || !('senders' in line)) return reader.fail('`repeat` needs a line such as `A sends hold` above it.');
+  const count = Math.floor(reader.readFigure(1, MAX_REPEATED_REQUESTS));
+  reader.expect('times');
+  const waits = reader.accept('every') ? [{ waitSeconds: reader.readSeconds() }] : [];
+  const repeats = range(1, count + 1).flatMap((number) => [
+    ...waits,
+    { ...line, repeat: number < count ? 'omitted' : 'last' } as const,
+  ]);
+  const all = [...lines, ...repeats];
+  const senders = all.flatMap((one) => ('senders' in one && one.repeat ? one.senders : []));
+  if (sumBy(senders, ({ requests }) => requests.length) > MAX_REPEATED_REQUESTS)
+    reader.fail(`A scenario can repeat at most ${MAX_REPEATED_REQUESTS} requests.`);
+  return { lines: all };
+}
+
 function readScenario(reader: ProblemReader) {
   const clients = { 'a sends': 'A', 'b sends': 'B', 'c sends': 'C' } as const;
   function acceptSender() {
@@ -227,6 +246,7 @@ function readScenario(reader: ProblemReader) {
       with: ({ fields }) => ({ fields: { ...fields, ...readAssignments(reader) } }),
       refusing: () => ({ refusedCall: reader.readReference('call') }),
       'nothing fails': () => ({ hasFaults: false }),
+      repeat: ({ lines }) => readRepeats(reader, lines),
       wait: ({ lines }) => ({ lines: [...lines, { waitSeconds: reader.readSeconds() }] }),
     },
     ({ lines }) => {

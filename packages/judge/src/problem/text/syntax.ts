@@ -117,7 +117,11 @@ export interface RequestText {
 /** A line of a scenario that the author wrote. Several senders run at the same time. */
 type StoryLine =
   | { readonly waitSeconds: number }
-  | { readonly senders: readonly { readonly client: 'A' | 'B' | 'C'; readonly requests: RequestText[] }[] };
+  | {
+      readonly senders: readonly { readonly client: 'A' | 'B' | 'C'; readonly requests: RequestText[] }[];
+      /** A repeat of a line has new identifiers. A counterexample shows only the last. */
+      readonly repeat?: 'omitted' | 'last';
+    };
 
 type Mutable<Part> = { -readonly [Key in keyof Part]: Part[Key] };
 
