@@ -46,7 +46,6 @@ export interface Plan {
   readonly isWindow: boolean;
   /** At least this much time has passed once all work has finished. */
   readonly settlingSeconds: number;
-  readonly hasLateRetry: boolean;
   isValueOf(field: string, value: Value): boolean;
 }
 
@@ -259,7 +258,6 @@ export function createPlan(outline: Outline, timing: Timing | undefined, settlin
     endSeconds,
     isWindow,
     settlingSeconds,
-    hasLateRetry: outline.kind === 'late retry',
     isValueOf: (field, value) => listValues(field).includes(value),
   };
 }
