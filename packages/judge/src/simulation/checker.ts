@@ -4,7 +4,7 @@
  */
 import { groupBy, memoize, range, uniqBy } from 'es-toolkit';
 import { NO_REPLY } from '../problem/history.ts';
-import type { Fields, Finding, Rule } from '../problem/specification.ts';
+import { type Fields, type Finding, type Rule, START_TIME } from '../problem/specification.ts';
 import { identifySend } from '../problem/text/cast.ts';
 import {
   type Failure,
@@ -16,7 +16,7 @@ import {
 import { type Moment, type Row, toList } from '../problem/text/evaluate.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
 import { addReply } from '../problem/text/replies.ts';
-import type { Check } from '../problem/text/syntax.ts';
+import { type Check, TIME } from '../problem/text/syntax.ts';
 import { getMarginSeconds } from '../problem/text/timings.ts';
 import { countFaults, type RunLog, type SentRequest, type Stamp } from './log.ts';
 
@@ -141,13 +141,22 @@ export class LogChecker {
 
   /** As in the search, a call that is refused again is one row, and the fields that the design passed stay as they are. */
   #createCallRows(): TimedRow[] {
+    const model = this.#model;
     const actors = this.#log.requests.map(({ request }) => request);
     const calls = uniqBy(this.#log.calls, (call) =>
       call.isAccepted ? call : JSON.stringify([call.name, call.fields]),
     );
     return calls.map(({ name, fields, isAccepted, start, end }) => ({
       table: name,
-      values: { ...this.#model.addKnownValues(fields, actors), ...fields },
+      values: {
+        ...model.addKnownValues(fields, actors),
+        ...model.getCallValues({
+          name,
+          fields,
+          isAccepted,
+          at: model.isTimed(name) ? START_TIME + end.seconds : undefined,
+        }),
+      },
       status: isAccepted ? 'ok' : 'refused',
       position: Number.MAX_SAFE_INTEGER,
       seconds: 0,
@@ -186,7 +195,8 @@ export class LogChecker {
     const { name: table, identifier } = request.operation;
     const identity = identifier ? identifySend(request) : key;
     const isInDoubt = statuses.length > 1;
-    const values = addReply(model, request, reply, (field, value) => this.#listValues(field).has(value));
+    const answered = addReply(model, request, reply, (field, value) => this.#listValues(field).has(value));
+    const values = model.isTimed(table) ? { ...answered, [TIME]: START_TIME + start.seconds } : answered;
     const createRow = (status: string | undefined, position: number): TimedRow => ({
       table,
       values,
@@ -198,7 +208,8 @@ export class LogChecker {
       end,
     });
     const isRead = model.isRead(table);
-    const isSeen = (status?: string) => !isRead && (status === 'ok' || this.#seesRefusals);
+    const isSeen = (status?: string) =>
+      (!isRead || request.operation.gives !== undefined) && (status === 'ok' || this.#seesRefusals);
     const item: Item = {
       from: start.order,
       to: end.order,

@@ -15,9 +15,10 @@ import { TIMESTAMP_COUNT } from '../interpreter/timestamps.ts';
 import { findEntry, type World } from '../interpreter/world.ts';
 import { SearchLimitError } from '../problem/budget.ts';
 import { getReplyKey, NO_REPLY, type Sender, SIMULATED_CLIENTS } from '../problem/history.ts';
-import { type Script, type Situation, START_TIME } from '../problem/specification.ts';
+import { type Fields, type Script, type Situation, START_TIME } from '../problem/specification.ts';
 import { Cast } from '../problem/text/cast.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
+import { readGiven } from '../problem/text/replies.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { RunLog, SentRequest, Stamp } from './log.ts';
 import { createRandom, draw, drawMagnitude, drawSeed, type Random } from './random.ts';
@@ -72,15 +73,23 @@ function assignClients(requests: readonly Request[]): Map<Request, Sender> {
   const clients = new Map<Request, Sender>();
   let count = 0;
   for (const request of requests) {
-    const earlier = request.original ?? request.after;
+    const earlier = request.original ?? request.after ?? request.giver;
     const client = (earlier && clients.get(earlier)) ?? SIMULATED_CLIENTS[count++ % SIMULATED_CLIENTS.length];
     clients.set(request, client ?? 'A');
   }
   return clients;
 }
 
-/** @param setupCount The middle ones of this many first requests are left out of a counterexample. */
-function createSituation(model: ProblemModel, { actions, refusal }: Workload, setupCount: number) {
+/**
+ * @param setupCount The middle ones of this many first requests are left out of a counterexample.
+ * @param getValues Returns the values with which a request has been sent.
+ */
+function createSituation(
+  model: ProblemModel,
+  { actions, refusal }: Workload,
+  setupCount: number,
+  getValues: (request: Request) => Fields,
+) {
   const requests = actions.filter((action) => action.kind === 'send');
   const clients = assignClients(requests);
   const identifiers = model.list('data').flatMap(({ identifier }) => identifier);
@@ -95,7 +104,7 @@ function createSituation(model: ProblemModel, { actions, refusal }: Workload, se
         {
           operation: request.operation.name,
           as: `${index}`,
-          fields: request.values,
+          fields: request.giver ? () => getValues(request) : request.values,
           isOmitted: index > 0 && index < setupCount - 1,
         },
       ],
@@ -114,6 +123,7 @@ export class SimulatedRun {
   readonly log: RunLog;
   /** The moves, each with the order of the last stamp before it. Only a replay keeps them. */
   readonly moves: { readonly move: Move; readonly order: number }[] = [];
+  readonly #model: ProblemModel;
   readonly #workload: Workload;
   readonly #spend: (work: number) => void;
   readonly #isReplay: boolean;
@@ -148,7 +158,12 @@ export class SimulatedRun {
     replay?: { readonly setupCount: number },
   ) {
     const random = createRandom(~workload.seed);
-    const situation = createSituation(model, workload, replay?.setupCount ?? 0);
+    const situation = createSituation(
+      model,
+      workload,
+      replay?.setupCount ?? 0,
+      (request) => (this.#sent.get(request)?.request ?? request).values,
+    );
     const budget = { spend: (bytes: number) => spend(bytes === 0 ? 0 : WORK_PER_STEP) };
     this.machine = new Machine(program, situation, budget, workload.maxFaults > 0, !replay);
     this.log = {
@@ -160,6 +175,7 @@ export class SimulatedRun {
       pauses: 0,
       isStuck: false,
     };
+    this.#model = model;
     this.#workload = workload;
     this.#spend = spend;
     this.#isReplay = replay !== undefined;
@@ -473,9 +489,29 @@ export class SimulatedRun {
     return this.log.requests.reduce((count, { reply }) => count + Number(!reply), 0);
   }
 
+  #awaitsCall({ operation, values }: Request): boolean {
+    const call = this.#model.getAwaitedCall(operation, values);
+    return (
+      call !== undefined && !this.machine.getHistory(this.#world).hasCall(call.afterCall, call.callFields)
+    );
+  }
+
+  /** Returns a request with the result that it sends back. After an empty page, a cursor stays where it was. */
+  #addGiven(request: Request): Request {
+    const original = this.#sent.get(request.original);
+    const { request: giver, reply } = this.#sent.get(request.giver) ?? {};
+    if (!giver?.operation.gives) return request;
+    const { field } = giver.operation.gives;
+    const cursor = giver.operation.fields.includes(field) ? [giver.values[field] ?? null] : [];
+    const given = readGiven(giver.operation, [cursor, reply?.values ?? []]);
+    return { ...request, values: original?.request.values ?? { ...request.values, ...given } };
+  }
+
   /** A client retries a request only if it may have succeeded, and only within the retry window. */
-  #canSend({ after, original, operation }: Request): boolean {
+  #canSend(request: Request): boolean {
+    const { after, original, operation } = request;
     if (this.#countInFlight() >= this.#workload.clients) return false;
+    if (this.#awaitsCall(request)) return false;
     if (!original) return !after || this.#sent.get(after)?.reply?.status === 'ok';
     const { reply, start } = this.#sent.get(original) ?? {};
     const windowSeconds = operation.retrySeconds ? operation.retrySeconds - RETRY_SECONDS : RETRY_SECONDS;
@@ -488,7 +524,14 @@ export class SimulatedRun {
     const { thinkTime, slowRate, tickRate } = this.#style;
     const random = createRandom(request.seed + this.#workload.seed);
     const earlier = this.#sent.get(request.original ?? request.after);
-    this.#awaitReplies(() => (earlier && !earlier.reply) || this.#countInFlight() >= this.#workload.clients);
+    const giver = this.#sent.get(request.giver);
+    this.#awaitReplies(
+      () =>
+        (earlier && !earlier.reply) ||
+        (giver && !giver.reply) ||
+        this.#awaitsCall(request) ||
+        this.#countInFlight() >= this.#workload.clients,
+    );
     const turn = this.#turn + random() * thinkTime;
     while (this.#step(turn));
     this.#turn = turn;
@@ -504,7 +547,14 @@ export class SimulatedRun {
     const { client, as } = position;
     // One copy of a request can be refused because another has taken effect.
     const faults = request.original ? (earlier?.faults ?? 0) : 0;
-    const sent = { request, client, key: getReplyKey(client, as), start: this.#stamp(), isAlone, faults };
+    const sent = {
+      request: this.#addGiven(request),
+      client,
+      key: getReplyKey(client, as),
+      start: this.#stamp(),
+      isAlone,
+      faults,
+    };
     this.#sent.set(request, sent);
     this.#sentByScript.set(script, sent);
     log.requests.push(sent);

@@ -12,6 +12,7 @@ import {
 } from '../problem/specification.ts';
 import type { Send } from '../problem/text/cast.ts';
 import { listFields, type Operation } from '../problem/text/model.ts';
+import { listGivers } from '../problem/text/replies.ts';
 import { listTimings } from '../problem/text/timings.ts';
 import { DEFAULT_HORIZON_SECONDS, TIMING } from '../problem/timing.ts';
 import { createRandom, draw, drawMagnitude, drawSeed, type Random } from './random.ts';
@@ -25,6 +26,8 @@ export interface Request extends Send {
   readonly after?: Request;
   /** It is a copy of this one, whose client has lost the reply. */
   readonly original?: Request;
+  /** It sends back the result of this one, if that has one by then. */
+  readonly giver?: Request;
 }
 
 /** In a `pause`, some of the work in progress stands still. To `settle` is to wait until all work has finished. */
@@ -116,9 +119,30 @@ class WorkloadBuilder {
 
   #add(request: Omit<Request, 'kind' | 'seed'>): Request {
     const { operation, values, after, original } = request;
-    const added = { kind: 'send', seed: drawSeed(this.#random), operation, values, after, original } as const;
+    const giver = original ? original.giver : (after?.giver ?? this.#drawGiver(request));
+    const added = {
+      kind: 'send',
+      seed: drawSeed(this.#random),
+      operation,
+      values,
+      after,
+      original,
+      giver,
+    } as const;
     this.#actions.push(added);
     return added;
+  }
+
+  /** Some clients start afresh, and some go on from an old reply, as a second device does. */
+  #drawGiver(send: Send): Request | undefined {
+    const { model } = this.#setting.domain;
+    if (!model.findGiver(send.operation)) return undefined;
+    const givers = listGivers(
+      model,
+      send,
+      this.#actions.filter((action) => action.kind === 'send'),
+    );
+    return draw(this.#random, [undefined, draw(this.#random, givers), givers.at(-1), givers.at(-1)]);
   }
 
   /** Lists the writes that a request can follow, or else those that have some of its fields. */

@@ -1,3 +1,4 @@
+import { memoize } from 'es-toolkit';
 import { compareForSorting, isList } from '../../interpreter/values.ts';
 import {
   isIncrement,
@@ -285,9 +286,10 @@ export function findEarlyCall(evidence: Evidence): Cause | undefined {
     .filter(({ event }) => event.kind === 'reply')
     .flatMap((one) => listStatements(evidence, one))
     .filter(isRead);
+  const listOwnChanges = memoize((read: (typeof reads)[number]) => listChanges(evidence, read));
   for (const at of evidence.observed.filter(isNewCall))
     for (const read of reads.filter(({ index }) => index > at.index)) {
-      const change = listChanges(evidence, read).find(
+      const change = listOwnChanges(read).find(
         (one) => one.index > read.index && isRequest(one) && one.attempt?.origin === at.attempt?.origin,
       );
       if (change)

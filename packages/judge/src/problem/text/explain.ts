@@ -206,7 +206,9 @@ class Explainer {
             .listFacts(condition.output, true)
             // Otherwise, "it" would mean the outermost row's reply.
             .map((fact) =>
-              REPLY in scope.row.values ? `${describeRow(this.#evaluation.model, scope.row)}, and ${fact}` : fact,
+              REPLY in scope.row.values
+                ? `${describeRow(this.#evaluation.model, scope.row)}, and ${fact}`
+                : fact,
             ),
         )
         .slice(0, 1);

@@ -227,10 +227,10 @@ export class ProblemModel {
   );
 
   /** Returns a call's fields, with what it gave and when it began. */
-  getCallValues({ name, subject, fields, isAccepted, at }: ThirdPartyCall): Fields {
+  getCallValues({ name, fields, isAccepted, at }: Omit<ThirdPartyCall, 'subject' | 'count'>): Fields {
     const given = isAccepted ? (this.calls.get(name)?.returns ?? []) : [];
     return {
-      ...Object.fromEntries(given.map((field) => [field, nameOutput(field, subject)])),
+      ...Object.fromEntries(given.map((field) => [field, nameOutput(field, Object.values(fields)[0])])),
       ...(at !== undefined && { [TIME]: at }),
       ...fields,
     };

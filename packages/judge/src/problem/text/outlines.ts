@@ -286,7 +286,10 @@ function createWritten(model: ProblemModel, scenario: Declaration<'scenario'>): 
       if (line.repeat) {
         const tag = String(++repeatCount).padStart(3, '0');
         const operations = requests.map(({ operation }) => getOrThrow(model.operations, operation));
-        const renewed = difference(operations.flatMap(({ identifier = [] }) => identifier), shared);
+        const renewed = difference(
+          operations.flatMap(({ identifier = [] }) => identifier),
+          shared,
+        );
         values = { ...values, ...pick(defaults.add(client, shared, { tag }).values, renewed) };
       }
       const sends = requests.map((request) => {

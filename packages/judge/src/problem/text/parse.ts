@@ -218,7 +218,8 @@ function readRule(reader: ProblemReader, holds: Rule['holds']): Parsed<'rule'> {
 /** Reads `12 times every 30 s`, and returns the lines with the repeats of the last one added. */
 function readRepeats(reader: ProblemReader, lines: Bodies['scenario']['lines']) {
   const line = lines.at(-1);
-  if (!line || !('senders' in line)) return reader.fail('`repeat` needs a line such as `A sends hold` above it.');
+  if (!line || !('senders' in line))
+    return reader.fail('`repeat` needs a line such as `A sends hold` above it.');
   const count = Math.floor(reader.readFigure(1, MAX_REPEATED_REQUESTS));
   reader.expect('times');
   const waits = reader.accept('every') ? [{ waitSeconds: reader.readSeconds() }] : [];

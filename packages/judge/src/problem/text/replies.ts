@@ -17,7 +17,7 @@ export function readGiven({ result, gives }: Operation, replies: readonly Value[
   return gives && value !== undefined ? { [gives.field]: value } : {};
 }
 
-type ClientSend = Send & { readonly client: string };
+type ClientSend = Send & { readonly client?: string };
 
 /**
  * Lists the earlier requests whose result a request sends back. They agree with it on the fields that both have, and on the

@@ -115,7 +115,11 @@ function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: T
  * @param keys With these, it lists only the races for them.
  * @throws ProblemTextError if that is too much work.
  */
-export function listScenarios(model: ProblemModel, promiseDays: number, keys?: readonly string[][]): Scenario[] {
+export function listScenarios(
+  model: ProblemModel,
+  promiseDays: number,
+  keys?: readonly string[][],
+): Scenario[] {
   const timings = listTimings(model);
   let work = 0;
   return listOutlines(model, keys)
