@@ -96,6 +96,11 @@ function createScenario(outline: Outline, timing: Timing | undefined, promiseDay
     ...plan.situation,
     title: outline.title,
     isWritten: outline.kind === 'written',
+    // A value that is sent back is unknown until the run, so such requests only look equal.
+    retryCount: plan.requests.filter(
+      ({ identity, givers }, index) =>
+        givers.length === 0 && plan.requests.findIndex((one) => one.identity === identity) < index,
+    ).length,
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
     rules: createRules(plan, strongest ?? 'normally'),
