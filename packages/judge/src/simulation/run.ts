@@ -263,7 +263,7 @@ export class SimulatedRun {
     if (!('run' in event)) return;
     const sent = this.#sentByScript.get(event.run.request?.script);
     if (event.kind === 'reply') this.#noteReply(sent);
-    else if (event.kind === 'commit' && sent) sent.writeOrder ??= this.#order + 0.5;
+    else if (event.kind === 'commit' && sent) sent.writeOrder ??= ++this.#order;
     if (event.kind !== 'statement') return;
     const { statement, isFound, note, values = {} } = event;
     if (statement.verb === 'call' && !note) {
