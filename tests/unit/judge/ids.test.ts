@@ -40,12 +40,22 @@ const storeUnderLock = (id: string) =>
 
 describe('ordered IDs', () => {
   it.each(['nextval()', 'snowflake()', 'uuidv7()'])('%s can commit out of order', (id) => {
-    expect(tell(chat, createChat(store(id)))).toMatch(/^rejected\n.*shows message-B, but a new device/);
+    expect(tell(chat, createChat(store(id)))).toMatch(
+      /^rejected\n.*returned message-B, and it should include message-A/,
+    );
   });
 
   it('a sequence is in order under a lock, but a clock is not', () => {
     expect(tell(chat, createChat(storeUnderLock('nextval()')))).toMatch(/^accepted/);
     expect(tell(chat, createChat(storeUnderLock('snowflake()')))).toContain('clock is 100 ms behind');
+  });
+
+  it('two tries at the next position are too few for three senders, which only simulation has', () => {
+    const attempt = `select max(seq) as last from messages where conversation = :conversation
+  insert into messages (:conversation, seq = coalesce(:last, 0) + 1, :message_id, :text) on conflict do nothing`;
+    const text = createChat(`${attempt}\n  if found: return ok\n  ${attempt}`);
+    expect(searchRaces(chat, text)?.outcome).toBe('passes');
+    expect(judgeDesign(chat, text)).toMatchObject({ verdict: 'rejected', test: 'Races' });
   });
 
   it('an update can commit its number late too', () => {
@@ -54,8 +64,10 @@ describe('ordered IDs', () => {
       /text, seq from.*\n.*/,
       'text, position from messages where conversation = :conversation and position > :cursor order by position limit 100\n  return :message_id, :text, :position',
     );
-    const scenarios = chat.scenarios.filter(({ title }) => title.includes('syncs twice'));
-    expect(tell({ ...chat, scenarios }, text)).toMatch(/^rejected\n.*but a new device/);
+    const scenarios = chat.scenarios.filter(({ title }) => title.includes('and B syncs'));
+    expect(tell({ ...chat, scenarios }, text)).toMatch(
+      /^rejected\n.*returned message-B, but .* include message-A/,
+    );
   });
 
   it('SERIAL and identity columns are sequences', () => {
@@ -66,7 +78,7 @@ describe('ordered IDs', () => {
         /table messages.*/,
         `CREATE SEQUENCE s START WITH 1;\nCREATE TABLE messages (conversation TEXT, seq ${type}, message_id TEXT, text TEXT, PRIMARY KEY (conversation, seq), UNIQUE (conversation, message_id));`,
       );
-      expect(tell(chat, text)).toContain('but a new device');
+      expect(tell(chat, text)).toContain('it should include message-A');
     }
   });
 
@@ -200,7 +212,7 @@ on shorten:
     );
     const sweeper = 'every 1 h:\n  select now - 30 days as cutoff\n  delete from messages where at < :cutoff';
     expect(tell(chat, createChat(send.replace(':text)', ':text, at = now)'), sweeper))).toContain(
-      'it is not in the conversation',
+      'does not include message-A',
     );
   });
 });

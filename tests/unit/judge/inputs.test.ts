@@ -57,7 +57,7 @@ describe('a design that forgets an input', () => {
     ],
     [
       'remembers only the last three messages',
-      'a retry of the first',
+      'retry',
       CHAT,
       [', unique (conversation, message_id)', ''],
       ['last = 1)', "last = 1, a = :message_id, b = '', c = '')"],
@@ -69,7 +69,7 @@ describe('a design that forgets an input', () => {
     ],
     [
       'expects offsets without gaps',
-      'not in the conversation',
+      'does not include message-',
       CHAT_LOG,
       ['seq > :cursor', 'seq > :cursor and seq <= :cursor + 100'],
     ],

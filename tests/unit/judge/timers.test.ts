@@ -57,9 +57,7 @@ on check:
 
   it('keeps a session alive after its logout, and the counterexample shows two of the reads', async () => {
     const verdict = await judgeSessions('fresh = now + 10 s');
-    expect(verdict).toMatchObject(
-      rejectedBy('Races', /succeeded.*`check` is sent again at intervals of 7/),
-    );
+    expect(verdict).toMatchObject(rejectedBy('Races', /succeeded.*`check` is sent again at intervals of 7/));
     expect(verdict.counterexample.filter(({ text }) => text.includes('writes `fresh'))).toHaveLength(2);
   });
 
@@ -119,8 +117,8 @@ describe('a TTL that runs from the first write of a row in use', () => {
   });
 
   it.each([
-    ['ttl 400 days', '', rejectedBy('Races', /message-2 was sent/)],
-    ['ttl 3650 days', 'ttl 366 days', rejectedBy('Races', /message-13 was sent/)],
+    ['ttl 400 days', '', rejectedBy('Races', /does not include message-002/)],
+    ['ttl 3650 days', 'ttl 366 days', rejectedBy('Races', /does not include message-013/)],
     ['', 'ttl 366 days', ACCEPTED],
   ])(
     'decides a chat whose counter has `%s` and whose messages have `%s`',
