@@ -211,6 +211,15 @@ const ticketSales = {
       later: [['C', 'hold']],
       rules: [holdEnds],
     },
+    {
+      title: "A's card is declined.",
+      shared: ['seat', 'section'],
+      clients: [['A', 'hold', 'pay']],
+      refusedCalls: declineCard('A'),
+      withinSeconds: 540,
+      later: [['C', 'hold']],
+      rules: [holdEnds],
+    },
     ...[60, undefined].map(
       (withinSeconds): Scenario => ({
         title: `A fan buys a seat, and another wants it ${withinSeconds ? 'a minute' : 'days'} later.`,
