@@ -21,7 +21,7 @@ import {
   setUpScenario,
 } from '../search/legal-moves.ts';
 import { Referee } from '../search/referee.ts';
-import type { SearchBounds } from '../verdict/index.ts';
+import type { SimulationResult } from './index.ts';
 import { createRandom, draw } from './random.ts';
 
 const MAX_FAULTS = 8;
@@ -209,7 +209,7 @@ export function walkScenarios(
   program: Program,
   effort: number,
   shouldStop?: (searchBytes?: number) => boolean,
-): { walks?: SearchBounds['walks']; violation?: Violation; hasSeveralFaults?: boolean } {
+): SimulationResult {
   const scenarios = program.specification.scenarios.filter(
     (scenario) => scenario.clients.length > 0 && listRules(scenario).length > 0,
   );
@@ -223,8 +223,8 @@ export function walkScenarios(
       if (!failed) continue;
       walker.workLeft = MAX_SHRINKING_WORK;
       const { choices, violation } = walker.shrink(failed);
-      return { walks, violation, hasSeveralFaults: countFaults(choices) > 1 };
+      return countFaults(choices) > 1 ? { rareViolation: violation, bounds: { walks } } : { violation };
     }
   }
-  return walks.runs > 0 ? { walks } : {};
+  return walks.runs > 0 ? { bounds: { walks } } : {};
 }

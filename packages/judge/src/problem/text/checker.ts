@@ -1,10 +1,4 @@
-/**
- * Decides whether a run satisfies a problem's rules. All the uncertainty is handled here, so that no rule has to: a run
- * passes if some order of its concurrent requests, and some choice of the unanswered ones, satisfies all the rules at once.
- */
-import { getOrThrow } from '@quorum/util';
 import { groupBy, isEqual, memoize, pick, range } from 'es-toolkit';
-import { SearchLimitError } from '../budget.ts';
 import { type History, NO_REPLY, type Reply, type ThirdPartyCall } from '../history.ts';
 import {
   type Fields,
@@ -15,39 +9,19 @@ import {
   type Value,
 } from '../specification.ts';
 import { identifySend } from './cast.ts';
+import {
+  createWorkLimit,
+  type Failure,
+  findFurthest,
+  NO_OTHER_REFUSALS,
+  type Obligation,
+  RowChecker,
+} from './checks.ts';
 import { type Choose, canSatisfy, Evaluation, type Moment, type Row, toList } from './evaluate.ts';
-import { describeBrokenCheck, describeRow, explainFailure } from './explain.ts';
 import type { ProblemModel } from './model.ts';
 import { type Plan, type PlannedRequest, SETTLED_SECONDS } from './plan.ts';
 import { addReply, readGiven } from './replies.ts';
-import { type Check, type Expression, REPLY, TIME } from './syntax.ts';
-
-/** Stands for the check that every problem has: a request succeeds unless another check allows its refusal. */
-export const NO_OTHER_REFUSALS = 'no other refusals';
-export type Obligation = Check | typeof NO_OTHER_REFUSALS;
-
-/** The work for one run, in rows and expressions. It doesn't depend on the machine, so neither does the verdict. */
-const MAX_WORK = 3e6;
-
-function createWorkLimit(): () => void {
-  let work = 0;
-  return () => {
-    if (++work > MAX_WORK)
-      throw new SearchLimitError(
-        'The problem’s rules take too long to check. Fewer nested queries, or fewer rows that may lag, would help.',
-      );
-  };
-}
-
-interface Failure {
-  readonly obligation: Obligation;
-  readonly moment: Moment;
-  readonly row: Row;
-  /** How many of the requests it takes to see the failure. */
-  readonly progress: number;
-  /** The earlier rows that rule out the other orders and choices. */
-  readonly witnesses?: readonly Row[];
-}
+import { type Check, type Expression, TIME } from './syntax.ts';
 
 /** A call that took effect twice is two rows, each with its own `id`. */
 type CallRow = Row & { readonly id: string };
@@ -106,6 +80,7 @@ export class RunChecker {
   readonly #requests: readonly PlannedRequest[];
   readonly #calls: readonly CallRow[];
   readonly #spend = createWorkLimit();
+  readonly #rows: RowChecker;
 
   /** @param hasBegun For a run that is still going on: whether a request's turn has come. */
   constructor(
@@ -115,6 +90,7 @@ export class RunChecker {
     hasBegun: (request: PlannedRequest) => boolean = () => true,
   ) {
     this.#model = plan.model;
+    this.#rows = new RowChecker(plan.model, this.#spend);
     this.#plan = plan;
     this.#history = history;
     this.#hasFault = hasFault;
@@ -242,44 +218,14 @@ export class RunChecker {
     };
   }
 
-  #selectRow(evaluation: Evaluation, { subject, lagSeconds }: Check, row: Row) {
-    return evaluation.select(subject, undefined, lagSeconds, (one) => one === row)[0];
-  }
-
-  #canBe(moment: Moment, test: (evaluation: Evaluation) => boolean): boolean {
-    return canSatisfy((choose) => {
-      const evaluation = new Evaluation(this.#model, moment, choose, this.#spend);
-      return test(evaluation) || evaluation.hasReadLostReply;
-    });
-  }
-
-  #isMet(check: Check, moment: Moment, row: Row): boolean {
-    return this.#canBe(moment, (evaluation) => {
-      const scope = this.#selectRow(evaluation, check, row);
-      return !scope || evaluation.isTrue(check.condition, scope);
-    });
-  }
-
-  #isRefusalCovered(moment: Moment, row: Row): boolean {
-    const { refusals = [] } = getOrThrow(this.#model.operations, row.table);
-    return (
-      refusals.includes(row.status ?? '') &&
-      this.#model.checks.some(
-        (check) =>
-          check.subject.outcome === 'refused' &&
-          this.#canBe(moment, (evaluation) => this.#selectRow(evaluation, check, row) !== undefined),
-      )
-    );
-  }
-
   #checkRequest(obligations: readonly Obligation[], rows: readonly Row[], row: Row): Failure | undefined {
     const moment = this.#createRequestMoment(rows, row);
     const isSettled = row.seconds - (rows[row.position - 1]?.seconds ?? 0) > SETTLED_SECONDS / 2;
     const checks = this.#model.listImmediateChecks(row.table);
-    const obligation = obligations.find((one) =>
-      one === NO_OTHER_REFUSALS
-        ? row.status !== 'ok' && !this.#isRefusalCovered(moment, row)
-        : checks.includes(one) && (isSettled || !one.afterSeconds) && !this.#isMet(one, moment, row),
+    const obligation = obligations.find(
+      (one) =>
+        (one === NO_OTHER_REFUSALS || (checks.includes(one) && (isSettled || !one.afterSeconds))) &&
+        !this.#rows.isMet(one, moment, row),
     );
     return obligation && { obligation, moment, row, progress: row.position + 1 };
   }
@@ -302,7 +248,7 @@ export class RunChecker {
         .flatMap((source) => moment.listRows(source))
         .find((one) => {
           const age = (endSeconds ?? Infinity) - (dataRows.has(one.table) ? 0 : one.seconds);
-          return age === check.afterSeconds && !this.#isMet(check, moment, one);
+          return age === check.afterSeconds && !this.#rows.isMet(check, moment, one);
         });
       if (row) return { obligation: check, moment, row, progress: count + 0.5 };
     }
@@ -333,33 +279,15 @@ export class RunChecker {
       if (failure && !failures.has(failure.progress)) failures.set(failure.progress, failure);
       return !failure;
     });
-    if (canPass) return undefined;
-    const [furthest, ...others] = [...failures.values()].sort((a, b) => b.progress - a.progress);
-    return furthest && { ...furthest, witnesses: others.map(({ row }) => row) };
+    return canPass ? undefined : findFurthest(failures);
   }
 
-  #describe({ obligation, moment, row, progress, witnesses = [] }: Failure): Finding {
-    const model = this.#model;
+  #describe(failure: Failure): Finding {
     // The search can add requests of its own, whose replies count too.
     const replyCount =
       Object.keys(this.#history.observations.replies).length -
-      this.#requests.slice(progress).filter(({ key }) => this.#getReply(key)).length;
-    const rows = new Set([row, ...witnesses]);
-    const listKeys = () => [...rows].flatMap(({ request }) => request?.key ?? []);
-    if (obligation === NO_OTHER_REFUSALS) {
-      const message = `${describeRow(model, row)}, which no requirement allows.`;
-      return { message, replyKeys: listKeys(), callNames: [], replyCount };
-    }
-    const reasons: string[] = [];
-    this.#canBe(moment, (evaluation) => {
-      const scope = this.#selectRow(evaluation, obligation, row);
-      if (scope) reasons.push(explainFailure(evaluation, obligation, scope));
-      for (const found of evaluation.foundRows) rows.add(found);
-      return false;
-    });
-    const read = witnesses.find((one) => REPLY in one.values && one.table !== row.table);
-    const message = `${read ? `${describeRow(model, read)}. ` : ''}${describeBrokenCheck(model, obligation, row, reasons)}`;
-    return { message, replyKeys: listKeys(), callNames: model.listCallNames([obligation]), replyCount };
+      this.#requests.slice(failure.progress).filter(({ key }) => this.#getReply(key)).length;
+    return { ...this.#rows.describe(failure), replyCount };
   }
 
   /**
@@ -383,7 +311,9 @@ export class RunChecker {
       row &&
       this.#findInevitable((rows) => {
         const moment = { ...this.#createMoment(rows, this.#calls, row.seconds, getSeconds), current: row };
-        return this.#isMet(check, moment, row) ? undefined : { obligation: check, moment, row, progress: 0 };
+        return this.#rows.isMet(check, moment, row)
+          ? undefined
+          : { obligation: check, moment, row, progress: 0 };
       });
     return failure && this.#describe(failure);
   }
@@ -392,7 +322,7 @@ export class RunChecker {
   isApplied(check: Check): boolean {
     const rows = this.#chooseRows(() => 0);
     return rows.some(({ position, seconds }) =>
-      this.#canBe(
+      this.#rows.canBe(
         this.#createMoment(rows.slice(0, position + 1), this.#calls, seconds),
         (evaluation) => evaluation.select(check.subject, undefined).length > 0,
       ),

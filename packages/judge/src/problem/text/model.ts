@@ -13,7 +13,7 @@ import {
   uniqWith,
 } from 'es-toolkit';
 import { nameOutput, type ThirdPartyCall } from '../history.ts';
-import type { Fields, Value } from '../specification.ts';
+import type { Fields, Specification, Value } from '../specification.ts';
 import {
   type Bodies,
   type Check,
@@ -152,7 +152,7 @@ export class ProblemModel {
   }
 
   /** Lists the functional dependencies: whoever has the same values of `key` has the same of `fields`. */
-  readonly #listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
+  readonly listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
     ...this.list('operation').flatMap(({ name, identifier, fields }) => {
       const followers = this.list('operation').filter(({ predecessor }) => predecessor === name);
       const changed = followers.flatMap((one) => this.listChangedFields(one));
@@ -168,7 +168,7 @@ export class ProblemModel {
 
   /** Adds the fields that these determine. */
   addDetermined(fields: readonly string[]): string[] {
-    const determined = this.#listDependencies().filter(({ key }) => key.every((one) => fields.includes(one)));
+    const determined = this.listDependencies().filter(({ key }) => key.every((one) => fields.includes(one)));
     const more = uniq([...fields, ...listFields(determined)]);
     return more.length > new Set(fields).size ? this.addDetermined(more) : more;
   }
@@ -176,7 +176,7 @@ export class ProblemModel {
   /** Sets the values that the others determine, as far as these actors show them. */
   addKnownValues(given: Fields, actors: readonly { readonly values: Fields }[]): Fields {
     const values = { ...given };
-    const unused = new Set(this.#listDependencies());
+    const unused = new Set(this.listDependencies());
     for (let size = Infinity; size > unused.size; ) {
       size = unused.size;
       for (const dependency of unused) {
@@ -354,9 +354,13 @@ export class ProblemModel {
   }
 
   /** Lists the keys that concern both of two journeys. */
-  listKeys(first: readonly Operation[], second: readonly Operation[]): string[][] {
+  listKeys(
+    first: readonly Operation[],
+    second: readonly Operation[],
+    keys: readonly string[][] = this.keys,
+  ): string[][] {
     const columns = [first, second].map((journey) => journey.flatMap(({ name }) => this.listColumns(name)));
-    return this.keys.filter(
+    return keys.filter(
       (key) => key.length === 0 || columns.every((all) => intersection(key, all).length > 0),
     );
   }
@@ -375,6 +379,10 @@ export class ProblemModel {
     return { callNames: this.listCallNames(checks), shortestWindowSeconds: Math.min(...windows) };
   });
 }
+
+/** Returns the declarations from which a specification was compiled, unless it is written in TypeScript. */
+export const getModel = ({ model }: Specification): ProblemModel | undefined =>
+  model instanceof ProblemModel ? model : undefined;
 
 function listOwnExamples({ name, examples, sameValuesAs }: Declaration<'field'>): ExampleSet[] {
   const sets: ExampleSet[] = examples

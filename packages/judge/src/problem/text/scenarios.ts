@@ -11,13 +11,8 @@ import {
   START_TIME,
 } from '../specification.ts';
 import { DEFAULT_HORIZON_SECONDS } from '../timing.ts';
-import {
-  createObserver,
-  findCallViolation,
-  NO_OTHER_REFUSALS,
-  type Obligation,
-  RunChecker,
-} from './checker.ts';
+import { createObserver, findCallViolation, RunChecker } from './checker.ts';
+import { NO_OTHER_REFUSALS, type Obligation } from './checks.ts';
 import type { ProblemModel } from './model.ts';
 import { assertAffordable, estimateWork, listOutlines, type Outline } from './outlines.ts';
 import { createPlan, type Plan } from './plan.ts';
@@ -44,10 +39,7 @@ export const listRequirements = ({ rules }: ProblemModel): (Requirement & { obli
 /** @param strongest The scenario has only the disturbances that a rule of this strength must survive. */
 function createRules(plan: Plan, strongest: Rule['holds']): Rule[] {
   const { model } = plan;
-  // A retry is a fault, so the other rules say nothing about it.
-  const requirements = listRequirements(model).filter(
-    ({ holds }) => !plan.hasLateRetry || holds === 'always',
-  );
+  const requirements = listRequirements(model);
   const obligationsBySentence = new Map(requirements.map((one) => [one.requirement, one.obligations]));
 
   // The rules are checked together, and the search then asks each of them about the same run.
@@ -104,6 +96,11 @@ function createScenario(outline: Outline, timing: Timing | undefined, promiseDay
     ...plan.situation,
     title: outline.title,
     isWritten: outline.kind === 'written',
+    // A value that is sent back is unknown until the run, so such requests only look equal.
+    hasRetry: plan.requests.some(
+      ({ identity, givers }, index) =>
+        givers.length === 0 && plan.requests.findIndex((one) => one.identity === identity) < index,
+    ),
     isSymmetric: outline.isSymmetric ?? false,
     observer: createObserver(plan),
     rules: createRules(plan, strongest ?? 'normally'),
@@ -114,18 +111,23 @@ function isTriedAt({ kind, endSeconds }: Outline, { needsReads, needsWrites }: T
   if (kind === 'reader') return needsReads;
   // A long outline has too many rows to try every choice of those that a read may miss.
   if (kind === 'crowd') return needsWrites;
-  return endSeconds === undefined && kind !== 'late retry';
+  return endSeconds === undefined;
 }
 
 /**
  * Lists each outline without a deadline, and with each that the rules state.
  *
+ * @param keys With these, it lists only the races for them.
  * @throws ProblemTextError if that is too much work.
  */
-export function listScenarios(model: ProblemModel, promiseDays: number): Scenario[] {
+export function listScenarios(
+  model: ProblemModel,
+  promiseDays: number,
+  keys?: readonly string[][],
+): Scenario[] {
   const timings = listTimings(model);
   let work = 0;
-  return listOutlines(model)
+  return listOutlines(model, keys)
     .flatMap((outline) => {
       return [undefined, ...timings.filter((timing) => isTriedAt(outline, timing))].map((timing) => {
         const scenario = createScenario(outline, timing, promiseDays);
