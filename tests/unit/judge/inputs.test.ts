@@ -101,7 +101,7 @@ describe('a design that forgets an input', () => {
     ['stores a position only in a new cell', 'moves within it', COURIERS, storePositionIf('cell != :cell')],
     [
       'keeps one player for each total',
-      'wins 50 too',
+      'it is missing player-B',
       BOARD,
       startFlow(
         'on change in totals',
