@@ -193,6 +193,8 @@ export class SimulatedRun {
     this.#style = {
       // Most delays are short. A rare long one lets many steps overtake, as in PCT (Burckhardt et al. 2010).
       stallRate: draw(random, [0, 0.05, 0.25]),
+      // Everyone takes one step in each round, so all read before any writes.
+      isLockstep: random() < 0.3,
       slowRate: draw(random, [0, 0.2, 0.4]),
       backgroundSlowness: draw(random, [0.1, 1, 1, 20]),
       thinkTime: draw(random, [0, 0, 1, 8, 8]),
@@ -235,6 +237,7 @@ export class SimulatedRun {
   }
 
   #drawDelay(random: Random, slowness: number): number {
+    if (this.#style.isLockstep) return 1 + random() / 10;
     return random() * slowness * (random() < this.#style.stallRate ? drawMagnitude(random, 300) : 1);
   }
 
@@ -542,7 +545,7 @@ export class SimulatedRun {
 
   #send(request: Request, script: string): void {
     const { machine, log } = this;
-    const { thinkTime, slowRate, tickRate } = this.#style;
+    const { isLockstep, thinkTime, slowRate, tickRate } = this.#style;
     const random = createRandom(request.seed + this.#workload.seed);
     const earlier = this.#sent.get(request.original ?? request.after);
     const giver = this.#sent.get(request.giver);
@@ -553,7 +556,7 @@ export class SimulatedRun {
         this.#awaitsCall(request) ||
         this.#countInFlight() >= this.#workload.clients,
     );
-    const turn = this.#turn + random() * thinkTime;
+    const turn = this.#turn + (isLockstep ? 0 : random() * thinkTime);
     while (this.#step(turn));
     this.#turn = turn;
     const position = machine.environment.findRequest({ script, index: 0 });

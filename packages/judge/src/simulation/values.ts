@@ -11,7 +11,12 @@ import {
   type Operation,
   type ProblemModel,
 } from '../problem/text/model.ts';
-import { type Expression, isCount, listOperands as listRuleOperands, type Query } from '../problem/text/syntax.ts';
+import {
+  type Expression,
+  isCount,
+  listOperands as listRuleOperands,
+  type Query,
+} from '../problem/text/syntax.ts';
 import { draw, type Random } from './random.ts';
 
 /** What is the same for all the workloads of a problem and a design. */
@@ -110,9 +115,13 @@ export function createDomain(model: ProblemModel, design: FlowDesign, lineage: L
     ];
   };
   const canShare = ({ name, identifier }: Operation, key: readonly string[]) =>
-    !model.isRead(name) && isSubset(model.listColumns(name), key) && !(identifier && isSubset(key, identifier));
+    !model.isRead(name) &&
+    isSubset(model.listColumns(name), key) &&
+    !(identifier && isSubset(key, identifier));
   const contendedFields = uniq(
-    model.keys.filter((key) => !model.isIdentifying(key) || model.list('operation').some((one) => canShare(one, key))).flat(),
+    model.keys
+      .filter((key) => !model.isIdentifying(key) || model.list('operation').some((one) => canShare(one, key)))
+      .flat(),
   );
   return {
     model,
@@ -155,7 +164,10 @@ export class ValueSource {
     const isHot = random() < 0.8;
     const different = random() < 0.35 ? draw(random, keyFields) : undefined;
     for (const field of model.fieldNames) {
-      const isShared = isHot && field !== different && (contendedFields.includes(field) || (keyFields.includes(field) && random() < 0.6));
+      const isShared =
+        isHot &&
+        field !== different &&
+        (contendedFields.includes(field) || (keyFields.includes(field) && random() < 0.6));
       const size = isShared ? 1 : draw(random, keyFields.includes(field) ? [2, 2, 3, 0] : [1, 2, 0, 0]);
       this.#poolSizes.set(field, size);
       this.#lastNumbers.set(field, size);
@@ -165,7 +177,8 @@ export class ValueSource {
       const [field = ''] = fields;
       const range = isWide && fields.length === 1 ? ranges.get(field) : undefined;
       const all = range?.map((value) => ({ [field]: value })) ?? rows;
-      const isFixed = random() < (isHot && intersection(fields, contendedFields).length > 0 ? 0.5 : 0.15);
+      const isFixed =
+        random() < (isHot && !range && intersection(fields, contendedFields).length > 0 ? 0.5 : 0.15);
       return { fields, rows, usual: isFixed ? [draw(random, all) ?? {}] : all, bag: [] };
     });
   }
@@ -200,11 +213,18 @@ export class ValueSource {
       const fixed = fields.filter((field) => field in given);
       if (fixed.length === fields.length) continue;
       if (fixed.length > 0 || fields.some((field) => newFields.includes(field))) {
-        Object.assign(values, draw(this.#random, rows.filter((row) => agreeOn(fixed, row, given))));
+        Object.assign(
+          values,
+          draw(
+            this.#random,
+            rows.filter((row) => agreeOn(fixed, row, given)),
+          ),
+        );
         continue;
       }
       // A bag holds a range once, so that a few requests in a row differ, and a short list several times.
-      while (bag.length === 0 || (bag.length < MIN_BAG_SIZE && usual.length < MIN_BAG_SIZE)) bag.push(...usual);
+      while (bag.length === 0 || (bag.length < MIN_BAG_SIZE && usual.length < MIN_BAG_SIZE))
+        bag.push(...usual);
       Object.assign(values, ...bag.splice(Math.floor(this.#random() * bag.length), 1));
     }
     return values;

@@ -63,7 +63,15 @@ const PROFILES = [
   // One request after another, over a long time.
   { clients: [1], waves: 0, faults: 0.1, retries: 0.55, pauses: 0, waits: [0, 0, 1, 2], sweeps: 0.7 },
   // Anything.
-  { clients: [1, 2, 3, 6], waves: 0, faults: 0.5, retries: 0.2, pauses: 0.4, waits: [0, 1, 2, 5], sweeps: 0.2 },
+  {
+    clients: [1, 2, 3, 6],
+    waves: 0,
+    faults: 0.5,
+    retries: 0.2,
+    pauses: 0.4,
+    waits: [0, 1, 2, 5],
+    sweeps: 0.2,
+  },
 ] as const;
 
 /** Late retries and pauses each get less than half of the retry window, so that together they stay within it. */
@@ -184,7 +192,8 @@ class WorkloadBuilder {
     const random = this.#random;
     const { domain, reads, listInherited, periods } = this.#setting;
     const origins = this.#listOrigins(operation);
-    const origin = origins.find((one) => one === preferred) ?? (random() < 0.5 ? origins.at(-1) : draw(random, origins));
+    const origin =
+      origins.find((one) => one === preferred) ?? (random() < 0.5 ? origins.at(-1) : draw(random, origins));
     const predecessor = domain.model.operations.get(operation.predecessor ?? '');
     if (!origin && predecessor) this.#addRequest(predecessor);
     else if (reads.includes(operation)) origin && this.#addRead(operation, origin);
@@ -236,8 +245,10 @@ class WorkloadBuilder {
     const limit = Math.min(maxSeconds, this.#leftSeconds);
     if (limit < 1) return;
     const style = random();
-    if (style < 0.15 && DEFAULT_HORIZON_SECONDS < limit) this.#addWait({ kind: 'settle', seconds: DEFAULT_HORIZON_SECONDS });
-    else if (style < 0.3) this.#addWait({ kind: 'wait', seconds: Math.min(limit, 3600), maxWakes: draw(random, [1, 1, 2]) });
+    if (style < 0.15 && DEFAULT_HORIZON_SECONDS < limit)
+      this.#addWait({ kind: 'settle', seconds: DEFAULT_HORIZON_SECONDS });
+    else if (style < 0.3)
+      this.#addWait({ kind: 'wait', seconds: Math.min(limit, 3600), maxWakes: draw(random, [1, 1, 2]) });
     else {
       const seconds = style < 0.55 ? Math.floor(drawMagnitude(random, limit)) : this.#drawDuration();
       this.#addWait({ kind: 'wait', seconds: Math.min(limit, seconds) });
@@ -270,7 +281,9 @@ class WorkloadBuilder {
 
   #addRetry(): void {
     const getLeft = (one: Request) => getRetrySeconds(one.operation) - 10 - this.#getAge(one);
-    const original = this.#drawOldWrite(this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0));
+    const original = this.#drawOldWrite(
+      this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0),
+    );
     if (!original) return;
     const wanted = draw(this.#random, [0, Infinity, this.#drawDuration()]);
     const seconds = Math.min(wanted, getLeft(original), this.#leftSeconds);
@@ -280,7 +293,9 @@ class WorkloadBuilder {
 
   /** Follows one write through the times in the rules, and sends more requests at some of them. */
   #addSweep(): void {
-    const retry = this.#actions.filter((action) => action.kind === 'send').findLast(({ original }) => original);
+    const retry = this.#actions
+      .filter((action) => action.kind === 'send')
+      .findLast(({ original }) => original);
     const anchor = retry?.original ?? this.#drawOldWrite(this.#writes);
     for (const duration of this.#setting.durations) {
       const seconds = duration - this.#getAge(anchor);
@@ -296,15 +311,20 @@ class WorkloadBuilder {
     const { domain, reads } = this.#setting;
     const writes = difference(domain.model.list('operation'), reads);
     // An operation that is sent once for each key, such as one that closes an auction, can't contend with itself.
-    const repeatable = writes.filter(({ identifier }) => !identifier || !isSubset(domain.contendedFields, identifier));
+    const repeatable = writes.filter(
+      ({ identifier }) => !identifier || !isSubset(domain.contendedFields, identifier),
+    );
     const first = draw(this.#random, repeatable.length > 0 ? repeatable : writes);
     const second = this.#random() < 0.6 ? first : draw(this.#random, writes);
     if (!first || !second) return;
     if (this.#random() < 0.8) this.#values.renewPools(domain.contendedFields, 1);
-    for (const operation of new Set([first, second].flatMap((one) => domain.model.listJourney(one).slice(0, -1))))
+    for (const operation of new Set(
+      [first, second].flatMap((one) => domain.model.listJourney(one).slice(0, -1)),
+    ))
       this.#addRequest(operation, this.#writes.at(-1));
     const origin = this.#writes.at(-1);
-    for (let count = 0; count < clients; count++) this.#addRequest(draw(this.#random, [first, second]), origin);
+    for (let count = 0; count < clients; count++)
+      this.#addRequest(draw(this.#random, [first, second]), origin);
     this.#addWait({ kind: 'wait', seconds: Math.min(this.#leftSeconds, this.#drawDuration(), 120) });
   }
 
@@ -342,7 +362,10 @@ class WorkloadBuilder {
     if (random() < 0.3) this.#addReads();
     if (random() < profile.sweeps) this.#addSweep();
     if (random() < 0.2) this.#addRandomWait(Infinity);
-    this.#addWait({ kind: 'settle', seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds) });
+    this.#addWait({
+      kind: 'settle',
+      seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds),
+    });
 
     const call =
       random() < 0.4 &&
