@@ -20,7 +20,9 @@ export function formatValue(value: Value): string {
       ? `${microseconds} µs after the start`
       : `${formatValue(clockTime)} (+${microseconds} µs)`;
   if (clockTime === START_TIME) return 'the start';
-  return `${formatSpokenDuration(Math.abs(value - START_TIME))} ${value < START_TIME ? 'before' : 'after'} the start`;
+  // Simulated requests are a fraction of a millisecond apart, which is only noise beside a second or more.
+  const seconds = Math.abs(value - START_TIME);
+  return `${formatSpokenDuration(seconds < 1 ? seconds : Math.round(seconds * 20) / 20)} ${value < START_TIME ? 'before' : 'after'} the start`;
 }
 
 const formatRow = (row: Fields) =>

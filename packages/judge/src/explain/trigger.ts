@@ -1,13 +1,16 @@
 /** Says what it takes to trigger a bug, which tells a reader how much the bug matters. */
 
 import { formatCountWithNoun, joinWithAnd } from '@quorum/util';
-import { range, uniq } from 'es-toolkit';
+import { range, sumBy, uniq } from 'es-toolkit';
 import type { Event } from '../interpreter/events.ts';
 import { getInstruction, type Program } from '../interpreter/program.ts';
 import type { Run } from '../interpreter/run.ts';
 import type { Violation } from '../search/index.ts';
 
 const RETRY = 'retry';
+
+/** A busy server stalls for a second or two every day, which is far more common than a pause of this length. */
+const LONG_PAUSE_SECONDS = 3;
 
 const nameRepeat = ({ request }: Run): string => (request ? RETRY : 'duplicate delivery');
 
@@ -42,10 +45,12 @@ function nameFault(program: Program, event: Event): string | undefined {
 }
 
 /** Slow work has no name here, because it stays within its normal bounds. */
-function nameAccident(event: Event, pauseCount: number): string | undefined {
+function nameAccident(event: Event, pauseCount: number, pauseSeconds: number): string | undefined {
   if (event.kind === 'time' && event.delay?.cause === 'pause') {
     if (pauseCount > 1) return `${pauseCount} long pauses`;
-    return event.delay.holdsWork ? 'a long pause' : 'a spike in replication lag';
+    return event.delay.holdsWork
+      ? `a ${pauseSeconds < LONG_PAUSE_SECONDS ? 'short' : 'long'} pause`
+      : 'a spike in replication lag';
   }
   if (event.kind === 'slow clock') return 'ordinary clock skew';
   if (event.kind === 'collision' || event.kind === 'equal timestamp') return 'a chance collision';
@@ -69,9 +74,12 @@ export function describeTrigger({
   const events = [...before, ...moves, ...later].flatMap((move) => move.events);
   const faults = events.flatMap((event) => nameFault(machine.program, event) ?? []);
   faults.push(...range(scenario.retryCount ?? 0).map(() => RETRY));
+  const pauseSeconds = sumBy(events, (one) =>
+    one.kind === 'time' && one.delay?.cause === 'pause' ? one.seconds : 0,
+  );
   const phrases = [
     ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),
-    ...uniq(events.flatMap((event) => nameAccident(event, pauseCount) ?? [])),
+    ...uniq(events.flatMap((event) => nameAccident(event, pauseCount, pauseSeconds) ?? [])),
   ];
   return phrases.length > 0 ? joinWithAnd(phrases) : 'nothing unusual';
 }

@@ -15,11 +15,12 @@ import { isUndecidable } from '../interpreter/sequential.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { SearchLimitError } from '../problem/budget.ts';
 import type { Rule } from '../problem/specification.ts';
+import { toList } from '../problem/text/evaluate.ts';
 import { getModel } from '../problem/text/model.ts';
 import type { Violation } from '../search/index.ts';
 import type { SearchBounds } from '../verdict/index.ts';
 import { LogChecker } from './checker.ts';
-import { countFaults, type RunLog } from './log.ts';
+import { countFaults, type RunLog, type SentRequest } from './log.ts';
 import { countSetupRequests, createViolation } from './replay.ts';
 import { SimulatedRun } from './run.ts';
 import { isCertain, shrink, type Trial } from './shrink.ts';
@@ -28,10 +29,10 @@ import { prepareWorkloads, type Workload } from './workload.ts';
 
 export const SEEDS = 400;
 
-/** An expression in a rule is 1, and a step is 40. A listed design needs about a tenth of this for each seed. */
-const WORK_PER_SEED = 60_000;
-const MAX_WORK_PER_RUN = 1_500_000;
-const MAX_SHRINKING_WORK = 20_000_000;
+/** An expression in a rule is 1, and a step is 40. Most listed designs need about a fifth of this for each seed. */
+const WORK_PER_SEED = 20_000;
+const MAX_WORK_PER_RUN = 600_000;
+const MAX_SHRINKING_WORK = 6_000_000;
 
 /** How many placements the checker may add to a run's own, while seeds are tried and before a failure is reported. */
 const EXTRA_PLACEMENTS = { trial: 300, proof: 20_000 };
@@ -46,6 +47,8 @@ export interface SimulationOptions {
   readonly strengths?: readonly Rule['holds'][];
   /** The default is as many as each seed draws. */
   readonly maxFaults?: number;
+  /** A read whose page has been scaled down to one row. */
+  readonly scaledPage?: string;
 }
 
 export interface SimulationResult {
@@ -58,6 +61,17 @@ export interface SimulationResult {
 }
 
 const isOrdinary = (log: RunLog): boolean => countFaults(log) <= 1 && log.pauses <= 1;
+
+/** A page that has a row is full. One that is short only while work is in progress isn't worth a rejection. */
+function omitFilledPages(log: RunLog, operation: string): RunLog {
+  const end = log.rests.at(-1);
+  const isSuspect = ({ start, reply }: SentRequest) =>
+    end?.isSettled && start.order > end.at.order && toList(reply?.values ?? []).length === 0;
+  return {
+    ...log,
+    requests: log.requests.filter((one) => one.request.operation.name !== operation || isSuspect(one)),
+  };
+}
 
 /** Leaves out the faults, retries and pauses beyond these. */
 function limitDisturbances(workload: Workload, maxFaults: number): Workload {
@@ -80,7 +94,12 @@ export function simulate(
   lineage: Lineage,
   options: SimulationOptions = {},
 ): SimulationResult {
-  const { seeds = SEEDS, shouldStop, strengths = ['normally', 'without faults', 'always'] } = options;
+  const {
+    seeds = SEEDS,
+    shouldStop,
+    scaledPage,
+    strengths = ['normally', 'without faults', 'always'],
+  } = options;
   const model = getModel(program.specification);
   if (!model || model.rules.length === 0) return {};
   const drawWorkload = prepareWorkloads(createDomain(model, program.design, lineage), program.specification);
@@ -90,14 +109,14 @@ export function simulate(
   const runOnce = (workload: Workload, extraPlacements: number, replay?: { setupCount: number }) => {
     if (shouldStop?.())
       throw new SearchLimitError('The judge ran out of time before it had finished its random runs.');
-    const maxWork = work + MAX_WORK_PER_RUN * (replay ? 10 : 1);
+    const limit = work + MAX_WORK_PER_RUN * (replay ? 10 : 1);
     const spend = (amount = 1) => {
       work += amount;
-      if (work > maxWork) throw new SearchLimitError('The run takes too long.');
+      if (work > limit) throw new SearchLimitError('The run takes too long.');
     };
     try {
       const run = new SimulatedRun(program, model, workload, spend, replay);
-      const { log } = run;
+      const log = scaledPage ? omitFilledPages(run.log, scaledPage) : run.log;
       const result = log.isStuck
         ? undefined
         : new LogChecker(model, log, strengths, spend).check(extraPlacements);
@@ -125,11 +144,8 @@ export function simulate(
   let { maxFaults } = options;
   let rareViolation: Violation | undefined;
   let unprovenCount = 0;
-  for (
-    let seed = 0;
-    seed < seeds && work < seeds * WORK_PER_SEED + MAX_SHRINKING_WORK * Number(Boolean(rareViolation));
-    seed++
-  ) {
+  const maxWork = seeds * WORK_PER_SEED;
+  for (let seed = 0; seed < seeds && work < maxWork + (rareViolation ? MAX_SHRINKING_WORK : 0); seed++) {
     const drawn = drawWorkload(seed);
     const trial = runOnce(
       maxFaults === undefined ? drawn : limitDisturbances(drawn, maxFaults),

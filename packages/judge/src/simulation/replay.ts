@@ -30,7 +30,7 @@ function describeRequest(
   model: ProblemModel,
   { request: { operation, values, original } }: SentRequest,
 ): string {
-  if (original) return `a retry of its \`${operation.name}\``;
+  if (original) return `a retry of \`${operation.name}\``;
   const chosen = operation.fields.filter(
     (field) => model.listExamples(field).length > 1 && typeof values[field] === 'number',
   );

@@ -310,7 +310,7 @@ export class SimulatedRun {
 
   /** Returns whether a fault struck in place of the thread's next step. */
   #strike(thread: Thread): boolean {
-    const { maxFaults, skippedFaults, faultRate } = this.#workload;
+    const { maxFaults, sparedFaults, faultRate } = this.#workload;
     const chance = thread.random();
     if (this.log.faults.length >= maxFaults || this.#now > this.#faultsEndTime) return false;
     const { isOutage, faultKinds, faultyFlow } = this.#style;
@@ -331,7 +331,7 @@ export class SimulatedRun {
       );
     const move = draw(random, serverFaults.length > 0 ? serverFaults : listOwnFaults());
     const event = move?.events[0];
-    if (!move || !event || this.#faultCount++ < skippedFaults) return false;
+    if (!move || !event || sparedFaults.includes(this.#faultCount++)) return false;
     this.#lastFault = serverFaults.length > 0 ? undefined : { flow, next, kind: event.kind };
     this.log.faults.push(this.#stamp());
     if (serverFaults.length > 0) this.#replaceState(move);

@@ -21,6 +21,8 @@ const CALM_SCHEDULES = 60;
 /** A short run has few steps, so its faults must be likely. */
 const FAULT_RATE = 0.2;
 
+const ROUND_SECONDS = [1, 3, 15, 70, 300, 3600, 86_400, 7 * 86_400, 40 * 86_400, 400 * 86_400];
+
 export const isCertain = ({ result }: Trial): boolean => result?.kind !== 'undecided';
 
 /**
@@ -38,7 +40,7 @@ export function shrink(first: Trial, findTrouble: (workload: Workload) => Trial 
       const other = index > 0 && {
         seed: changed.seed + index * 7919,
         faultRate: FAULT_RATE,
-        skippedFaults: 0,
+        sparedFaults: [],
       };
       const trial = findTrouble({ ...changed, ...other });
       if (!trial || (isCertain(best) && !isCertain(trial))) continue;
@@ -59,12 +61,12 @@ export function shrink(first: Trial, findTrouble: (workload: Workload) => Trial 
 
   function removeDisturbances(): void {
     if (best.workload.maxFaults > 0) attempt({ maxFaults: 0 }, CALM_SCHEDULES);
-    for (let count = 1; count < best.log.faults.length; count++) {
-      const { skippedFaults } = best.workload;
-      const skips = range(1, best.log.faults.length - count + 1);
-      if (!skips.some((skip) => attempt({ maxFaults: count, skippedFaults: skippedFaults + skip }, 1)))
-        attempt({ maxFaults: count }, CALM_SCHEDULES);
+    for (let number = best.log.faults.length + best.workload.sparedFaults.length; number-- > 0; ) {
+      const { sparedFaults, maxFaults } = best.workload;
+      if (maxFaults > 1) attempt({ maxFaults: maxFaults - 1, sparedFaults: [...sparedFaults, number] });
     }
+    for (let maxFaults = 1; maxFaults < best.log.faults.length; maxFaults++)
+      attempt({ maxFaults }, CALM_SCHEDULES);
     if (best.workload.refusal) attempt({ refusal: undefined });
     for (const [index, action] of best.workload.actions.entries())
       if (action.kind === 'pause')
@@ -76,6 +78,13 @@ export function shrink(first: Trial, findTrouble: (workload: Workload) => Trial 
     length = best.workload.actions.length;
     removeDisturbances();
     removeActions();
+  }
+  // A wait that happens to last for days would suggest that the bug takes that long.
+  for (const [index, action] of best.workload.actions.entries()) {
+    if (action.kind === 'send') continue;
+    const kind = action.kind === 'pause' ? 'pause' : 'wait';
+    for (const seconds of ROUND_SECONDS.filter((one) => one < action.seconds))
+      if (attempt({ actions: best.workload.actions.with(index, { ...action, kind, seconds }) }, 1)) break;
   }
   return best;
 }

@@ -46,8 +46,8 @@ export interface Workload {
   readonly clients: number;
   /** The chance that a step has a fault. */
   readonly faultRate: number;
-  /** Of the faults that come up, this many are left out, and at most `maxFaults` of the next ones strike. */
-  readonly skippedFaults: number;
+  /** The faults that come up are counted from 0. Those with these numbers are left out, and at most `maxFaults` others strike. */
+  readonly sparedFaults: readonly number[];
   readonly maxFaults: number;
   /** A call that is refused for the subjects of one or two requests, as a card is declined. */
   readonly refusal?: { readonly call: string; readonly subjects: readonly [Fields, Fields] };
@@ -379,7 +379,7 @@ class WorkloadBuilder {
       actions: this.#actions,
       clients,
       faultRate: Math.min(0.3, (draw(random, [0.3, 1]) * maxFaults) / size),
-      skippedFaults: 0,
+      sparedFaults: [],
       maxFaults,
       refusal: call ? { call: call.name, subjects: [drawSubject(), drawSubject()] } : undefined,
     };

@@ -55,6 +55,12 @@ export function findStaleRead(evidence: Evidence): Cause | undefined {
   return undefined;
 }
 
+const getQuery = ({ event: { statement } }: Read) => [
+  statement.table,
+  statement.where,
+  statement.outputs.map(({ column }) => column),
+];
+
 /** A run reads, something else changes the result, and the run then acts as if it hadn't. */
 export function findOutdatedCheck(evidence: Evidence, kind?: 'fill cache'): Cause | undefined {
   // A harmless race can come before the one that matters, so the runs that the rule looks at are tried first.
@@ -73,7 +79,9 @@ export function findOutdatedCheck(evidence: Evidence, kind?: 'fill cache'): Caus
     const action = kind
       ? later.find(({ event }) => event.kind === kind && event.statement === read.event.statement)
       : chooseAction(evidence, read, later);
-    if (action)
+    // A run that has read the same rows again, as it does to retry, relies on that read instead.
+    const isRepeat = (one: TraceEvent) => isRead(one) && isEqual(getQuery(one), getQuery(read));
+    if (action && (kind || !later.some((one) => one.index < action.index && isRepeat(one))))
       return {
         at: action,
         kind: classifyOutdatedCheck(evidence, read, findChangingStep(evidence, read, change), action),

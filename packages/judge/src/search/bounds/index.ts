@@ -13,7 +13,7 @@
  */
 
 import { formatCountWithNoun, formatRoundedCount, joinWithAnd } from '@quorum/util';
-import { uniq } from 'es-toolkit';
+import { groupBy, uniq } from 'es-toolkit';
 import { compileProgram, type Program } from '../../interpreter/program.ts';
 import type { Lineage } from '../../notation/lineage.ts';
 import type { Statement } from '../../notation/syntax.ts';
@@ -35,7 +35,7 @@ interface Search {
   readonly program: Program;
   readonly scenarios: readonly Scenario[];
   /** A variant that changes the design is also simulated, within these limits. */
-  readonly simulation?: Pick<SimulationOptions, 'strengths' | 'maxFaults'>;
+  readonly simulation?: Pick<SimulationOptions, 'strengths' | 'maxFaults' | 'scaledPage'>;
 }
 
 /** Returns a violation, if it finds one. */
@@ -72,12 +72,13 @@ const hasRedelivery = ({ moves }: Violation): boolean =>
 function createScaledVariant(original: Program, bounds: readonly RowBound[]): Variant {
   const { specification, design } = original;
   const quote = ({ keyword, rows }: RowBound) => `\`${keyword} ${rows}\``;
+  const page = bounds[0]?.page;
   const scaled = bounds.filter(({ rows }) => rows > SCALED_ROWS);
   const changes = joinWithAnd(scaled.map((bound) => `${quote(bound)} on line ${bound.line}`));
   return {
     program: compileProgram(specification, scaleDown(design, bounds)),
-    scenarios: specification.scenarios,
-    simulation: {},
+    scenarios: page ? [] : specification.scenarios,
+    simulation: { scaledPage: page },
     summary: `${joinWithAnd(uniq(bounds.map(quote)))} scaled down to ${formatCountWithNoun(SCALED_ROWS, 'row')}`,
     change:
       scaled.length > 0
@@ -150,7 +151,8 @@ function* listThresholdVariants(
 
 function* listVariants(program: Program, lineage: Lineage): Generator<Variant> {
   const bounds = listRowBounds(program.specification, program.design, lineage);
-  if (bounds.length > 0) yield createScaledVariant(program, bounds);
+  for (const group of Object.values(groupBy(bounds, ({ page = '' }) => page)))
+    yield createScaledVariant(program, group);
   for (const threshold of listThresholds(program.specification, program.design, lineage))
     yield* listThresholdVariants(program, threshold);
   const unordered = listUnorderedQueries(program.specification, program.design);

@@ -2,7 +2,8 @@
  * Finds each `limit` and `newest` that real data can exceed, and scales it down so that a scenario's few rows exceed it
  * too. A scenario with two rows and room for one then stands for 501 rows and room for 500.
  *
- * The rules are not scaled, so a bound stays as it is if it only cuts a page to the size that the problem promises.
+ * The rules are not scaled, so a bound that cuts a page to the size that the problem promises is scaled together with that
+ * page: any row then fills it, and only an empty page can be wrong.
  */
 
 import { isEqual } from 'es-toolkit';
@@ -40,6 +41,8 @@ export interface RowBound {
   readonly line: number;
   /** The statements whose results it can cut short. */
   readonly queries: readonly Statement[];
+  /** The operation whose page it cuts to size. */
+  readonly page?: string;
 }
 
 /** A reply that need not list more than `size` items. */
@@ -244,6 +247,22 @@ class BoundFinder {
     );
   }
 
+  /** A limit that is exactly a page leaves the page short if a later query can drop any of its rows. */
+  listPageLimits({ statements, trigger }: Flow): RowBound[] {
+    if (trigger.kind !== 'operation') return [];
+    const all = flattenStatements(statements).filter(isQuery);
+    return all.flatMap((query, index) => {
+      const { limit: rows = Infinity, table, line } = query;
+      const canBeShort =
+        rows === this.#specification.operations[trigger.operation]?.pageSize &&
+        all.slice(index + 1).some(({ where }) => usesResult(listOperands(where), query)) &&
+        this.countMostRows(query, all.slice(0, index)) > rows;
+      return canBeShort
+        ? { keyword: 'limit' as const, rows, table, line, queries: [query], page: trigger.operation }
+        : [];
+    });
+  }
+
   listLimits({ statements }: Flow): RowBound[] {
     const all = flattenStatements(statements);
     return all.filter(isQuery).flatMap((query) => {
@@ -268,7 +287,7 @@ class BoundFinder {
   }
 }
 
-/** Lists the bounds that the problem's figures can exceed, and that do more than cut a page to its size. */
+/** Lists the bounds that the problem's figures can exceed, and that can cut a result short. */
 export function listRowBounds(
   specification: Specification,
   design: FlowDesign,
@@ -277,7 +296,7 @@ export function listRowBounds(
   const finder = new BoundFinder(specification, design, lineage);
   return [
     ...design.tables.flatMap((table) => finder.listTrimmings(table)),
-    ...design.flows.flatMap((flow) => finder.listLimits(flow)),
+    ...design.flows.flatMap((flow) => [...finder.listLimits(flow), ...finder.listPageLimits(flow)]),
   ];
 }
 
