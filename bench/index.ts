@@ -99,6 +99,15 @@ program
   });
 
 program
+  .command('judge-seeds')
+  .description('Judges the listed right designs and the fixes of puzzles with ten times the seeds.')
+  .argument('[pattern]', 'a regular expression for their paths, such as ^payments/ or ^puzzles/', '')
+  .action(async (pattern) => {
+    const { benchmarkRightDesigns } = await import('./judge.ts');
+    reportAndExit(await benchmarkRightDesigns(new RegExp(pattern)), program.opts().json);
+  });
+
+program
   .command('judge-rewrites')
   .description('Rewrites each listed design in equivalent ways, and lists those that are judged differently.')
   .action(async () => {

@@ -6,9 +6,11 @@ import { judgeDesign, stressDesign } from '@quorum/judge';
 import { listMutants } from '@quorum/judge/mutants';
 import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
+import { parseProblem } from '@quorum/judge/problem-text';
 import { TRAFFIC_STOPS } from '@quorum/judge/stress-report';
 import { meanBy, range } from 'es-toolkit';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
+import { listPuzzles } from '../src/content/puzzles.ts';
 import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
 
@@ -100,7 +102,7 @@ export async function importJudge(root: string) {
  */
 export async function compareJudgeSpeed(baseline: string): Promise<BenchmarkResult[]> {
   const old = await importJudge(baseline);
-  const times: { isText: boolean; before: number; after: number }[] = [];
+  const times: { wasText: boolean; before: number; after: number }[] = [];
   let [compared, changed] = [0, 0];
   for (const { path, specification, text } of listCases(await loadAllJudgedProblems())) {
     const oldCase = old.cases.find((one) => one.path === path);
@@ -119,38 +121,57 @@ export async function compareJudgeSpeed(baseline: string): Promise<BenchmarkResu
       after: measureCpuMs(judgeAfter),
     }));
     times.push({
-      isText: specification.requirements !== undefined,
+      wasText: oldCase.specification.requirements !== undefined,
       before: computeUpperMedian(rounds.map((round) => round.before)),
       after: computeUpperMedian(rounds.map((round) => round.after)),
     });
   }
-  function compareMedians(name: string, isText: boolean, beforeMs: number, most: number): BenchmarkResult[] {
-    const afterMs = times.filter((one) => one.isText === isText).map(({ after }) => after);
-    const ratio = computeUpperMedian(afterMs) / beforeMs;
-    return [
-      { name: `${name}: median accepted verdict`, value: computeUpperMedian(afterMs), unit: 'ms' },
-      { name: `${name}: slowest accepted verdict`, value: Math.max(...afterMs), unit: 'ms' },
-      {
-        name: `${name}: median, relative to the baseline`,
-        value: ratio,
-        unit: 'x',
-        target: `<= ${most}`,
-        ok: ratio <= most,
-      },
-    ];
-  }
-  const getBaselineMs = (some: typeof times) => computeUpperMedian(some.map(({ before }) => before));
+  const afterMs = times.map(({ after }) => after);
+  const baselineMs = computeUpperMedian(times.filter(({ wasText }) => wasText).map(({ before }) => before));
+  const ratio = computeUpperMedian(afterMs) / baselineMs;
   return [
     { name: 'listed designs compared', value: compared, unit: 'designs' },
     { name: 'verdicts that differ', value: changed, unit: 'designs', target: '0', ok: changed === 0 },
-    { name: 'median accepted verdict in the baseline', value: getBaselineMs(times), unit: 'ms' },
-    ...compareMedians(
-      'handwritten scenarios',
-      false,
-      getBaselineMs(times.filter(({ isText }) => !isText)),
-      0.75,
-    ),
-    ...compareMedians('generated scenarios', true, getBaselineMs(times), 10),
+    { name: 'median accepted verdict on a text problem in the baseline', value: baselineMs, unit: 'ms' },
+    {
+      name: 'median accepted verdict, relative to that',
+      value: ratio,
+      unit: 'x',
+      target: '<= 1',
+      ok: ratio <= 1,
+    },
+    { name: 'slowest accepted verdict', value: Math.max(...afterMs), unit: 'ms' },
+  ];
+}
+
+/**
+ * Judges each listed right design and each puzzle's fix with ten times the seeds, and prints those that fail or get a warning.
+ *
+ * @param pattern Selects them by their paths, such as `payments/accepted/1-outbox` or `puzzles/allergy-chart`.
+ */
+export async function benchmarkRightDesigns(pattern: RegExp): Promise<BenchmarkResult[]> {
+  const fixes = listPuzzles().flatMap(({ id, problem, fixes, answer }) => {
+    const { specification } = parseProblem(problem).problem ?? {};
+    return specification
+      ? { path: `puzzles/${id}`, specification, text: fixes[answer.fix]?.design ?? '' }
+      : [];
+  });
+  const cases = [...listCases(await loadJudgeableProblems()), ...fixes].filter(
+    ({ path }) => pattern.test(path) && !path.includes('/rejected/'),
+  );
+  let [failed, warned] = [0, 0];
+  for (const { path, specification, text } of cases) {
+    const { verdict, headline, warnings = [] } = judgeDesign(specification, text, { isDeep: true });
+    const warning = warnings.find(({ kind }) => kind === 'several-faults');
+    if (verdict !== 'accepted') failed++;
+    else if (warning) warned++;
+    else continue;
+    process.stderr.write(`${path}: ${verdict === 'accepted' ? warning?.headline : headline}\n`);
+  }
+  return [
+    { name: 'right designs', value: cases.length, unit: 'designs' },
+    { name: 'not accepted', value: failed, unit: 'designs', target: '0', ok: failed === 0 },
+    { name: 'with a bug that takes several faults', value: warned, unit: 'designs' },
   ];
 }
 

@@ -1,8 +1,10 @@
 import { memoize } from 'es-toolkit';
 import { compareForSorting, isList } from '../../interpreter/values.ts';
+import { listEqualities } from '../../notation/access.ts';
 import {
   isIncrement,
   isTableStatement,
+  listAssignments,
   listConjuncts,
   listReferences,
   type Statement,
@@ -57,7 +59,15 @@ export function findOverwrite(evidence: Evidence): Cause | undefined {
         cited: [earlier],
         explain: (step) => `It brings back the row that step ${step} deleted.`,
       };
-    if (isTableStatement(statement) && !isIncrement(statement))
+    // A compare-and-set has seen the value that it replaces.
+    const isCompared = listAssignments(statement).some(
+      ({ column }) =>
+        isTableStatement(statement) &&
+        listEqualities(statement.where).some(
+          (one) => one.column === column && listReferences('name', one.values).length > 0,
+        ),
+    );
+    if (isTableStatement(statement) && !isIncrement(statement) && !isCompared)
       return {
         at: write,
         kind: isBlind(evidence, write) ? 'overwrite' : undefined,
