@@ -8,12 +8,13 @@ import { IS_FULL_SWEEP } from '../../support/sweep.ts';
 
 const FOLDER = 'tools/eval/blind-problems';
 
-/** Each of these needs its own kind of scenario, such as an overwrite with other values or a retry that comes late. */
+/** Few runs show these bugs, which need an overwrite with other values, a value that isn't tested or a retry that comes late. */
 const EASILY_MISSED = [
   'feature-flags/rejected/wrong-1.design',
   'followers/rejected/wrong-1.design',
   'password-reset/rejected/wrong-1.design',
   'polls/rejected/wrong-2.design',
+  'wiki/rejected/wrong-1.design',
   'wiki/rejected/wrong-3.design',
   'sms-codes/rejected/wrong-1.design',
   'loyalty/rejected/wrong-2.design',
@@ -26,20 +27,14 @@ const EASILY_MISSED = [
   'domains/right-2.design',
 ];
 
-/** Its bug needs a version that the problem's `tested with` leaves out. */
-const STILL_MISSED = 'wiki/rejected/wrong-1.design';
-
 /** It has a statement that its store can't run. */
 const UNSUPPORTED = join('comments', 'rejected', 'wrong-2.design');
 
-it.each(IS_FULL_SWEEP ? globSync('**/*.design', { cwd: FOLDER, exclude: [STILL_MISSED] }) : EASILY_MISSED)(
-  '%s',
-  (path) => {
-    const [name] = path.split(/[\\/]/);
-    const { problem } = parseProblem(readFileSync(`${FOLDER}/${name}/${name}.problem`, 'utf8'));
-    const test = path === UNSUPPORTED ? 'Paths' : 'Races';
-    expect(judgeDesign(problem!.specification, readFileSync(`${FOLDER}/${path}`, 'utf8'))).toMatchObject(
-      path.includes('rejected') ? { verdict: 'rejected', test } : { verdict: 'accepted' },
-    );
-  },
-);
+it.each(IS_FULL_SWEEP ? globSync('**/*.design', { cwd: FOLDER }) : EASILY_MISSED)('%s', (path) => {
+  const [name] = path.split(/[\\/]/);
+  const { problem } = parseProblem(readFileSync(`${FOLDER}/${name}/${name}.problem`, 'utf8'));
+  const test = path === UNSUPPORTED ? 'Paths' : 'Races';
+  expect(judgeDesign(problem!.specification, readFileSync(`${FOLDER}/${path}`, 'utf8'))).toMatchObject(
+    path.includes('rejected') ? { verdict: 'rejected', test } : { verdict: 'accepted' },
+  );
+});
