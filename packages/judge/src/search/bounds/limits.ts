@@ -88,16 +88,6 @@ class BoundFinder {
     return this.#listOrigins(table, columns).filter((origin) => origin in this.#specification.fields);
   }
 
-  /** Lists the origins of a table's key. If the sort key alone identifies an item, a partition only groups items, as an author does posts. */
-  #listItemKeys(table: Table, item: string): string[] {
-    const countValues = (origin: string) => this.#specification.fields[origin]?.distinct ?? 0;
-    const sortKeys = this.#listOrigins(table, table.key.slice(getPartitionKey(table).length));
-    const canIdentify = (origin: string) => countValues(origin) >= countValues(item);
-    return this.#listOrigins(table, table.key).filter(
-      (origin) => sortKeys.includes(origin) || canIdentify(origin) || !sortKeys.some(canIdentify),
-    );
-  }
-
   #listPages(): Page[] {
     const { operations, fields } = this.#specification;
     return this.#design.flows.flatMap((flow) => {
@@ -109,9 +99,8 @@ class BoundFinder {
         .flatMap((value) => this.#lineage.listOrigins(flow, value));
       const keys = returned
         .filter((origin) => origin in fields)
-        .flatMap((field) =>
-          this.#lineage.listTablesWith(field).flatMap((table) => this.#listItemKeys(table, field)),
-        );
+        .flatMap((field) => this.#lineage.listTablesWith(field))
+        .flatMap((table) => this.#listOrigins(table, table.key));
       // What the request names, such as the reader, is the same for the whole page.
       const itemOrigins = [...returned, ...keys].filter(
         (origin) => origin === GENERATED || (origin in fields && !operation.fields.includes(origin)),
