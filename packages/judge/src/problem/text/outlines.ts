@@ -37,6 +37,9 @@ type Journey = readonly Operation[];
 const MAX_PAGE_ROWS = 30;
 const MAX_COUNT = 100;
 
+/** Each request multiplies a search, so in a race, a client sends the start of a longer journey beforehand. */
+const MAX_RACING_REQUESTS = 2;
+
 /** An outline counts once for itself, and once for each time in the rules. */
 const MAX_SCENARIOS = 1500;
 const MAX_ATTEMPTS = 4000;
@@ -196,17 +199,19 @@ function createRace(
   const common = takeWhile(visits[0]?.sends ?? [], (send, index) =>
     visits.every(({ sends }) => sends.slice(0, -1).map(identifySend)[index] === identifySend(send)),
   );
-  const clients = visits.map((visit) => ({ ...visit, sends: visit.sends.slice(common.length) }));
+  const own = visits.map((visit) => ({ ...visit, sends: visit.sends.slice(common.length) }));
+  const earlier = own.map((visit) => ({ ...visit, sends: visit.sends.slice(0, -MAX_RACING_REQUESTS) }));
+  const clients = own.map((visit) => ({ ...visit, sends: visit.sends.slice(-MAX_RACING_REQUESTS) }));
   const [same, another] = uniq(clients.map(describeVisit));
   const who = another ? `A sends ${same} while B sends ${another}` : `A and B each send ${same}`;
   const overlap = describeOverlap(intersection(listFields(first), listFields(second)), a, b);
   return {
     title: `${who}${overlap}.${describeSetup(cast)}`,
     cast,
-    before: common.length > 0 ? [{ client: 'C', sends: common }] : [],
+    before: [{ client: 'C' as const, sends: common }, ...earlier].filter(({ sends }) => sends.length > 0),
     clients,
     hasFaults: true,
-    isSymmetric: !another && agreeOn(listFields(model.exampleSets), a.values, b.values),
+    isSymmetric: !another && earlier.every(({ sends }) => sends.length === 0) && agreeOn(listFields(model.exampleSets), a.values, b.values),
   };
 }
 
