@@ -10,14 +10,15 @@ import { Machine } from '../interpreter/machine.ts';
 import type { Move, State } from '../interpreter/move.ts';
 import type { Program } from '../interpreter/program.ts';
 import { findLandingTime, type InternedRun, isRetrying } from '../interpreter/run.ts';
-import { isUseful } from '../interpreter/sequential.ts';
+import { findFirstStep } from '../interpreter/sequential.ts';
 import { TIMESTAMP_COUNT } from '../interpreter/timestamps.ts';
 import { findEntry, type World } from '../interpreter/world.ts';
 import { SearchLimitError } from '../problem/budget.ts';
 import { getReplyKey, NO_REPLY, type Sender, SIMULATED_CLIENTS } from '../problem/history.ts';
-import { type Script, type Situation, START_TIME } from '../problem/specification.ts';
+import { type Fields, type Script, type Situation, START_TIME } from '../problem/specification.ts';
 import { Cast } from '../problem/text/cast.ts';
 import type { ProblemModel } from '../problem/text/model.ts';
+import { readGiven } from '../problem/text/replies.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { RunLog, SentRequest, Stamp } from './log.ts';
 import { createRandom, draw, drawMagnitude, drawSeed, type Random } from './random.ts';
@@ -67,20 +68,31 @@ const MAX_MOVES_PER_ACTION = 500;
 /** The work of a step, where an expression in a rule is 1. */
 const WORK_PER_STEP = 40;
 
+/** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
+const roundTime = (time: number): number => Math.round(time * 1e4) / 1e4;
+
 /** A request that follows or repeats another comes from the same client. */
 function assignClients(requests: readonly Request[]): Map<Request, Sender> {
   const clients = new Map<Request, Sender>();
   let count = 0;
   for (const request of requests) {
-    const earlier = request.original ?? request.after;
+    const earlier = request.original ?? request.after ?? request.giver;
     const client = (earlier && clients.get(earlier)) ?? SIMULATED_CLIENTS[count++ % SIMULATED_CLIENTS.length];
     clients.set(request, client ?? 'A');
   }
   return clients;
 }
 
-/** @param setupCount The middle ones of this many first requests are left out of a counterexample. */
-function createSituation(model: ProblemModel, { actions, refusal }: Workload, setupCount: number) {
+/**
+ * @param setupCount The middle ones of this many first requests are left out of a counterexample.
+ * @param getValues Returns the values with which a request has been sent.
+ */
+function createSituation(
+  model: ProblemModel,
+  { actions, refusal }: Workload,
+  setupCount: number,
+  getValues: (request: Request) => Fields,
+) {
   const requests = actions.filter((action) => action.kind === 'send');
   const clients = assignClients(requests);
   const identifiers = model.list('data').flatMap(({ identifier }) => identifier);
@@ -95,7 +107,7 @@ function createSituation(model: ProblemModel, { actions, refusal }: Workload, se
         {
           operation: request.operation.name,
           as: `${index}`,
-          fields: request.values,
+          fields: request.giver ? () => getValues(request) : request.values,
           isOmitted: index > 0 && index < setupCount - 1,
         },
       ],
@@ -114,9 +126,11 @@ export class SimulatedRun {
   readonly log: RunLog;
   /** The moves, each with the order of the last stamp before it. Only a replay keeps them. */
   readonly moves: { readonly move: Move; readonly order: number }[] = [];
+  readonly #model: ProblemModel;
   readonly #workload: Workload;
   readonly #spend: (work: number) => void;
   readonly #isReplay: boolean;
+  readonly #hasTimers: boolean;
   readonly #random: Random;
   readonly #style;
   readonly #sentByScript = new Map<string | undefined, SentRequest>();
@@ -148,7 +162,12 @@ export class SimulatedRun {
     replay?: { readonly setupCount: number },
   ) {
     const random = createRandom(~workload.seed);
-    const situation = createSituation(model, workload, replay?.setupCount ?? 0);
+    const situation = createSituation(
+      model,
+      workload,
+      replay?.setupCount ?? 0,
+      (request) => (this.#sent.get(request)?.request ?? request).values,
+    );
     const budget = { spend: (bytes: number) => spend(bytes === 0 ? 0 : WORK_PER_STEP) };
     this.machine = new Machine(program, situation, budget, workload.maxFaults > 0, !replay);
     this.log = {
@@ -160,9 +179,11 @@ export class SimulatedRun {
       pauses: 0,
       isStuck: false,
     };
+    this.#model = model;
     this.#workload = workload;
     this.#spend = spend;
     this.#isReplay = replay !== undefined;
+    this.#hasTimers = program.design.flows.some(({ trigger }) => trigger.kind === 'timer');
     this.#random = random;
     this.#world = this.machine.initialState.world;
     this.#stepsLeft = MAX_MOVES_PER_ACTION * (workload.actions.length + 2);
@@ -219,7 +240,7 @@ export class SimulatedRun {
     const slowness = run.value.request ? (parent.slowness ?? 1) : this.#style.backgroundSlowness;
     const turn = this.#turn + this.#drawDelay(random, slowness);
     const isLate = findLandingTime(run.value) !== undefined && random() < 0.5;
-    const heldUntil = isLate ? this.#now + Math.floor(drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
+    const heldUntil = isLate ? roundTime(this.#now + drawMagnitude(random, TIMING.lateCallSeconds - 1)) : 0;
     this.#threads.push({
       run,
       random,
@@ -359,15 +380,23 @@ export class SimulatedRun {
     while (this.#step());
   }
 
+  /** Whether a tick would change anything if it ran alone. One that only polls, or copies the same rows again, doesn't. */
+  #isUseful(tick: InternedRun): boolean {
+    const { machine } = this;
+    let state: State = { world: this.#world, runs: [tick] };
+    for (let move = findFirstStep(machine, state); move; move = findFirstStep(machine, state))
+      state = move.state;
+    return state.runs.length > 0 || !machine.worlds.isSameWorld(state.world, this.#world);
+  }
+
   /** Starts the timers that have something to do, and returns whether there were any. */
   #startTicks(random: Random): boolean {
     const { machine } = this;
-    if (machine.listDueTicks(this.#world).length === 0) return false;
-    const idle = { world: this.#world, runs: [] };
+    if (!this.#hasTimers || machine.listDueTicks(this.#world).length === 0) return false;
     let hasStarted = false;
     for (const { state, events } of machine.listTicks(this.#state)) {
       const run = state.runs.at(-1);
-      if (!run || !isUseful(machine, idle, { state: { ...idle, runs: [run] }, events })) continue;
+      if (!run || !this.#isUseful(run)) continue;
       this.#addThread(run, { random, origin: this.#stamp() });
       this.#record(events);
       hasStarted = true;
@@ -383,11 +412,20 @@ export class SimulatedRun {
     );
   }
 
-  /** Timestamps fit between two readings of the clock only if those are multiples of a tenth of a millisecond. */
+  /** Without a timer, nothing notices a stored time or an expiry until it next runs, so the clock needn't stop there. */
+  #findNextDeadline(): number {
+    const { clock } = this.machine;
+    if (this.#hasTimers) return clock.findNextDeadline(this.#state) ?? Infinity;
+    const now = this.#now;
+    return Math.min(
+      ...this.#threads.map(({ run }) => run.value.phase.wakesAt ?? 0).filter((time) => time > now),
+    );
+  }
+
   #moveClock(time: number): number {
     const { machine } = this;
     const before = this.#now;
-    const move = machine.clock.waitUntil(this.#state, Math.ceil(time * 1e4) / 1e4);
+    const move = machine.clock.waitUntil(this.#state, roundTime(time));
     if (!move) return 0;
     this.#world = move.state.world;
     if (machine.program.timestamps.size > 0)
@@ -416,10 +454,7 @@ export class SimulatedRun {
       const now = this.#now;
       if (now >= endTime || isDone()) return true;
       const holdEnd = this.#findHoldEnd();
-      const due = Math.min(
-        holdEnd,
-        (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) + OVERSHOOT_SECONDS,
-      );
+      const due = Math.min(holdEnd, this.#findNextDeadline() + OVERSHOOT_SECONDS);
       const time = Math.min(
         endTime,
         holdEnd,
@@ -442,7 +477,7 @@ export class SimulatedRun {
   }
 
   #wait({ kind, seconds, maxWakes }: Wait): void {
-    const endTime = this.#now + seconds;
+    const endTime = roundTime(this.#now + seconds);
     if (kind === 'pause') {
       for (let steps = this.#random() * 8; steps > 1 && this.#step(); steps--);
       const now = this.#now;
@@ -466,16 +501,36 @@ export class SimulatedRun {
 
   #awaitReplies(mustWait: () => boolean): void {
     while (mustWait() && this.#step());
-    if (mustWait()) this.#passTime(this.#now + PATIENCE_SECONDS, Infinity, () => !mustWait());
+    if (mustWait()) this.#passTime(roundTime(this.#now + PATIENCE_SECONDS), Infinity, () => !mustWait());
   }
 
   #countInFlight(): number {
     return this.log.requests.reduce((count, { reply }) => count + Number(!reply), 0);
   }
 
+  #awaitsCall({ operation, values }: Request): boolean {
+    const call = this.#model.getAwaitedCall(operation, values);
+    return (
+      call !== undefined && !this.machine.getHistory(this.#world).hasCall(call.afterCall, call.callFields)
+    );
+  }
+
+  /** Returns a request with the result that it sends back. After an empty page, a cursor stays where it was. */
+  #addGiven(request: Request): Request {
+    const original = this.#sent.get(request.original);
+    const { request: giver, reply } = this.#sent.get(request.giver) ?? {};
+    if (!giver?.operation.gives) return request;
+    const { field } = giver.operation.gives;
+    const cursor = giver.operation.fields.includes(field) ? [giver.values[field] ?? null] : [];
+    const given = readGiven(giver.operation, [cursor, reply?.values ?? []]);
+    return { ...request, values: original?.request.values ?? { ...request.values, ...given } };
+  }
+
   /** A client retries a request only if it may have succeeded, and only within the retry window. */
-  #canSend({ after, original, operation }: Request): boolean {
+  #canSend(request: Request): boolean {
+    const { after, original, operation } = request;
     if (this.#countInFlight() >= this.#workload.clients) return false;
+    if (this.#awaitsCall(request)) return false;
     if (!original) return !after || this.#sent.get(after)?.reply?.status === 'ok';
     const { reply, start } = this.#sent.get(original) ?? {};
     const windowSeconds = operation.retrySeconds ? operation.retrySeconds - RETRY_SECONDS : RETRY_SECONDS;
@@ -488,7 +543,14 @@ export class SimulatedRun {
     const { thinkTime, slowRate, tickRate } = this.#style;
     const random = createRandom(request.seed + this.#workload.seed);
     const earlier = this.#sent.get(request.original ?? request.after);
-    this.#awaitReplies(() => (earlier && !earlier.reply) || this.#countInFlight() >= this.#workload.clients);
+    const giver = this.#sent.get(request.giver);
+    this.#awaitReplies(
+      () =>
+        (earlier && !earlier.reply) ||
+        (giver && !giver.reply) ||
+        this.#awaitsCall(request) ||
+        this.#countInFlight() >= this.#workload.clients,
+    );
     const turn = this.#turn + random() * thinkTime;
     while (this.#step(turn));
     this.#turn = turn;
@@ -504,7 +566,14 @@ export class SimulatedRun {
     const { client, as } = position;
     // One copy of a request can be refused because another has taken effect.
     const faults = request.original ? (earlier?.faults ?? 0) : 0;
-    const sent = { request, client, key: getReplyKey(client, as), start: this.#stamp(), isAlone, faults };
+    const sent = {
+      request: this.#addGiven(request),
+      client,
+      key: getReplyKey(client, as),
+      start: this.#stamp(),
+      isAlone,
+      faults,
+    };
     this.#sent.set(request, sent);
     this.#sentByScript.set(script, sent);
     log.requests.push(sent);
