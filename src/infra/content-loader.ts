@@ -80,7 +80,7 @@ export async function loadCommands<T extends { readonly name: string }>(): Promi
 
 const importedFiles = new Set<string>();
 
-/** Imports the default export of a module such as `content/problems/digital-wallet/judge`, or returns undefined if there is none. */
+/** Imports the default export of a module such as `content/tutorials/tutorial-1-tables/judge`, or returns undefined if there is none. */
 export async function importContentModule<T>(path: string): Promise<T | undefined> {
   const file = join(codeRoot, `${path}${extension}`);
   const module = await importDefault<T>(file);

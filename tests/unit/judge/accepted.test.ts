@@ -2,10 +2,10 @@ import { judgeDesign } from '@quorum/judge';
 import { createBrief } from '@quorum/judge/notation';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
-import digitalWallet from '../../../content/problems/digital-wallet/judge.ts';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { DEADLOCKING_WALLET_DESIGN } from '../../support/judged-designs.ts';
 
+const digitalWallet = (await loadJudgedProblem('digital-wallet'))!.specification;
 const promoCodes = (await loadJudgedProblem('promo-codes'))!.specification;
 
 describe('an accepted verdict', () => {

@@ -178,6 +178,7 @@ class Explainer {
       return this.#explainCount(left.query, Number(actual[0]), `${words}${formatValue(expected)}`);
     if (!isReply(left))
       return `${this.#nameValue(left)} is ${formatValue(actual)}, and should be ${words}${formatValue(expected)}`;
+    if (words === RELATIONS['!='].words && expected.length === 0) return 'it should not be empty';
     if (words || expected.length <= 1) return `${EXPECTED_REPLY}${words}${formatValue(expected)}`;
     const [missing, extra] = [subtract(expected, actual), subtract(actual, expected)];
     if (extra.some((item) => expected.includes(item))) return `it has ${formatValue(extra)} too often`;
