@@ -56,7 +56,10 @@ describe('a design', () => {
   });
 
   it('loses the protection of a lock at repeatable read, because the snapshot is older than the wait', () => {
-    const twoGuests = { ...specification, scenarios: specification.scenarios.slice(0, 1) };
+    const scenarios = specification.scenarios.filter(({ title }) =>
+      title.includes('each send `reserve` with'),
+    );
+    const twoGuests = { ...specification, scenarios };
     expect(searchRaces(twoGuests, countAndBook('', ' for update'))?.outcome).toBe('passes');
     expect(searchRaces(twoGuests, countAndBook(' repeatable read', ' for update'))?.outcome).toBe('fails');
   });

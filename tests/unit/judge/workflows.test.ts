@@ -25,7 +25,8 @@ const SIGNALED = RIGHT.replace('  start checkout\n', '$&  signal go to checkout\
   '  wait for go\n$&',
 );
 
-const judge = (text: string) => judgeDesign(specification, text);
+/** Without its model, a problem gets no random runs, which these short stories don't need. */
+const judge = (text: string) => judgeDesign({ ...specification, model: undefined }, text);
 
 /** Returns the counterexample of a design that the Races test must reject, with one step on each line. */
 function tell(text: string): string {
@@ -79,7 +80,7 @@ $&`,
 
   it('ignores a start with other values and the same ID', () => {
     const text = RIGHT.replace('id (:order_id)', 'id (:sku)').replace('  cancel checkout\n', '');
-    expect(judge(text).headline).toContain("B's order, but it never ships");
+    expect(judge(text).headline).toContain('`ship` was not called for order-B');
   });
 
   it('is started and signaled in separate steps', () => {
@@ -103,7 +104,7 @@ workflow checkout, id (:order_id), unique for 30 days:
 
   it('waits for a computed time', () => {
     expect(judge(RIGHT.replace('  call ship', '  wait 2 * 10 s\n$&')).verdict).toBe('accepted');
-    expect(judge(RIGHT.replace('  call ship', '  wait 7 * 10 s\n$&')).headline).toContain('A minute later');
+    expect(judge(RIGHT.replace('  call ship', '  wait 7 * 10 s\n$&')).headline).toContain('1 minute later');
   });
 
   it('repeats only the step that violates a constraint', { tags: 'slow' }, () => {

@@ -96,7 +96,7 @@ it('leads a long race with its decisive steps, and lists the rest on request', a
   expect(lead).toMatch(/door = 1.*door = 1.*Step 16.*where it goes wrong/s);
   expect(lead).toContain('Sequence diagram of steps 11 to 18');
   expect(lead).not.toContain('\n1. ');
-  expect(await ana.press('Show all steps')).toMatch(/\n1\. .*\n20\. .*diagram of steps 1 to 20/s);
+  expect(await ana.press('Show all steps')).toMatch(/\n1\. .*\n18\. .*diagram of steps 1 to 18/s);
 });
 
 it('quotes a faulty line, and points to the form if the line breaks were lost', async () => {

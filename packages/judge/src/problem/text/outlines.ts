@@ -211,7 +211,10 @@ function createRace(
     before: [{ client: 'C' as const, sends: common }, ...earlier].filter(({ sends }) => sends.length > 0),
     clients,
     hasFaults: true,
-    isSymmetric: !another && earlier.every(({ sends }) => sends.length === 0) && agreeOn(listFields(model.exampleSets), a.values, b.values),
+    isSymmetric:
+      !another &&
+      earlier.every(({ sends }) => sends.length === 0) &&
+      agreeOn(listFields(model.exampleSets), a.values, b.values),
   };
 }
 
