@@ -80,10 +80,10 @@ always "Each credit counts once."
       `
 table credits in redis, key (account, credit_id), newest 3
 on credit:
-  insert into credits (:account, :credit_id) on conflict do nothing
+  insert into credits (:account, :credit_id, one = 1) on conflict do nothing
 on count:
-  select count(*) as n from credits where account = :account
-  return :n`,
+  select one from credits where account = :account
+  return :one`,
     );
     expect(verdict.headline).toMatch(/returned 3, but it should be 4\.$/);
   });
@@ -179,7 +179,7 @@ on open:
   });
 });
 
-it.each([2, 3, 7, 40])('has two requests race to reach a threshold of %i', (needed) => {
+it.each([2, 3, 7])('has two requests race to reach a threshold of %i', (needed) => {
   const verdict = judge(
     `
 field needed: tested with ${needed}

@@ -41,15 +41,17 @@ export class WorldAccess {
   get<Value>(part: Part<Value>, key = ''): Value | undefined {
     const cell = this.#store.getCell(part, key);
     this.#recordRead(cell);
-    const written = this.#log.findLast((entry) => entry.cell === cell) as Entry<Value> | undefined;
-    return (written ?? findEntry(this.#world, cell))?.value;
+    const written = this.#log.length > 0 ? this.#log.findLast((entry) => entry.cell === cell) : undefined;
+    return ((written as Entry<Value> | undefined) ?? findEntry(this.#world, cell))?.value;
   }
 
   /** Returns all keys and values of a part, in no particular order. */
   list<Value>(part: Part<Value>): Map<string, Value> {
     this.#recordRead(part);
     const values = new Map<string, Value>();
-    for (const { cell, value } of [...getContents(this.#world, part).entries, ...this.#log]) {
+    for (const { cell, value } of getContents(this.#world, part).entries)
+      values.set(cell.key, value as Value);
+    for (const { cell, value } of this.#log) {
       if (cell.part !== part) continue;
       if (value === undefined) values.delete(cell.key);
       else values.set(cell.key, value as Value);

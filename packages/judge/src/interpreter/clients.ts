@@ -1,6 +1,5 @@
 /** What a run does with the world outside the design: it answers clients, and calls third parties. Owns `replies`, `calls` and `notes`. */
 import { requireDefined } from '@quorum/util';
-import { pick } from 'es-toolkit';
 import type { StatementOf } from '../notation/syntax.ts';
 import {
   getReplyKey,
@@ -32,15 +31,17 @@ export function createRequestRun(
   if (!request || flow === -1) return undefined;
   const getReply = (name: string, client = request.client) =>
     findReply?.(getReplyKey(client, name))?.values ?? [];
-  const fields = {
-    ...environment.getFields(request.client),
-    ...(typeof request.fields === 'function' ? request.fields(previousReply, getReply) : request.fields),
-  };
+  const own = typeof request.fields === 'function' ? request.fields(previousReply, getReply) : request.fields;
   const { fields: given } = requireDefined(
     program.specification.operations[request.operation],
     `the operation ${request.operation}`,
   );
-  return { ...createRun(program, flow, pick(fields, given)), request: position };
+  const known: Record<string, Value> = {};
+  for (const name of given) {
+    const value = own && name in own ? own[name] : environment.getFields(request.client)[name];
+    if (value !== undefined) known[name] = value;
+  }
+  return Object.assign(createRun(program, flow, known), { request: position });
 }
 
 /** What third parties and the problem's observer see of a step. Its getters read the world only when they are asked. */

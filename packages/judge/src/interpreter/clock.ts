@@ -230,7 +230,7 @@ export class Clock {
    */
   #findRetentionEnd(world: World, work: readonly InternedRun[], startTime: number): number {
     const { program, layout, environment } = this.#machine;
-    const [holder] = work.length === 1 && !environment.hasRepeatedRequest ? work : [];
+    const [holder] = work.length === 1 && !environment.hasRepeatedRequest() ? work : [];
     const bound = holder && getOrThrow(program.stepBounds, getInstruction(program, holder.value));
     let endTime = Infinity;
     for (const table of program.expiringTables)

@@ -1,7 +1,8 @@
 /** The problem's side of a run: what each client sends, what data exists and how third parties answer. */
 
 import { getOrThrow, requireDefined } from '@quorum/util';
-import { CLIENTS, History, type Observations, type ThirdPartyCall } from '../problem/history.ts';
+import { memoize, once } from 'es-toolkit';
+import { CLIENTS, History, type Observations, type Sender, type ThirdPartyCall } from '../problem/history.ts';
 import type { ScriptPhase } from '../problem/specification.ts';
 import {
   type Fields,
@@ -30,11 +31,18 @@ export interface CallLog {
   recordCall(id: string, call: ThirdPartyCall): void;
 }
 
+type ScriptedRequest = Exclude<Request, string> & { readonly client: Sender; readonly as: string };
+
+const listRequests = ([client, ...requests]: Script): ScriptedRequest[] =>
+  requests.map((request) =>
+    typeof request === 'string'
+      ? { client, operation: request, as: request }
+      : { client, as: request.operation, ...request },
+  );
+
 export class Environment {
   readonly specification: Specification;
   readonly situation: Situation;
-  /** The clients send the same request more than once, whatever the faults. */
-  readonly hasRepeatedRequest: boolean;
   /** Time passes between the scripts that come before the concurrent ones. */
   readonly hasTimedSetup: boolean;
   readonly maxFaults: number;
@@ -42,8 +50,7 @@ export class Environment {
   readonly maxCopies: number;
   /** The time at which the first of a scenario's promises ends. A visit has no rules, so for it this is `Infinity`. */
   readonly firstPromiseEnd: number;
-  readonly #scripts = new Map<string, Script>();
-  readonly #fields: Map<Script[0], Fields>;
+  readonly #scripts = new Map<string, readonly ScriptedRequest[]>();
 
   constructor(specification: Specification, situation: Situation) {
     this.maxFaults = situation.maxFaults ?? 1;
@@ -52,32 +59,32 @@ export class Environment {
     this.situation = situation;
     const { rules = [] }: Partial<Scenario> = situation;
     this.firstPromiseEnd = Math.min(...rules.map((rule) => getPromiseEnd(specification, rule)));
-    this.#fields = new Map(
-      CLIENTS.map((client) => [client, getClientFields(specification, situation, client)]),
-    );
-    const requests = [...(situation.before ?? []), ...situation.clients].flatMap(([client, ...script]) =>
-      script.map((request) => this.#identifyRequest(client, request)),
-    );
-    this.hasRepeatedRequest = new Set(requests).size < requests.length;
     this.hasTimedSetup =
       Boolean(situation.startSeconds) ||
       (situation.before ?? []).some(([, first]) => typeof first === 'object' && first.atSeconds);
   }
 
-  #identifyRequest(client: Script[0], request: Request): string {
-    const { operation, fields } = typeof request === 'string' ? { operation: request, fields: {} } : request;
-    const values = {
-      ...this.getFields(client),
-      ...(typeof fields === 'function' ? fields([], () => []) : fields),
-    };
-    return JSON.stringify([
-      operation,
-      this.specification.operations[operation]?.fields.map((name) => values[name]),
-    ]);
-  }
+  /** Whether the clients send the same request more than once, whatever the faults. */
+  readonly hasRepeatedRequest = once((): boolean => {
+    const { before = [], clients } = this.situation;
+    const requests = [...before, ...clients].flatMap(listRequests).map(({ client, operation, fields }) => {
+      const values = {
+        ...this.getFields(client),
+        ...(typeof fields === 'function' ? fields([], () => []) : fields),
+      };
+      return JSON.stringify([
+        operation,
+        this.specification.operations[operation]?.fields.map((name) => values[name]),
+      ]);
+    });
+    return new Set(requests).size < requests.length;
+  });
 
   /** The clients that the judge adds have no values but those of their requests. */
-  readonly getFields = (client: Script[0]): Fields => this.#fields.get(client) ?? {};
+  readonly getFields = memoize((sender: Sender): Fields => {
+    const client = CLIENTS.find((one) => one === sender);
+    return client ? getClientFields(this.specification, this.situation, client) : {};
+  });
 
   createHistory(observations: Observations): History {
     return new History(observations, this.getFields);
@@ -85,27 +92,20 @@ export class Environment {
 
   /** Returns an id for each script of a phase. Exchanging A and B in a concurrent script's id gives the other's. */
   listScripts(phase: ScriptPhase): string[] {
-    return (this.situation[phase] ?? []).map((script, index, scripts) => {
-      const earlier = scripts.slice(0, index).filter(([client]) => client === script[0]).length;
-      const id = `${phase}${earlier}-${script[0]}`;
-      this.#scripts.set(id, script);
+    const counts = new Map<Sender, number>();
+    return (this.situation[phase] ?? []).map((script) => {
+      const [client] = script;
+      const earlier = counts.get(client) ?? 0;
+      const id = `${phase}${earlier}-${client}`;
+      counts.set(client, earlier + 1);
+      if (!this.#scripts.has(id)) this.#scripts.set(id, listRequests(script));
       return id;
     });
   }
 
   /** Returns a request of a script, or undefined if the script has ended. */
-  findRequest({
-    script,
-    index,
-  }: NonNullable<Run['request']>):
-    | (Exclude<Request, string> & { client: Script[0]; as: string })
-    | undefined {
-    const [client, ...requests] = getOrThrow(this.#scripts, script);
-    const request = requests[index];
-    if (request === undefined) return undefined;
-    return typeof request === 'string'
-      ? { client, operation: request, as: request }
-      : { client, as: request.operation, ...request };
+  findRequest({ script, index }: NonNullable<Run['request']>): ScriptedRequest | undefined {
+    return getOrThrow(this.#scripts, script)[index];
   }
 
   /** Returns the rows of the existing data that has all these fields. */
@@ -117,7 +117,7 @@ export class Environment {
       ),
       `existing data with ${names}`,
     );
-    return this.situation.data?.[name] ?? CLIENTS.map(this.getFields);
+    return this.situation.data?.[name] ?? CLIENTS.map((client) => this.getFields(client));
   }
 
   /**

@@ -47,11 +47,8 @@ interface RunRecord {
   readonly stepMemo: ReadMemo<readonly Effect[]>;
   /** The memos of the other actions, which many runs never need. */
   otherMemos: Map<Action, ReadMemo<readonly Effect[]>> | undefined;
-  readonly isTimer: boolean;
   /** Its next instruction, if that touches nothing that another run can change. */
   readonly independentStatement: Statement | undefined;
-  /** The call that must have been accepted before its client sends the request. */
-  readonly awaitedCall: { readonly afterCall?: string; readonly callFields?: Fields } | undefined;
   /** The run after time has passed and any wait has ended. */
   woken: InternedRun | undefined;
   heldUp: InternedRun | undefined;
@@ -97,7 +94,7 @@ export class Machine {
   readonly clock: Clock;
   readonly initialState: State;
   readonly budget: SearchBudget;
-  readonly #records: RunRecord[] = [];
+  readonly #records: (RunRecord | undefined)[] = [];
   readonly #firstRuns = new Map<string, readonly InternedRun[]>();
   readonly #dueTicks = new ReadMemo<readonly Tick[]>();
   /** The ways in which the stores can lose writes, each with what it has been found to change. */
@@ -213,54 +210,55 @@ export class Machine {
     return { world: this.worlds.getMirrorWorld(world), runs: runs.map((run) => this.runs.getMirror(run)) };
   }
 
-  #getRecord({ id }: InternedRun): RunRecord {
-    while (this.#records.length <= id)
-      this.#records.push(this.#createRecord(this.runs.get(this.#records.length).value));
-    return this.#records[id] as RunRecord;
+  #getRecord({ id, value }: InternedRun): RunRecord {
+    // An array without gaps is faster.
+    while (this.#records.length <= id) this.#records.push(undefined);
+    this.#records[id] ??= this.#createRecord(value);
+    return this.#records[id];
   }
 
   #createRecord(run: Run): RunRecord {
-    const { request, flow } = run;
     const instruction = getInstruction(this.program, run);
     const statement = instruction.kind === 'statement' ? instruction.statement : undefined;
     return {
       stepMemo: new ReadMemo(),
       otherMemos: undefined,
-      isTimer: getElementOrThrow(this.program.flows, flow).flow.trigger.kind === 'timer',
       independentStatement: instruction.isIndependent ? statement : undefined,
-      awaitedCall: request && !hasStarted(run) ? this.environment.findRequest(request) : undefined,
       woken: undefined,
       heldUp: undefined,
     };
   }
 
   isTimer(run: InternedRun): boolean {
-    return this.#getRecord(run).isTimer;
+    return this.program.flows[run.value.flow]?.flow.trigger.kind === 'timer';
   }
 
   /** Has the clients of these scripts send their first requests. */
   startScripts(state: State, scripts: readonly string[]): State {
     const findReply = (key: string) =>
       new WorldAccess(this.worlds, state.world).get(this.layout.replies, key);
-    const runs = scripts.flatMap((script) => {
+    const { world } = state;
+    const runs = state.runs.filter((run) => !this.#awaitsCall(world, run));
+    for (const script of scripts) {
       const position = { script, index: 0 };
       const { afterRequest, fields } = this.environment.findRequest(position) ?? {};
-      if (afterRequest && findReply(afterRequest)?.status !== 'ok') return [];
+      if (afterRequest && findReply(afterRequest)?.status !== 'ok') continue;
       const create = () => {
         const run = createRequestRun(this.program, this.environment, position, findReply);
         return run ? [this.runs.intern(run)] : [];
       };
       // A request that depends on earlier replies differs from one world to the next.
-      return typeof fields === 'function' ? create() : getOrCompute(this.#firstRuns, script, create);
-    });
-    const { world } = state;
-    return { world, runs: [...state.runs.filter((run) => !this.#awaitsCall(world, run)), ...runs] };
+      runs.push(...(typeof fields === 'function' ? create() : getOrCompute(this.#firstRuns, script, create)));
+    }
+    return { world, runs };
   }
 
-  #awaitsCall(world: World, run: InternedRun): boolean {
-    const { awaitedCall } = this.#getRecord(run);
-    if (!awaitedCall?.afterCall) return false;
-    return !this.getHistory(world).hasCall(awaitedCall.afterCall, awaitedCall.callFields);
+  #awaitsCall(world: World, { value: run }: InternedRun): boolean {
+    const request = run.request && !hasStarted(run) ? this.environment.findRequest(run.request) : undefined;
+    return (
+      request?.afterCall !== undefined &&
+      !this.getHistory(world).hasCall(request.afterCall, request.callFields)
+    );
   }
 
   /** Lists the runs that wait for no time, signal or call. Equal runs are listed once. */
@@ -293,14 +291,16 @@ export class Machine {
     const reads: Location[] = [];
     const createAccess = () => new WorldAccess(this.worlds, world, reads);
     const placed = action === 'step' ? this.#place(run.value, createAccess) : [run.value];
-    const frames = placed.flatMap((value) => this.#act(value, action, createAccess));
-    // A copy of a list has no spare capacity.
-    const effects = frames.map((frame) => ({
-      changes: frame.world.listChanges().slice(),
-      runs: frame.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
-      events: frame.events.slice(),
-    }));
-    return this.#isSingleRun ? effects : this.#getMemo(run, action).add(world, reads, effects);
+    const effects: Effect[] = [];
+    for (const value of placed)
+      for (const frame of this.#act(value, action, createAccess))
+        effects.push({
+          // A copy of a list has no spare capacity.
+          changes: frame.world.listChanges().slice(),
+          runs: frame.runs.map((one) => (one === run.value ? run : this.runs.intern(one))),
+          events: frame.events.slice(),
+        });
+    return this.#isSingleRun ? effects : this.#getMemo(run, action).add(world, reads, effects.slice());
   }
 
   /** Lists a run on each instance on which it can take its next step. */
@@ -447,9 +447,9 @@ export class Machine {
   /** Returns the run as it is once the clock has moved to `now`. */
   wake(run: InternedRun, now: number): InternedRun {
     const { phase, tick } = run.value;
-    const record = this.#getRecord(run);
-    const { isTimer } = record;
+    const isTimer = this.isTimer(run);
     if ((phase.wakesAt ?? Infinity) > now && !isTimer) return run;
+    const record = this.#getRecord(run);
     record.woken ??= this.runs.intern({
       ...run.value,
       phase: { ...phase, wakesAt: undefined },

@@ -57,15 +57,6 @@ const isFailure = (result: Tables | Failure): result is Failure => typeof result
 
 const getLateness = (seconds: number) => Math.min(1, getMarginSeconds(seconds));
 
-/** Whether a rule can look back at a request that was refused, or that had no effect. */
-const seesRefusals = (model: ProblemModel): boolean =>
-  model.nodes.some(
-    (node) =>
-      'outcome' in node &&
-      (node.outcome === 'refused' || node.outcome === 'attempted') &&
-      !model.checks.some((check) => check.subject === node && model.isImmediate(check)),
-  );
-
 export class LogChecker {
   readonly #model: ProblemModel;
   readonly #log: RunLog;
@@ -93,7 +84,7 @@ export class LogChecker {
     this.#rows = new RowChecker(model, spend, MAX_EXPLANATIONS);
     this.#checks = model.rules.flatMap(({ holds, checks }) => (applies(holds) ? checks : []));
     this.#isNormal = applies('normally');
-    this.#seesRefusals = seesRefusals(model);
+    this.#seesRefusals = model.seesRefusals();
     const calls = this.#createCallRows();
     const data = Object.entries(log.data).flatMap(([table, rows]) =>
       rows.map((values) => ({

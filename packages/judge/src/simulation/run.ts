@@ -50,6 +50,8 @@ const FAULT_KINDS = [
   'server',
 ];
 
+const WRITING_VERBS = new Set(['insert', 'update', 'delete', 'send']);
+
 /** The clock moves this far for each request, so that those that don't overlap have different times. */
 const REQUEST_SECONDS = 0.0002;
 
@@ -140,6 +142,7 @@ export class SimulatedRun {
   readonly #sent = new Map<Request | undefined, SentRequest>();
   #world: World;
   #threads: Thread[] = [];
+  #inFlightCount = 0;
   #turn = 0;
   #order = 0;
   #pausedSeconds = 0;
@@ -211,7 +214,7 @@ export class SimulatedRun {
       if (action.kind === 'send') this.#send(action, scripts[index++] ?? '');
       else this.#wait(action);
     this.#finishSteps();
-    this.#awaitReplies(() => this.log.requests.some(({ reply }) => !reply));
+    this.#awaitReplies(() => this.#inFlightCount > 0);
   }
 
   get #now(): number {
@@ -262,7 +265,9 @@ export class SimulatedRun {
     if (!sent || sent.reply) return;
     const { worlds, layout } = this.machine;
     sent.reply = findEntry(this.#world, worlds.getCell(layout.replies, sent.key))?.value;
-    if (sent.reply) sent.end = this.#stamp();
+    if (!sent.reply) return;
+    sent.end = this.#stamp();
+    this.#inFlightCount--;
   }
 
   #noteEvent(event: Event, { origin }: Thread, move: Move): void {
@@ -277,12 +282,7 @@ export class SimulatedRun {
       const fields = pick(values, this.machine.program.specification.calls?.[name]?.fields ?? []);
       const start = minBy([origin, this.#lastWriteStart ?? origin], ({ order }) => order) ?? origin;
       this.log.calls.push({ name, fields, isAccepted: isFound, start, end: this.#stamp() });
-    } else if (
-      sent &&
-      isFound &&
-      /insert|update|delete|send/.test(statement.verb) &&
-      !move.state.runs[0]?.value.transaction
-    )
+    } else if (sent && isFound && WRITING_VERBS.has(statement.verb) && !move.state.runs[0]?.value.transaction)
       sent.writeOrder ??= ++this.#order;
   }
 
@@ -293,8 +293,6 @@ export class SimulatedRun {
     for (const run of move.state.runs) this.#addThread(run, thread);
     this.#record(move.events);
     for (const event of move.events) this.#noteEvent(event, thread, move);
-    if (!move.state.runs[0]?.value.request)
-      this.#noteReply(this.#sentByScript.get(thread.run.value.request?.script));
   }
 
   /** Applies a move that was made in the whole state, and may have ended or replaced any thread. */
@@ -510,10 +508,6 @@ export class SimulatedRun {
     if (mustWait()) this.#passTime(roundTime(this.#now + PATIENCE_SECONDS), Infinity, () => !mustWait());
   }
 
-  #countInFlight(): number {
-    return this.log.requests.reduce((count, { reply }) => count + Number(!reply), 0);
-  }
-
   #awaitsCall({ operation, values }: Request): boolean {
     const call = this.#model.getAwaitedCall(operation, values);
     return (
@@ -535,7 +529,7 @@ export class SimulatedRun {
   /** A client retries a request only if it may have succeeded, and only within the retry window. */
   #canSend(request: Request): boolean {
     const { after, original, operation } = request;
-    if (this.#countInFlight() >= this.#workload.clients) return false;
+    if (this.#inFlightCount >= this.#workload.clients) return false;
     if (this.#awaitsCall(request)) return false;
     if (!original) return !after || this.#sent.get(after)?.reply?.status === 'ok';
     const { reply, start } = this.#sent.get(original) ?? {};
@@ -554,7 +548,7 @@ export class SimulatedRun {
         (earlier && !earlier.reply) ||
         (giver && !giver.reply) ||
         this.#awaitsCall(request) ||
-        this.#countInFlight() >= this.#workload.clients,
+        this.#inFlightCount >= this.#workload.clients,
     );
     const turn = this.#turn + (isLockstep ? 0 : random() * thinkTime);
     while (this.#step(turn));
@@ -582,7 +576,8 @@ export class SimulatedRun {
     this.#sent.set(request, sent);
     this.#sentByScript.set(script, sent);
     log.requests.push(sent);
-    if (!request.operation.result) this.#lastWriteStart = sent.start;
+    this.#inFlightCount++;
+    if (!this.#model.isRead(request.operation.name)) this.#lastWriteStart = sent.start;
     const slowness = random() < slowRate ? SLOWNESS : 1;
     for (const run of machine.startScripts({ world: this.#world, runs: [] }, [script]).runs)
       this.#addThread(run, { random, origin: sent.start, slowness });

@@ -77,8 +77,14 @@ export interface Scope {
   readonly lagSeconds?: number;
 }
 
-export const toList = (value: Value): (string | number)[] =>
-  value === null ? [] : typeof value === 'object' ? value.flatMap(toList) : [value];
+/** Adds a value's items to a list, without nulls or nesting. Every check does this for many rows, and `flatMap` is slow. */
+function addItems(list: (string | number)[], value: Value): (string | number)[] {
+  if (typeof value !== 'object') list.push(value);
+  else for (const item of value ?? []) addItems(list, item);
+  return list;
+}
+
+export const toList = (value: Value): (string | number)[] => addItems([], value);
 
 /** Returns the items of `list` that `other` has too seldom. */
 export function subtract<Item>(list: readonly Item[], other: readonly Item[]): Item[] {
@@ -252,7 +258,9 @@ export class Evaluation {
   }
 
   #getScalar(expression: Expression, scope: Scope): string | number | undefined {
-    const values = uniq(toList(this.getValue(expression, scope)));
+    const value = this.getValue(expression, scope);
+    if (typeof value !== 'object') return value;
+    const values = uniq(toList(value));
     if (values.length <= 1) return values[0];
     throw new SearchLimitError(
       `Line ${expression.at.line} of the problem needs one value, and got several. Its query needs a condition, or an aggregate such as \`max\`.`,
@@ -260,8 +268,8 @@ export class Evaluation {
   }
 
   #aggregate({ name, operand, isDistinct }: Extract<Expression, { kind: 'aggregate' }>, scope: Scope): Value {
-    const all = (scope.group ?? []).flatMap((row) =>
-      operand ? toList(this.getValue(operand, { ...scope, row })) : 1,
+    const all = toList(
+      (scope.group ?? []).map((row) => (operand ? this.getValue(operand, { ...scope, row }) : 1)),
     );
     const values = isDistinct ? uniq(all) : all;
     if (name === 'count') return values.length;
@@ -291,7 +299,7 @@ export class Evaluation {
         // As in SQL, duplicates go before the limit is applied.
         const source = isDistinct && query.limit ? { ...query, limit: Infinity } : query;
         const rows = this.select(source, scope, undefined, undefined, output);
-        const values = rows.flatMap((row) => toList(this.getValue(output, row)));
+        const values = toList(rows.map((row) => this.getValue(output, row)));
         return isDistinct ? uniq(values).slice(0, query.limit) : values;
       }
       case '+':

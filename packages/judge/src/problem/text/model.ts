@@ -288,6 +288,16 @@ export class ProblemModel {
     return afterSeconds === undefined || this.isRead(subject.table);
   }
 
+  /** Whether a rule can look back at a request that was refused, or that had no effect. */
+  readonly seesRefusals = once((): boolean =>
+    this.nodes.some(
+      (node) =>
+        'outcome' in node &&
+        (node.outcome === 'refused' || node.outcome === 'attempted') &&
+        !this.checks.some((check) => check.subject === node && this.isImmediate(check)),
+    ),
+  );
+
   /** Lists the checks that are made at each row of an operation or a call. */
   readonly listImmediateChecks = memoize((source: string): Check[] =>
     this.checks.filter(
