@@ -256,15 +256,15 @@ describe('designing with menus', () => {
 
     await user.submit('Rejected by the Races test');
     await user.click(/^Show all \d+ steps$/);
-    await page.getByText('Not shown: 7 steps').click();
+    await page.getByText('Not shown: 5 steps').click();
     await page.locator('.folded-steps').getByText('insert into counts').waitFor();
     expect(await auditViewOn('phone', page, 'folded-steps')).toEqual([]);
     await user.click(/update links.*Show$/);
     expect(await page.locator('.entry[aria-current=true]').innerText()).toContain('update links');
     await user.click('Play on the diagram');
-    await page.getByRole('slider', { name: 'Step' }).fill('6');
+    await page.getByRole('slider', { name: 'Step' }).fill('7');
     await page.getByRole('region', { name: 'Stored values' }).getByText('changed').waitFor();
-    await page.getByRole('slider', { name: 'Step' }).fill('9');
+    await page.getByRole('slider', { name: 'Step' }).fill('10');
     await page.getByRole('dialog').getByText('This is where it goes wrong.').waitFor();
     expect(await auditViewOn('phone', page, 'counterexample')).toEqual([]);
     await page.context().close();

@@ -102,20 +102,20 @@ describe('the step at which things went wrong', () => {
 });
 
 describe('folding', () => {
-  it('leaves a stale refill without the other link and the counting of clicks', async () => {
+  it('leaves a stale refill without the counting of clicks', async () => {
     const verdict = await judgeText('url-shortener', WRITE_THEN_EVICT);
-    expect(formatVerdict(verdict)).not.toMatch(/\bB\b|events|counts/);
-    expect(formatVerdict(verdict)).toContain('Not shown: 7 steps');
+    expect(formatVerdict(verdict)).not.toMatch(/events|counts|clicks/);
+    expect(formatVerdict(verdict)).toContain('Not shown: 5 steps');
     expect(verdict.counterexample.find(({ cause }) => cause)).toMatchObject({
-      text: '`api` (for C) stores what it read in `recent`.',
-      cause: 'It caches the result of the read in step 4, which step 6 has made stale.',
+      text: '`api` (for A) stores what it read in `recent`.',
+      cause: 'It caches the result of the read in step 5, which step 7 has made stale.',
     });
   });
 
   it('credits background work to the client whose request caused it', async () => {
     const { foldedSteps } = await judgeText('url-shortener', WRITE_THEN_EVICT);
     expect(foldedSteps).toContainEqual(
-      expect.objectContaining({ text: '`worker` (for C) receives a message from `events`.' }),
+      expect.objectContaining({ text: '`worker` (for A) receives a message from `events`.' }),
     );
   });
 

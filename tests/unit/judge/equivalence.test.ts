@@ -104,6 +104,7 @@ function reword(specification: Specification): Specification {
     ...cloneDeepWith({ ...specification, scenarios: [] }, (value) =>
       typeof value === 'string' && / .*\.$/.test(value) ? numbers : undefined,
     ),
+    model: specification.model,
     scenarios: specification.scenarios.map((scenario) => ({ ...scenario, title: numbers })),
   };
 }

@@ -113,7 +113,7 @@ describe('codes', () => {
   it.each([
     ['snowflake()', 'accepted'],
     ['hash(:url, uuid(), 7)', 'accepted'],
-    ['hash(:url, 7)', "B's `shorten` did not succeed"],
+    ['hash(:url, 7)', '`on shorten` keeps running'],
     ['random(5)', 'has only 916,132,832'],
     ['uuid()', 'takes 22 in base62'],
     ['random()', 'A code has a length of 4 to 64'],
@@ -207,9 +207,7 @@ on shorten:
     const quota =
       'select count(*) from links where owner = :owner\n  select 500 as most\n  if :count >= :most: return retry';
     const limited = createShortener('random(7)').replace('on shorten:', `$&\n  ${quota}`);
-    expect(judgeDesign({ ...codes, traffic: [] }, limited).bounds?.variants?.join()).toContain(
-      'the number 500',
-    );
+    expect(judgeDesign({ ...codes, traffic: [] }, limited).headline).toContain('the number 500');
     const sweeper = 'every 1 h:\n  select now - 30 days as cutoff\n  delete from messages where at < :cutoff';
     expect(tell(chat, createChat(send.replace(':text)', ':text, at = now)'), sweeper))).toContain(
       'does not include message-A',
