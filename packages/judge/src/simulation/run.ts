@@ -438,7 +438,11 @@ export class SimulatedRun {
       this.#world = machine.changeWorld(this.#world, (access) =>
         access.set(machine.layout.counters, TIMESTAMP_COUNT, undefined),
       );
-    for (const [index, thread] of this.#threads.entries()) thread.run = move.state.runs[index] ?? thread.run;
+    for (const [index, thread] of this.#threads.entries()) {
+      // Waking a timer's run lets the next tick overlap it, which takes a pause or a sleep.
+      const isBusy = thread.heldUntil <= before && (thread.run.value.phase.wakesAt ?? 0) === 0;
+      if (!isBusy) thread.run = move.state.runs[index] ?? thread.run;
+    }
     return this.#now - before;
   }
 
