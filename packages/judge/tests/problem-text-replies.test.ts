@@ -1,12 +1,25 @@
 import { describe, expect, it } from 'vitest';
+import { compileProgram } from '../src/interpreter/program.ts';
 import { judgeDesign } from '../src/judge.ts';
+import { traceLineage } from '../src/notation/lineage.ts';
+import { readFlowDesign } from '../src/notation/read.ts';
+import { createBrief } from '../src/problem/brief.ts';
 import { parseProblem } from '../src/problem/text/index.ts';
+import { simulate } from '../src/simulation/index.ts';
 
+/** Returns the search's verdict, and checks that simulation comes to the same one by itself. */
 function judge(text: string, flows: string): string {
   const { problem, errors } = parseProblem(text);
   expect(errors).toEqual([]);
-  const verdict = judgeDesign(problem!.specification, `db: postgres, standby\n${flows}`);
+  const { specification } = problem!;
+  const source = `db: postgres, standby\n${flows}`;
+  const verdict = judgeDesign(specification, source);
   expect(verdict.errors).toEqual([]);
+  if (verdict.test === 'Races') {
+    const { design } = readFlowDesign(createBrief(specification), source);
+    const program = compileProgram(specification, design);
+    expect(simulate(program, traceLineage(specification, design)).violation).toBeDefined();
+  }
   return verdict.verdict === 'accepted' ? verdict.verdict : verdict.headline;
 }
 
@@ -29,7 +42,7 @@ on board:
 });
 
 describe('a value that a client sends back', () => {
-  it('can be a cursor', () => {
+  it('can be a cursor', { tags: 'slow' }, () => {
     const problem = `field cursor: tested with 0
 operation append (entry, log): identified by entry
 operation follow (log, cursor): returns entry and a number, gives cursor
