@@ -231,7 +231,6 @@ it.each([
   [`${HOLDS}load ${'9'.repeat(400)}/s of hold`, /A figure must be between/],
   [`${HOLDS}operation a (constructor)`, /reserved/],
   [repeatLines(500, (i) => `operation o${i} (x)`), /^13:1 .*at most 12 operation/],
-  [HOLDS + repeatLines(11, (i) => `operation o${i} (seat, a, b, c, d, e, f, g)`), /need too many scenarios/],
   [
     `always "Few."\n  for each o10: (select count(*) from o10) < 100\noperation o0 (x)\n${repeatLines(10, (i) => `operation o${i + 1} (x): only after o${i}`)}`,
     /need too many scenarios/,

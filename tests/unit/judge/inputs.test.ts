@@ -110,7 +110,7 @@ describe('a design that forgets an input', () => {
     ],
     [
       'keeps one day of sales for each product',
-      '2025-03-01',
+      'it is missing kettle',
       SALES,
       ['key (category, day, product)', 'key (category, product)'],
       startFlow(

@@ -384,13 +384,22 @@ export class SimulatedRun {
     while (this.#step());
   }
 
-  /** Whether a tick would change anything if it ran alone. One that only polls, or copies the same rows again, doesn't. */
-  #isUseful(tick: InternedRun): boolean {
+  /** Returns the runs that would be left if this one ran alone, or undefined if that would change the world. */
+  #runAlone(run: InternedRun): readonly InternedRun[] | undefined {
     const { machine } = this;
-    let state: State = { world: this.#world, runs: [tick] };
+    let state: State = { world: this.#world, runs: [run] };
     for (let move = findFirstStep(machine, state); move; move = findFirstStep(machine, state))
       state = move.state;
-    return state.runs.length > 0 || !machine.worlds.isSameWorld(state.world, this.#world);
+    return machine.worlds.isSameWorld(state.world, this.#world) ? state.runs : undefined;
+  }
+
+  /** An unlucky schedule can keep a retry losing, so only one that would fail by itself, and change nothing, is stuck. */
+  #noteRetries(): void {
+    const retries = this.#threads.filter(({ run }) => isRetrying(run.value));
+    const isHopeless = ({ run }: Thread) =>
+      this.#runAlone(this.machine.wake(run, Infinity))?.some(({ value }) => isRetrying(value));
+    if (!retries.every(isHopeless)) throw new SearchLimitError('The work may yet finish.');
+    this.log.isStuck ||= retries.length > 0;
   }
 
   /** Starts the timers that have something to do, and returns whether there were any. */
@@ -400,7 +409,8 @@ export class SimulatedRun {
     let hasStarted = false;
     for (const { state, events } of machine.listTicks(this.#state)) {
       const run = state.runs.at(-1);
-      if (!run || !this.#isUseful(run)) continue;
+      // A timer that only polls, or copies the same rows again, changes nothing.
+      if (!run || this.#runAlone(run)?.length === 0) continue;
       this.#addThread(run, { random, origin: this.#stamp() });
       this.#record(events);
       hasStarted = true;
@@ -501,7 +511,7 @@ export class SimulatedRun {
     const isIdle = this.#passTime(endTime, maxWakes);
     this.#faultsEndTime = Infinity;
     if (kind === 'settle') {
-      this.log.isStuck ||= this.#threads.some(({ run }) => isRetrying(run.value));
+      this.#noteRetries();
       this.#settles++;
     }
     if (isIdle) this.log.rests.push({ at: this.#stamp(), isSettled: kind === 'settle' });

@@ -54,14 +54,16 @@ export interface Workload {
 }
 
 /** Short runs are cheap, and find most bugs. These count the requests, without the reads that follow a wait. */
-const SIZES = [2, 2, 2, 3, 3, 3, 3, 4, 4, 4, 4, 6, 6, 6, 6, 8, 8, 14, 14, 25, 25, 60] as const;
+const SIZES = [
+  2, 3, 4, 6, 8, 3, 4, 5, 12, 2, 3, 4, 6, 8, 3, 4, 5, 16, 2, 3, 4, 6, 8, 3, 4, 5, 12, 24, 6, 4, 48,
+] as const;
 
 /** What a seed concentrates on, as the chances that it has each feature. Features that are all on at once hide each other. */
 const PROFILES = [
   // Waves of clients that come at once.
-  { clients: [3, 4, 6, 6], waves: 0.8, faults: 0.3, retries: 0, pauses: 0, waits: [0], sweeps: 0.1 },
+  { clients: [3, 4, 6, 6], waves: 0.8, faults: 0.3, retries: 0, pauses: 0, waits: [0], sweeps: 0 },
   // One request after another, over a long time.
-  { clients: [1], waves: 0, faults: 0.1, retries: 0.55, pauses: 0, waits: [0, 0, 1, 2], sweeps: 0.7 },
+  { clients: [1], waves: 0, faults: 0.1, retries: 0.55, pauses: 0, waits: [0, 0, 1, 2], sweeps: 0.8 },
   // Anything.
   {
     clients: [1, 2, 3, 6],
@@ -83,8 +85,11 @@ export const getRetrySeconds = ({ retrySeconds = 0 }: Operation): number =>
 
 const MAX_SECONDS = 3650 * 86_400;
 
+/** The most requests that are retried together, or that an operation gets at one time in the rules. */
+const MAX_PROBES = 3;
+
 /** After a wait, about this many keys of each read are looked at. */
-const READS_PER_WAIT = 5;
+const READS_PER_WAIT = 3;
 
 /** Returns the function that draws the workload of a seed. */
 export function prepareWorkloads(domain: Domain, specification: Specification): (seed: number) => Workload {
@@ -261,12 +266,12 @@ class WorkloadBuilder {
   }
 
   /** Adds one request of the mix, which changes if it has none that can be sent. */
-  #addFromMix(preferredOrigin?: Request): void {
+  #addFromMix(): void {
     const { length } = this.#actions;
     for (let attempt = 0; attempt < 6 && this.#actions.length === length; attempt++) {
       if (attempt > 1) this.#drawMix();
       const operation = draw(this.#random, this.#mix);
-      if (operation) this.#addRequest(operation, preferredOrigin);
+      if (operation) this.#addRequest(operation);
     }
   }
 
@@ -279,30 +284,36 @@ class WorkloadBuilder {
     return this.#seconds - (this.#times.get(request) ?? 0);
   }
 
-  #addRetry(): void {
+  /** Retries one request, or several, as after an outage of the network. */
+  #addRetries(): void {
+    const random = this.#random;
     const getLeft = (one: Request) => getRetrySeconds(one.operation) - 10 - this.#getAge(one);
-    const original = this.#drawOldWrite(
-      this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0),
-    );
-    if (!original) return;
-    const wanted = draw(this.#random, [0, Infinity, this.#drawDuration()]);
-    const seconds = Math.min(wanted, getLeft(original), this.#leftSeconds);
+    const possible = this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0);
+    const oldest = this.#drawOldWrite(possible);
+    if (!oldest) return;
+    const wanted = draw(random, [0, Infinity, Infinity, this.#drawDuration()]);
+    const seconds = Math.min(wanted, getLeft(oldest), this.#leftSeconds);
     if (seconds > 0) this.#addWait({ kind: 'wait', seconds });
-    this.#add({ ...original, original });
+    const others = random() < 0.4 ? possible.slice(-MAX_PROBES) : [];
+    for (const original of new Set([oldest, ...others])) this.#add({ ...original, original });
   }
 
-  /** Follows one write through the times in the rules, and sends more requests at some of them. */
+  /** Follows one write through the times in the rules. At some of them, each operation is sent for one request or another. */
   #addSweep(): void {
-    const retry = this.#actions
-      .filter((action) => action.kind === 'send')
-      .findLast(({ original }) => original);
+    const random = this.#random;
+    const { domain, durations, reads } = this.#setting;
+    const retry = this.#actions.filter((action) => action.kind === 'send').find(({ original }) => original);
     const anchor = retry?.original ?? this.#drawOldWrite(this.#writes);
-    for (const duration of this.#setting.durations) {
+    const earlier = [...this.#writes];
+    for (const duration of durations) {
       const seconds = duration - this.#getAge(anchor);
-      if (seconds <= 0 || seconds > this.#leftSeconds || this.#random() < 0.45) continue;
+      if (seconds <= 0 || seconds > this.#leftSeconds || random() * durations.length > 1.5) continue;
       this.#addWait({ kind: 'wait', seconds });
-      this.#drawMix();
-      for (let count = draw(this.#random, [0, 1, 1, 2, 4]); count > 0; count--) this.#addFromMix(anchor);
+      for (const operation of difference(domain.model.list('operation'), reads)) {
+        const count = draw(random, [0, 1, 2, MAX_PROBES]);
+        for (let probe = 0; probe < count; probe++)
+          this.#addRequest(operation, probe === 0 ? anchor : draw(random, earlier));
+      }
     }
   }
 
@@ -346,11 +357,11 @@ class WorkloadBuilder {
 
     const clients = draw(random, profile.clients);
     const hasWaves = random() < profile.waves;
-    for (let count = 0; hasWaves && count < Math.min(size, 20); count += clients) this.#addWave(clients);
+    for (let count = 0; hasWaves && count < Math.min(size, 12); count += clients) this.#addWave(clients);
     this.#drawMix();
     for (let count = 1; count <= (hasWaves ? 1 : size); count++) {
       this.#addFromMix();
-      if (hasRetries && (count === retryCount || random() < 0.05)) this.#addRetry();
+      if (hasRetries && (count === retryCount || random() < 0.05)) this.#addRetries();
       if (pauseSeconds > 0 && random() * size < 1.5) {
         const seconds = Math.min(pauseSeconds, draw(random, [pauseSeconds, 70, this.#drawDuration()]));
         pauseSeconds -= seconds;

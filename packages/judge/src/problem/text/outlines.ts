@@ -348,8 +348,15 @@ const listPairs = (journeys: readonly Journey[]) =>
 
 /** Lists a race for each pair of journeys and each of these keys that concerns both. */
 function* listRaces(model: ProblemModel, keys: readonly string[][]): Generator<Outline> {
-  for (const pair of listPairs(model.journeys))
-    for (const key of model.listKeys(...pair, keys)) yield createRace(model, pair, key);
+  for (const [first, second] of listPairs(model.journeys))
+    for (const key of model.listKeys(first, second, keys)) {
+      const race = createRace(model, [first, second], key);
+      yield race;
+      // If the clients have different numbers, such as versions, either journey can have the higher one.
+      const [a, b] = race.cast.actors as [Actor, Actor];
+      if (!agreeOn(listFields(model.exampleSets), a.values, b.values))
+        yield createRace(model, [second, first], key);
+    }
 }
 
 function* generateOutlines(model: ProblemModel): Generator<Outline> {
