@@ -4,14 +4,12 @@ export { CLIENTS, getReplyKey, History, NO_REPLY, type Observations } from './hi
 export {
   atMostOnce,
   chargedAtMostOnce,
-  countsRetryOnce,
   createCardCalls,
   createLateRetry,
   createOverlappingRetry,
   declineCard,
   findForAnyClient,
   isPaid,
-  LATE_RETRY_REQUESTS,
   succeeds,
 } from './rules.ts';
 export {

@@ -79,7 +79,7 @@ export function createOverlappingRetry(
  * How many different requests `createLateRetry` sends, including the one that it repeats. A table starts with at most
  * eight copies of a row, and each request may use one up, so this leaves one for a later request.
  */
-export const LATE_RETRY_REQUESTS = 7;
+const LATE_RETRY_REQUESTS = 7;
 
 /**
  * Returns the scenario in which A's retry arrives after several requests that are just like it, so a design can't get by
@@ -114,19 +114,6 @@ export function createLateRetry(
     later: [['A', operation], ...others, ['A', { operation, as: 'retry' }], ...later],
   };
 }
-
-/** Checks the total in A's reply after `createLateRetry`, each of whose different requests must add 1 to it. */
-export const countsRetryOnce = (rule: Pick<Rule, 'requirement' | 'holds'>, request: string): Rule => ({
-  ...rule,
-  checked: 'at the end',
-  findViolation(history) {
-    const total = history.getTotal('A', request);
-    return (
-      total > LATE_RETRY_REQUESTS &&
-      `\`${request}\` says ${total}, but it should be at most ${LATE_RETRY_REQUESTS}.`
-    );
-  },
-});
 
 /** Counts how many times money was taken for a subject, whether in one step or by capturing an authorization. */
 const countPayments = (history: History, subject: Value | undefined): number =>
