@@ -111,9 +111,12 @@ it.skipIf(process.env.FIREFOX_PATH)(
     await page.goto(`http://${SHARED_HOST}:${new URL(workspace.server.url).port}/problems/payments`);
     await signIn('Sender');
     await click('Text');
-    await editor.clear();
+    // The editor's own shortcut selects the text at once, whereas it notices a selection in the page a moment later.
+    await editor.press('ControlOrMeta+a');
     await page.keyboard.insertText(`# From a friend\n${LOST_CHARGE_DESIGN}`);
+    await expect.poll(() => editor.textContent()).toMatch(/^# From a friend/);
     await click('Share');
+    expect(await page.getByRole('dialog').innerText()).toContain('The link holds');
     const link = (await page.getByLabel('Link to this design').inputValue()).replace(
       SHARED_HOST,
       '127.0.0.1',
