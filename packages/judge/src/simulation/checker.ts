@@ -135,7 +135,7 @@ export class LogChecker {
     const model = this.#model;
     const actors = this.#log.requests.map(({ request }) => request);
     const calls = uniqBy(this.#log.calls, (call) =>
-      call.isAccepted ? call : JSON.stringify([call.name, call.fields]),
+      call.isAccepted || this.#model.isTimed(call.name) ? call : JSON.stringify([call.name, call.fields]),
     );
     return calls.map(({ name, fields, isAccepted, start, end }) => ({
       table: name,
@@ -168,11 +168,13 @@ export class LogChecker {
     const answer = reply?.status === NO_REPLY ? undefined : reply?.status;
     if (this.#model.isRead(name)) return answer ? [this.#createItem(sent, [answer], sent.end)] : [];
     // After a fault, one copy of a request can be refused while another takes effect.
-    if (!answer || (answer !== 'ok' && faults > 0))
-      return [this.#createItem(sent, !answer && writeOrder ? ['ok', answer] : [answer, 'ok'])];
+    const isInDoubt = !answer || (answer !== 'ok' && faults > 0);
+    const first = isInDoubt
+      ? this.#createItem(sent, !answer && writeOrder ? ['ok', answer] : [answer, 'ok'])
+      : this.#createItem(sent, [answer], sent.end);
     // No design can keep a copy that it can't recognize from taking effect again, even after the reply.
-    const copies = range(identifier ? 0 : faults).map(() => this.#createItem(sent, [undefined, 'ok']));
-    return [this.#createItem(sent, [answer], sent.end), ...copies];
+    const copyCount = identifier ? 0 : Math.max(0, faults - Number(isInDoubt));
+    return [first, ...range(copyCount).map(() => this.#createItem(sent, [undefined, 'ok']))];
   }
 
   /** @param statuses The ways in which it can have turned out, the likeliest first. If there are several, a success is only assumed. */

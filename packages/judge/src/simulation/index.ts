@@ -32,6 +32,7 @@ export const SEEDS = 400;
 /** An expression in a rule is 1, and a step is 40. Most listed designs need about a fifth of this for each seed. */
 const WORK_PER_SEED = 20_000;
 const MAX_WORK_PER_RUN = 600_000;
+const POLLING_WORK = 20_000;
 const MAX_SHRINKING_WORK = 6_000_000;
 
 /** How many placements the checker may add to a run's own, while seeds are tried and before a failure is reported. */
@@ -105,12 +106,17 @@ export function simulate(
   const drawWorkload = prepareWorkloads(createDomain(model, program.design, lineage), program.specification);
   let work = 0;
 
-  /** Returns undefined if the run can't be followed to its end. */
-  const runOnce = (workload: Workload, extraPlacements: number, replay?: { setupCount: number }) => {
+  function assertRunning(): void {
     if (shouldStop?.())
       throw new SearchLimitError('The judge ran out of time before it had finished its random runs.');
+  }
+
+  /** Returns undefined if the run can't be followed to its end. */
+  const runOnce = (workload: Workload, extraPlacements: number, replay?: { setupCount: number }) => {
+    assertRunning();
     const limit = work + MAX_WORK_PER_RUN * (replay ? 10 : 1);
     const spend = (amount = 1) => {
+      if (work % POLLING_WORK > (work + amount) % POLLING_WORK) assertRunning();
       work += amount;
       if (work > limit) throw new SearchLimitError('The run takes too long.');
     };

@@ -388,8 +388,10 @@ export class SimulatedRun {
   #runAlone(run: InternedRun): readonly InternedRun[] | undefined {
     const { machine } = this;
     let state: State = { world: this.#world, runs: [run] };
-    for (let move = findFirstStep(machine, state); move; move = findFirstStep(machine, state))
+    for (let move = findFirstStep(machine, state); move; move = findFirstStep(machine, state)) {
       state = move.state;
+      this.#spend(state.runs.length * state.runs.length);
+    }
     return machine.worlds.isSameWorld(state.world, this.#world) ? state.runs : undefined;
   }
 
@@ -473,11 +475,15 @@ export class SimulatedRun {
       if (now >= endTime || isDone()) return true;
       const holdEnd = this.#findHoldEnd();
       const due = Math.min(holdEnd, this.#findNextDeadline() + OVERSHOOT_SECONDS);
-      const time = Math.min(
+      let time = Math.min(
         endTime,
         holdEnd,
         wakes > PROMPT_WAKES ? Math.max(due, now + (now - startTime) / 2) : due,
       );
+      // A timer can keep a deadline from ever coming, as by renewing a TTL, so it ticks just before requests race with one.
+      const justBefore = time - 2 * OVERSHOOT_SECONDS;
+      const mustTick = this.#hasTimers && maxWakes < Infinity && now < justBefore - OVERSHOOT_SECONDS;
+      if (mustTick) time = justBefore;
       const held = this.#threads.filter(({ heldUntil }) => heldUntil > now);
       const isPause = held.some(({ run }) => findLandingTime(run.value) === undefined);
       const seconds = this.#moveClock(time);
@@ -490,11 +496,11 @@ export class SimulatedRun {
         return false;
       }
       const hasWork = () => this.#startTicks(this.#random) || this.#findNextThread() !== undefined;
-      if (time < endTime && maxWakes < Infinity && hasWork() && --maxWakes === 0) return false;
+      if (!mustTick && time < endTime && maxWakes < Infinity && hasWork() && --maxWakes === 0) return false;
     }
   }
 
-  #wait({ kind, seconds, maxWakes }: Wait): void {
+  #wait({ kind, seconds, maxWakes, missingSeconds = 0 }: Wait): void {
     const endTime = roundTime(this.#now + seconds);
     if (kind === 'pause') {
       for (let steps = this.#random() * 8; steps > 1 && this.#step(); steps--);
@@ -510,11 +516,15 @@ export class SimulatedRun {
     if (kind === 'settle') this.#faultsEndTime = endTime - seconds / 2;
     const isIdle = this.#passTime(endTime, maxWakes);
     this.#faultsEndTime = Infinity;
-    if (kind === 'settle') {
+    const isSettled =
+      kind === 'settle' &&
+      (missingSeconds === 0 ||
+        (this.machine.clock.findNextDeadline(this.#state) ?? Infinity) > endTime + missingSeconds);
+    if (isSettled) {
       this.#noteRetries();
       this.#settles++;
     }
-    if (isIdle) this.log.rests.push({ at: this.#stamp(), isSettled: kind === 'settle' });
+    if (isIdle) this.log.rests.push({ at: this.#stamp(), isSettled });
   }
 
   #awaitReplies(mustWait: () => boolean): void {

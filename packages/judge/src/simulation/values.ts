@@ -32,6 +32,8 @@ export interface Domain {
   readonly contendedFields: readonly string[];
   /** Those, and the fields that identify a request or a row of data. Any other only goes along with them. */
   readonly keyFields: readonly string[];
+  /** The fields that are periods of time. */
+  readonly periods: readonly string[];
 }
 
 const MAX_RANGE_STEPS = 10;
@@ -102,7 +104,7 @@ function findRanges(model: ProblemModel, design: FlowDesign, lineage: Lineage): 
 export function createDomain(model: ProblemModel, design: FlowDesign, lineage: Lineage): Domain {
   const dependencies = model.listDependencies().map(({ key, fields }) => ({
     key,
-    fields: difference(fields, key).filter((field) => !model.isWritten(field)),
+    fields: difference(fields, key),
   }));
   const determinants = dependencies.filter(({ fields }) => fields.length > 0).flatMap(({ key }) => key);
   const listNewFields = (operation: Operation) => {
@@ -129,6 +131,7 @@ export function createDomain(model: ProblemModel, design: FlowDesign, lineage: L
     ranges: findRanges(model, design, lineage),
     newFields: new Map(model.list('operation').map((one) => [one, listNewFields(one)])),
     contendedFields,
+    periods: model.fieldNames.filter((field) => model.fields.get(field)?.isPeriod),
     keyFields: uniq([...contendedFields, ...dependencies.flatMap(({ key }) => key)]),
   };
 }
@@ -153,6 +156,8 @@ export class ValueSource {
   readonly #examples: readonly (ExampleSet & { readonly usual: readonly Fields[]; readonly bag: Fields[] })[];
   readonly #known: readonly Map<string, Fields>[];
   readonly #identities = new Set<string>();
+  /** Whether each period that a request has used is still going on. */
+  readonly #openPeriods = new Map<string, boolean>();
   readonly #lastNumbers = new Map<string, number>();
 
   constructor(domain: Domain, random: Random) {
@@ -183,7 +188,7 @@ export class ValueSource {
     });
   }
 
-  /** Gives these fields pools that no request has used, as when a day ends. */
+  /** Gives these fields pools that no request has used. */
   renewPools(fields: readonly string[], size?: number): void {
     for (const field of fields) {
       if (size) this.#poolSizes.set(field, size);
@@ -191,6 +196,12 @@ export class ValueSource {
       this.#poolStarts.set(field, start);
       this.#lastNumbers.set(field, start + (this.#poolSizes.get(field) ?? 0));
     }
+  }
+
+  /** No newcomer writes to the periods that have been used so far, as when a day has ended. */
+  endPeriods(): void {
+    this.renewPools(this.#domain.periods);
+    for (const period of this.#openPeriods.keys()) this.#openPeriods.set(period, false);
   }
 
   #drawNumber(field: string, isNew: boolean): number {
@@ -231,13 +242,16 @@ export class ValueSource {
   }
 
   /** Sets the values that others determine. Returns false if they contradict each other. */
-  #applyDependencies(values: Record<string, Value>): boolean {
-    const { dependencies } = this.#domain;
+  #applyDependencies(operation: Operation, values: Record<string, Value>): boolean {
+    const { model, dependencies } = this.#domain;
+    const changed = model.listChangedFields(operation);
     for (let pass = 0; pass <= dependencies.length; pass++) {
       let hasChanged = false;
       for (const [index, { key, fields }] of dependencies.entries()) {
         const earlier = this.#known[index]?.get(getKey(key, values));
         for (const field of earlier ? fields : []) {
+          // A request can overwrite what another has set, but not what its own identifier stands for.
+          if (changed.includes(field) && (operation.predecessor || key !== operation.identifier)) continue;
           hasChanged ||= values[field] !== earlier?.[field];
           values[field] = earlier?.[field] ?? null;
         }
@@ -260,7 +274,7 @@ export class ValueSource {
    * @returns Undefined if the draw was one that no client could send, such as a second request with one identifier.
    */
   draw(operation: Operation, given: Fields): Fields | undefined {
-    const { model, newFields, dependencies } = this.#domain;
+    const { model, newFields, dependencies, periods } = this.#domain;
     const { identifier } = operation;
     const values = this.#drawFreely(given, newFields.get(operation) ?? []);
     const isTaken = () => identifier && this.#identities.has(getIdentity(operation, values));
@@ -270,8 +284,12 @@ export class ValueSource {
     // A number such as a version runs out of tested values, and goes on from them with gaps, which a later one can fill.
     else if (field && model.isNumeric(field) && model.fields.get(field)?.examples)
       while (isTaken()) values[field] = Number(values[field]) + draw(this.#random, [1, 1, 3]);
+    const isNewcomer = !operation.predecessor && !model.isRead(operation.name);
+    const listPeriods = () =>
+      (isNewcomer ? intersection(periods, operation.fields) : []).map((name) => `${name} ${values[name]}`);
     const isPossible =
-      this.#applyDependencies(values) &&
+      this.#applyDependencies(operation, values) &&
+      listPeriods().every((period) => this.#openPeriods.get(period) !== false) &&
       !isTaken() &&
       Object.keys(given).every((name) => values[name] === given[name]) &&
       this.#examples.every(
@@ -282,8 +300,11 @@ export class ValueSource {
     for (const { name, list } of model.fields.values())
       if (list && !Array.isArray(values[name])) values[name] = [values[list.of] ?? null];
     if (identifier) this.#identities.add(getIdentity(operation, values));
-    for (const [index, { key }] of dependencies.entries())
-      this.#known[index]?.set(getKey(key, values), values);
+    for (const period of listPeriods()) this.#openPeriods.set(period, true);
+    for (const [index, { key }] of dependencies.entries()) {
+      const id = getKey(key, values);
+      if (!this.#known[index]?.has(id)) this.#known[index]?.set(id, values);
+    }
     return values;
   }
 }

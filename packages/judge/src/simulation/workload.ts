@@ -36,6 +36,8 @@ export interface Wait {
   readonly seconds: number;
   /** It ends early, the moment that work comes due for this many times, so that the next requests race with that work. */
   readonly maxWakes?: number;
+  /** The promise ends too soon for work to settle, by this long. It then counts only if nothing is due in that time. */
+  readonly missingSeconds?: number;
 }
 
 export interface Workload {
@@ -80,8 +82,8 @@ const PROFILES = [
 const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
 
 /** Returns for how long a request is retried. */
-export const getRetrySeconds = ({ retrySeconds = 0 }: Operation): number =>
-  Math.max(RETRY_SECONDS, retrySeconds - RETRY_SECONDS);
+export const getRetrySeconds = ({ retrySeconds }: Operation): number =>
+  retrySeconds === undefined ? RETRY_SECONDS : Math.max(retrySeconds / 2, retrySeconds - RETRY_SECONDS);
 
 const MAX_SECONDS = 3650 * 86_400;
 
@@ -103,7 +105,6 @@ export function prepareWorkloads(domain: Domain, specification: Specification): 
     // A deadline is passed by more than a rule's margin. A window's end has that margin already.
     durations: listTimings(model).map(({ seconds, isWindow }) => (isWindow ? seconds - 0.1 : seconds + 1.1)),
     reads: model.reads,
-    periods: model.fieldNames.filter((field) => model.fields.get(field)?.isPeriod),
     listInherited: memoize((operation) =>
       difference(listFields(model.listJourney(operation).slice(0, -1)), model.listChangedFields(operation)),
     ),
@@ -118,7 +119,6 @@ interface Setting {
   /** The waits that end on either side of a time in the rules, the shortest first. */
   readonly durations: readonly number[];
   readonly reads: readonly Operation[];
-  readonly periods: readonly string[];
   /** Lists the fields that a request takes from its predecessor. */
   listInherited(operation: Operation): string[];
 }
@@ -195,7 +195,7 @@ class WorkloadBuilder {
 
   #addRequest(operation: Operation, preferred?: Request): void {
     const random = this.#random;
-    const { domain, reads, listInherited, periods } = this.#setting;
+    const { domain, reads, listInherited } = this.#setting;
     const origins = this.#listOrigins(operation);
     const origin =
       origins.find((one) => one === preferred) ?? (random() < 0.5 ? origins.at(-1) : draw(random, origins));
@@ -205,9 +205,7 @@ class WorkloadBuilder {
     else {
       // A request that is about the same thing as one of another kind needn't come after it.
       const isRelated = origin && origin.operation !== operation && random() < 0.5;
-      const shared = isRelated
-        ? difference(intersection(origin.operation.fields, operation.fields), periods)
-        : [];
+      const shared = isRelated ? intersection(origin.operation.fields, operation.fields) : [];
       const kept = predecessor ? listInherited(operation) : shared.filter(() => random() < 0.7);
       const values = this.#values.draw(operation, pick(origin?.values ?? {}, kept));
       if (values) this.#writes.push(this.#add({ operation, values, after: predecessor && origin }));
@@ -229,7 +227,7 @@ class WorkloadBuilder {
     this.#seconds += wait.seconds;
     if (this.#seconds - this.#periodStartSeconds > RETRY_SECONDS) {
       this.#periodStartSeconds = this.#seconds;
-      this.#values.renewPools(this.#setting.periods);
+      this.#values.endPeriods();
     }
     if (wait.kind === 'settle' || this.#random() < 0.7) this.#addReads();
   }
@@ -326,7 +324,7 @@ class WorkloadBuilder {
       ({ identifier }) => !identifier || !isSubset(domain.contendedFields, identifier),
     );
     const first = draw(this.#random, repeatable.length > 0 ? repeatable : writes);
-    const second = this.#random() < 0.6 ? first : draw(this.#random, writes);
+    const second = this.#random() < 0.5 ? first : draw(this.#random, domain.model.list('operation'));
     if (!first || !second) return;
     if (this.#random() < 0.8) this.#values.renewPools(domain.contendedFields, 1);
     for (const operation of new Set(
@@ -373,10 +371,9 @@ class WorkloadBuilder {
     if (random() < 0.3) this.#addReads();
     if (random() < profile.sweeps) this.#addSweep();
     if (random() < 0.2) this.#addRandomWait(Infinity);
-    this.#addWait({
-      kind: 'settle',
-      seconds: Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds),
-    });
+    const seconds = Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds - this.#seconds);
+    const missingSeconds = Math.min(DEFAULT_HORIZON_SECONDS, promiseSeconds) - seconds;
+    this.#addWait({ kind: 'settle', seconds, missingSeconds });
 
     const call =
       random() < 0.4 &&

@@ -366,10 +366,13 @@ function* generateOutlines(model: ProblemModel): Generator<Outline> {
   for (const journey of journeys)
     for (const earlier of journeys)
       for (const key of model.listKeys(journey, earlier)) {
-        const [old, changed] = listContrasts(model, journey, key);
-        const overwrite = addEarlier(createSolo(model, journey, changed), earlier, key, 1, old);
-        yield overwrite;
-        if (earlier === journeys[0]) yield* addReaders(overwrite);
+        // Only one direction may have any effect, as when the highest value wins.
+        const contrasts = listContrasts(model, journey, key);
+        for (const [old, changed] of [contrasts, contrasts.toReversed()]) {
+          const overwrite = addEarlier(createSolo(model, journey, changed), earlier, key, 1, old);
+          yield overwrite;
+          if (earlier === journeys[0]) yield* addReaders(overwrite);
+        }
       }
   for (const scenario of model.list('scenario')) yield createWritten(model, scenario);
   yield* listCrowds(model);

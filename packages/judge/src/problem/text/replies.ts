@@ -66,7 +66,8 @@ export function addReply(
   isValueOf: (field: string, value: Value) => boolean,
 ): Fields {
   const { result, fields, gives, returns = [] } = operation;
-  if (!result || reply?.status !== 'ok') return values;
+  const isMadeUp = gives && !fields.includes(gives.field);
+  if (!result || reply?.status !== 'ok') return isMadeUp ? { ...values, [gives.field]: null } : values;
   const all = toList(reply.values);
   const columns = listReplyColumns(operation).map((field) =>
     model.isNumeric(field) || !returns.includes(field)
@@ -75,7 +76,7 @@ export function addReply(
   );
   return {
     ...values,
-    ...(gives && !fields.includes(gives.field) && { [gives.field]: null, ...readGiven(operation, [all]) }),
+    ...(isMadeUp && { [gives.field]: null, ...readGiven(operation, [all]) }),
     [REPLY]: columns[0] ?? (result === 'value' ? all : sum(listNumbers(all))),
     [REPLY_TABLE]: columns,
   };
