@@ -161,7 +161,7 @@ export async function benchmarkRightDesigns(pattern: RegExp): Promise<BenchmarkR
   );
   let [failed, warned] = [0, 0];
   for (const { path, specification, text } of cases) {
-    const { verdict, headline, warnings = [] } = judgeDesign(specification, text, { isDeep: true });
+    const { verdict, headline, warnings = [] } = judgeDesign(specification, text, { effort: 10 });
     const warning = warnings.find(({ kind }) => kind === 'several-faults');
     if (verdict !== 'accepted') failed++;
     else if (warning) warned++;

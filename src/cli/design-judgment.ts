@@ -10,7 +10,7 @@ export interface JudgeFlags {
 }
 
 export function runJudge(specification: Specification, text: string, flags: JudgeFlags): Verdict {
-  const verdict = judgeDesign(specification, text, { isDeep: flags.deep });
+  const verdict = judgeDesign(specification, text, { effort: flags.deep ? 10 : 1 });
   return {
     ...verdict,
     errors: verdict.errors.length > 0 ? locateErrors(createBrief(specification), text) : [],

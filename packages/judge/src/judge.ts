@@ -39,8 +39,8 @@ export interface JudgeOptions {
   readonly shouldStop?: (searchBytes?: number) => boolean;
   /** Replaces the catalog's figures, to see whether a verdict depends on them. */
   readonly catalog?: Catalog;
-  /** Simulates ten times the seeds. */
-  readonly isDeep?: boolean;
+  /** Multiplies the number of random runs, as `--deep` does by 10. A verdict is comparable with others only at the default of 1. */
+  readonly effort?: number;
 }
 
 type TestFindings = Partial<CapacityResult> &
@@ -49,7 +49,11 @@ type TestFindings = Partial<CapacityResult> &
 type TestResult = { readonly test: TestName } & TestFindings;
 
 /** The search comes first, because it finds most bugs at once, and gives the shortest counterexample. */
-function testRaces(program: Program, lineage: Lineage, { shouldStop, isDeep }: JudgeOptions): TestFindings {
+function testRaces(
+  program: Program,
+  lineage: Lineage,
+  { shouldStop, effort = 1 }: JudgeOptions,
+): TestFindings {
   const scenarios = listAllScenarios(program, lineage);
   const { violation, bounds, deadlock } = searchForViolation(
     program,
@@ -61,7 +65,6 @@ function testRaces(program: Program, lineage: Lineage, { shouldStop, isDeep }: J
   const searchedVariant = variants.search();
   if (searchedVariant) return { failure: describeVariantViolation(searchedVariant) };
 
-  const effort = isDeep ? 10 : 1;
   const simulation = getModel(program.specification)
     ? simulate(program, lineage, { seeds: effort * SEEDS, shouldStop })
     : walkScenarios(program, effort, shouldStop);

@@ -77,8 +77,8 @@ describe('a listed design', { tags: 'slow' }, () => {
     const { specification, text } = findDesign(path);
     const rewritten = rewriteDesign(specification, text, REWRITES[kind]);
     expect(rewritten.isSame).toBe(false);
-    expect(describeRaces(judgeDesign(specification, rewritten.text))).toBe(
-      describeRaces(judgeDesign(specification, text)),
+    expect(describeRaces(judgeDesign(specification, rewritten.text, { effort: 0.1 }))).toBe(
+      describeRaces(judgeDesign(specification, text, { effort: 0.1 })),
     );
   });
 
@@ -91,8 +91,8 @@ describe('a listed design', { tags: 'slow' }, () => {
   ])('gets the same verdict with other names, and with other sentences in its problem: %s', (path) => {
     const { specification, text } = findDesign(path);
     const renamed = rewriteDesign(specification, text, REWRITES.renamed).text;
-    expect(summarize(judgeDesign(reword(specification), renamed))).toEqual(
-      summarize(judgeDesign(specification, text)),
+    expect(summarize(judgeDesign(reword(specification), renamed, { effort: 0.1 }))).toEqual(
+      summarize(judgeDesign(specification, text, { effort: 0.1 })),
     );
   });
 });

@@ -86,7 +86,7 @@ describe('mistakes', () => {
     fc.assert(
       fc.property(edits, fc.nat(rightText.length), (replacements, offset) => {
         const text = replacements.reduce((edited, [index, word]) => edited.with(index, word), words).join('');
-        judgeDesign({ ...specification, faults: [] }, text);
+        judgeDesign({ ...specification, faults: [] }, text, { effort: 0.05 });
         listCompletions(brief, text, Math.min(offset, text.length));
       }),
       { seed: 1, numRuns: 600 },

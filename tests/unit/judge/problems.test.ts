@@ -26,10 +26,11 @@ const WITHOUT_FOLLOW_UP: string[] = [];
 /** A verdict must not change if every assumed figure in the catalog is off by a factor of 2, in either direction. */
 const speeds = IS_FULL_SWEEP ? [1, 0.5, 2] : [1];
 
-function judge(specification: Specification, text: string, speed: number) {
+function judge(specification: Specification, text: string, speed: number, effort = 1) {
   // No figure can affect the Races test, so it runs only once.
   return judgeDesign(speed === 1 ? specification : { ...specification, scenarios: [] }, text, {
     catalog: getCatalog(speed),
+    effort,
   });
 }
 
@@ -163,7 +164,9 @@ describe.each(problems)('the listed designs of $id', ({ specification, designs, 
       : folder === 'sized'
         ? { verdict: 'not-judged', test: null, errors: [] }
         : { verdict: 'accepted' };
-    expect(judge(judged, text, 1)).toMatchObject(expected);
+    // Only the full sweep shows that a design which fails a later test also survives all the random runs.
+    const effort = IS_FULL_SWEEP || test === 'Races' ? 1 : 0.1;
+    expect(judge(judged, text, 1, effort)).toMatchObject(expected);
     if (test === 'Races') return;
     for (const speed of speeds.slice(1))
       expect(judge(judged, text, speed), `at speed ${speed}`).toMatchObject({ verdict: expected.verdict });

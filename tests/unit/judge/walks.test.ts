@@ -66,9 +66,7 @@ describe('random walks', () => {
   });
 
   it('find nothing in a right design, with ten times the seeds on request', () => {
-    const [usual, deep] = [false, true].map((isDeep) =>
-      judgeDesign(createSpecification(), DURABLE, { isDeep }),
-    );
+    const [usual, deep] = [1, 10].map((effort) => judgeDesign(createSpecification(), DURABLE, { effort }));
     expect(deep).toMatchObject({
       warnings: [],
       bounds: { walks: { runs: 10 * usual!.bounds!.walks!.runs } },
@@ -78,7 +76,7 @@ describe('random walks', () => {
   it('give no verdict if they are stopped', () => {
     let callCount = 0;
     const judge = (shouldStop: () => boolean) =>
-      judgeDesign(createSpecification(), DURABLE, { isDeep: true, shouldStop });
+      judgeDesign(createSpecification(), DURABLE, { effort: 10, shouldStop });
     judge(() => ++callCount < 0);
     expect(judge(() => --callCount <= 0).verdict).toBe('not-judged');
   });

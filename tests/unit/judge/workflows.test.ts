@@ -25,8 +25,8 @@ const SIGNALED = RIGHT.replace('  start checkout\n', '$&  signal go to checkout\
   '  wait for go\n$&',
 );
 
-/** Without its model, a problem gets no random runs, which these short stories don't need. */
-const judge = (text: string) => judgeDesign({ ...specification, model: undefined }, text);
+/** These short stories need no random runs. */
+const judge = (text: string) => judgeDesign(specification, text, { effort: 0 });
 
 /** Returns the counterexample of a design that the Races test must reject, with one step on each line. */
 function tell(text: string): string {

@@ -4,7 +4,7 @@ import type { Program } from '../interpreter/program.ts';
 import { listLookupColumns } from '../notation/access.ts';
 import { type Lineage, traceLineage } from '../notation/lineage.ts';
 import { getTable, listStatements } from '../notation/names.ts';
-import { isTableStatement } from '../notation/syntax.ts';
+import { flattenStatements, isTableStatement } from '../notation/syntax.ts';
 import { getPromiseDays, type Scenario } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
 import { listScenarios } from '../problem/text/scenarios.ts';
@@ -37,6 +37,18 @@ function listRowKeys({ design, specification }: Program, lineage: Lineage): stri
   });
 }
 
+/** A third party keeps a row for each idempotency key. */
+const listIdempotencyKeys = ({ design, specification }: Program, lineage: Lineage): string[][] =>
+  design.flows.flatMap((flow) =>
+    flattenStatements(flow.statements).flatMap((one) => {
+      const origins = (one.verb === 'call' ? (one.idempotencyKey ?? []) : []).flatMap((part) =>
+        lineage.listOrigins(flow, part),
+      );
+      const fields = origins.filter((origin) => origin in specification.fields);
+      return fields.length > 0 ? [fields] : [];
+    }),
+  );
+
 /** Lists the problem's own scenarios, and then races between requests that share only a row of this design. */
 export function listAllScenarios(
   program: Program,
@@ -47,7 +59,9 @@ export function listAllScenarios(
   const model = getModel(specification);
   if (!model) return scenarios;
   const keys = uniqBy(
-    listRowKeys(program, lineage).map((fields) => model.addDetermined(fields).sort()),
+    [...listRowKeys(program, lineage), ...listIdempotencyKeys(program, lineage)].map((fields) =>
+      model.addDetermined(fields).sort(),
+    ),
     String,
   ).filter(
     (key) =>

@@ -2,6 +2,7 @@
 import { formatCountWithNoun, joinWithAnd, requireDefined } from '@quorum/util';
 import { countBy, groupBy, partition, uniq } from 'es-toolkit';
 import type { Rule, Scenario } from '../problem/specification.ts';
+import { agreeOn } from '../problem/text/cast.ts';
 import { listFields, type ProblemModel } from '../problem/text/model.ts';
 import { listRequirements } from '../problem/text/scenarios.ts';
 import type { Violation } from '../search/index.ts';
@@ -38,6 +39,20 @@ function describeRequest(
   return `\`${operation.name}${details && ` (${details})`}\``;
 }
 
+/** Names the fields in which the writes of several clients all agree. */
+function describeOverlap(model: ProblemModel, { requests }: RunLog): string {
+  const writes = requests.filter(({ request }) => !model.isRead(request.operation.name));
+  const [first] = writes;
+  if (!first || writes.every(({ client }) => client === first.client)) return '';
+  const same = first.request.operation.fields.filter((field) =>
+    writes.every(
+      ({ request }) =>
+        request.operation.fields.includes(field) && agreeOn([field], request.values, first.request.values),
+    ),
+  );
+  return same.length > 0 ? `, with the same ${joinWithAnd(same.map((field) => `\`${field}\``))}` : '';
+}
+
 function createTitle(model: ProblemModel, log: RunLog): string {
   const { requests, data } = log;
   const numbers = uniq(
@@ -49,18 +64,18 @@ function createTitle(model: ProblemModel, log: RunLog): string {
       )
       .map(([field, value]) => `\`${field}\` is ${value}`),
   );
-  const setup = numbers.length > 0 && numbers.length <= 2 ? ` ${joinWithAnd(numbers)}.` : '';
+  const setup = `${describeOverlap(model, log)}.${numbers.length > 0 && numbers.length <= 2 ? ` ${joinWithAnd(numbers)}.` : ''}`;
   if (requests.length <= MAX_NAMED_REQUESTS) {
     const visits = Object.entries(groupBy(requests, ({ client }) => client)).map(
       ([client, own]) =>
         `${client} sends ${own.map((one) => describeRequest(model, one)).join(' and then ')}`,
     );
-    return `${[...visits.slice(0, -1), `${visits.length > 1 ? 'and ' : ''}${visits.at(-1)}`].join(', ')}.${setup}`;
+    return `${[...visits.slice(0, -1), `${visits.length > 1 ? 'and ' : ''}${visits.at(-1)}`].join(', ')}${setup}`;
   }
   const counts = Object.entries(countBy(requests, ({ request }) => request.operation.name)).map(
     ([name, count]) => formatCountWithNoun(count, `\`${name}\` request`),
   );
-  return `Clients send ${joinWithAnd(counts)}${countRetries(log) > 0 ? ', including a late retry' : ''}.${setup}`;
+  return `Clients send ${joinWithAnd(counts)}${countRetries(log) > 0 ? ', including a late retry' : ''}${setup}`;
 }
 
 /** @param failure It is absent if the work never finishes. */

@@ -63,7 +63,7 @@ function listSmallLimits(model: ProblemModel) {
   const limits = [...listRowCounts(model)].flatMap(([query, count]) => {
     const isLimited = ({ name, refusals }: Operation) =>
       refusals && model.listSources(query.table).includes(name);
-    return (count >= 2 && count <= MAX_SMALL_LIMIT ? model.list('operation') : [])
+    return (count >= 1 && count <= MAX_SMALL_LIMIT ? model.list('operation') : [])
       .filter(isLimited)
       .map((operation) => ({ journey: model.listJourney(operation), key: model.getKey(query), count }));
   });
@@ -120,7 +120,7 @@ function listLaterVisits(outline: Outline, cast: Cast, timing: Timing | undefine
     }
   // A count that has gone wrong shows only once enough requests have come to reach its limit.
   for (const { journey, key, count } of listSmallLimits(model))
-    for (const _ of range(count + 1)) {
+    for (const _ of range(count > 1 ? count + 1 : 1)) {
       const actor = cast.add('C', key, { tag: `C${newcomers.length + 1}` });
       visits.push(omitRepeats(cast.createVisit(actor, journey), [...before, ...clients, ...visits]));
       addNewcomer(actor);
