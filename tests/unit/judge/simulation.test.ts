@@ -225,3 +225,114 @@ on seen:
   );
   expect(verdict).toMatchObject({ verdict: 'rejected', headline: expect.stringContaining('`limit 50`') });
 });
+
+it.each([
+  [
+    'work that ends late in a short promise',
+    `
+operation add (cart): identified by cart
+call remind (cart): to mailer, idempotent
+keep cart for 3 days
+always "Every cart gets a reminder."
+  for each acknowledged add, in the end: exists (remind with the same cart)
+when nothing fails "Not in the first two days."
+  for each remind: not exists (add with the same cart in the last 2 days)`,
+    `
+on add:
+  send to q after 2 days
+  return ok
+on message in q:
+  call remind`,
+  ],
+  [
+    'a call that is refused at two times',
+    `
+operation publish (event): identified by event
+call deliver (event): to customer, can be refused
+call give_up (event): to mailer, idempotent
+when nothing fails "An event is delivered or given up."
+  for each publish, in the end: exists (deliver with the same event) or exists (give_up with the same event)
+when nothing fails "We give up only after trying for a minute."
+  for each give_up: (select max(time) from refused deliver with the same event) - (select min(time) from refused deliver with the same event) >= 60`,
+    `
+on publish:
+  send to first
+on message in first:
+  call deliver else send to second after 2 min
+on message in second:
+  call deliver else call give_up`,
+  ],
+  [
+    'a call about a field that requests overwrite',
+    `
+operation assign (id, task, owner): identified by id
+operation comment (id, task)
+operation who (task): returns owner
+call notify (id): to mailer, idempotent
+when nothing fails "The last owner shows."
+  for each who: reply = (select last(owner) from assign with the same task)
+when nothing fails "Each new owner is told."
+  for each assign, in the end: exists (notify with the same owner)`,
+    `
+db: postgres, standby
+table t in db, key (task)
+on assign:
+  insert into t (:task, :owner) on conflict do update
+  call notify
+on comment:
+  return ok
+on who:
+  select owner from t where task = :task
+  return :owner`,
+  ],
+  [
+    'a total that is taken once its day has ended',
+    `
+field day: is a period of time, tested with 'mon' or 'tue'
+operation click (id, ad, day): identified by id
+operation total (ad, day): returns a number
+when nothing fails "A finished day has the right total."
+  for each total, in the end: reply = (select count(*) from click with the same ad and day)`,
+    `
+db: postgres, standby
+table clicks in db, key (ad, day, id)
+table totals in db, key (ad, day)
+on click:
+  insert into clicks (:ad, :day, :id) on conflict do nothing
+  send to q after 2 days
+on message in q:
+  select count(*) as n from clicks where ad = :ad and day = :day
+  insert into totals (:ad, :day, :n) on conflict do nothing
+on total:
+  select n from totals where ad = :ad and day = :day else return 0
+  return :n`,
+  ],
+])('accepts %s', { tags: 'slow' }, (_, problem, design) => {
+  expect(judge(problem, design)).toMatchObject({ verdict: 'accepted', warnings: [] });
+});
+
+it('ends although work multiplies without end in some runs, and counts only the others', () => {
+  const { bounds } = judge(
+    `
+operation add (id, item): identified by id
+operation total (item): returns a number
+always "The total counts every request."
+  for each total: reply = (select count(*) from add with the same item)`,
+    `
+db: postgres, standby
+table t in db, key (item, id)
+on add:
+  insert into t (:item, :id) on conflict do nothing
+on total:
+  select count(*) as n from t where item = :item
+  return :n
+every 1 s:
+  select count(*) as c from t
+  if :c * :c = :c * 7 + 8:
+    send to q
+on message in q:
+  send to q
+  send to q`,
+  );
+  expect(bounds?.simulation?.runs).toBeLessThan(300);
+});
