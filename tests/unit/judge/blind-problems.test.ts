@@ -25,6 +25,7 @@ const EASILY_MISSED = [
   'parcel-tracking/rejected/wrong-3.design',
   'lockout/rejected/wrong-3.design',
   'domains/right-2.design',
+  'parcel-tracking/right-2.design',
 ];
 
 /** It has a statement that its store can't run. */

@@ -78,12 +78,12 @@ const PROFILES = [
   },
 ] as const;
 
-/** A run that has both late retries and pauses gives each this long, so that together they stay within the retry window. */
+/** Late retries and pauses each get less than half of the retry window, so that together they stay within it. */
 const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
 
 /** Returns for how long a request is retried. */
-export const getRetrySeconds = ({ retrySeconds = TIMING.retryWindowSeconds }: Operation): number =>
-  0.94 * retrySeconds;
+export const getRetrySeconds = ({ retrySeconds }: Operation): number =>
+  retrySeconds === undefined ? RETRY_SECONDS : Math.max(retrySeconds / 2, retrySeconds - RETRY_SECONDS);
 
 const MAX_SECONDS = 3650 * 86_400;
 
@@ -283,13 +283,13 @@ class WorkloadBuilder {
   }
 
   /** Retries one request, or several, as after an outage of the network. */
-  #addRetries(pauseSeconds: number): void {
+  #addRetries(): void {
     const random = this.#random;
-    const getLeft = (one: Request) => getRetrySeconds(one.operation) - 10 - pauseSeconds - this.#getAge(one);
+    const getLeft = (one: Request) => getRetrySeconds(one.operation) - 10 - this.#getAge(one);
     const possible = this.#writes.filter((one) => one.operation.identifier && getLeft(one) >= 0);
     const oldest = this.#drawOldWrite(possible);
     if (!oldest) return;
-    const wanted = draw(random, [0, Infinity, RETRY_SECONDS, this.#drawDuration()]);
+    const wanted = draw(random, [0, Infinity, Infinity, this.#drawDuration()]);
     const seconds = Math.min(wanted, getLeft(oldest), this.#leftSeconds);
     if (seconds > 0) this.#addWait({ kind: 'wait', seconds });
     const others = random() < 0.4 ? possible.slice(-MAX_PROBES) : [];
@@ -359,8 +359,7 @@ class WorkloadBuilder {
     this.#drawMix();
     for (let count = 1; count <= (hasWaves ? 1 : size); count++) {
       this.#addFromMix();
-      if (hasRetries && (count === retryCount || random() < 0.05))
-        this.#addRetries(canPause ? RETRY_SECONDS : 0);
+      if (hasRetries && (count === retryCount || random() < 0.05)) this.#addRetries();
       if (pauseSeconds > 0 && random() * size < 1.5) {
         const seconds = Math.min(pauseSeconds, draw(random, [pauseSeconds, 70, this.#drawDuration()]));
         pauseSeconds -= seconds;

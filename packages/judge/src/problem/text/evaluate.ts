@@ -233,16 +233,20 @@ export class Evaluation {
   /** Rows that are tied may come in any order, so they get the one that the reply has. */
   #sort(scopes: readonly Scope[], { order }: Query, output: Expression | undefined): Scope[] {
     const reply: unknown[] = toList(this.#moment.current?.values[REPLY] ?? null);
-    const ranked = scopes.map((scope) => {
-      const place = output ? reply.indexOf(this.getValue(output, scope)) : -1;
-      if (place !== -1) reply[place] = undefined;
-      const key = order && (order.by ? this.#getScalar(order.by, scope) : scope.row.position);
-      return { scope, key, place: place === -1 ? reply.length : place };
-    });
     const sign = order?.isDescending ? -1 : 1;
-    return ranked
-      .sort((a, b) => sign * compareScalars(a.key, b.key) || a.place - b.place)
-      .map(({ scope }) => scope);
+    const ranked = scopes.map((scope) => {
+      const key = order && (order.by ? this.#getScalar(order.by, scope) : scope.row.position);
+      return { scope, key, place: reply.length };
+    });
+    const compareKeys = (a: (typeof ranked)[number], b: typeof a) => sign * compareScalars(a.key, b.key);
+    // The rows that sort first get the first pick, because a later one can have the same value.
+    for (const one of ranked.sort(compareKeys)) {
+      const place = output ? reply.indexOf(this.getValue(output, one.scope)) : -1;
+      if (place === -1) continue;
+      reply[place] = undefined;
+      one.place = place;
+    }
+    return ranked.sort((a, b) => compareKeys(a, b) || a.place - b.place).map(({ scope }) => scope);
   }
 
   readColumn(column: { name: string; table?: string; isOutermost?: true }, scope: Scope | undefined): Value {
