@@ -61,7 +61,8 @@ async function openProblem(name: string, options?: BrowserContextOptions): Promi
 
 /** Replaces the text as pasting does, so that the editor adds no indentation. */
 async function writeText(page: Page, text: string): Promise<void> {
-  await findEditor(page).clear();
+  await findEditor(page).press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
   await page.keyboard.insertText(text);
   await pollText(page).toBe(text);
 }

@@ -30,7 +30,7 @@ export interface SentRequest {
   faults: number;
 }
 
-export interface MadeCall {
+interface MadeCall {
   readonly name: string;
   readonly fields: Fields;
   readonly isAccepted: boolean;
