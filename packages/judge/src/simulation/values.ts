@@ -22,7 +22,7 @@ import { draw, type Random } from './random.ts';
 /** What is the same for all the workloads of a problem and a design. */
 export interface Domain {
   readonly model: ProblemModel;
-  /** Whoever has the same values of `key` has the same of `fields`. */
+  /** The functional dependencies: two requests that agree on `key` also agree on `fields`. */
   readonly dependencies: readonly { readonly key: readonly string[]; readonly fields: readonly string[] }[];
   /** The numbers that may stand in for a field's tested values. */
   readonly ranges: ReadonlyMap<string, readonly number[]>;
@@ -135,6 +135,9 @@ export function createDomain(model: ProblemModel, design: FlowDesign, lineage: L
     keyFields: uniq([...contendedFields, ...dependencies.flatMap(({ key }) => key)]),
   };
 }
+
+/** Adding 1 changes neither text nor a number that is too large, so incrementing those would never end. */
+const canIncrement = (value: Value | undefined): boolean => Number(value) + 1 > Number(value);
 
 const getKey = (fields: readonly string[], values: Fields): string => {
   let key = '';
@@ -283,7 +286,8 @@ export class ValueSource {
       values[field] = nameValue(field, this.#drawNumber(field, true));
     // A number such as a version runs out of tested values, and goes on from them with gaps, which a later one can fill.
     else if (field && model.isNumeric(field) && model.fields.get(field)?.examples)
-      while (isTaken()) values[field] = Number(values[field]) + draw(this.#random, [1, 1, 3]);
+      while (isTaken() && canIncrement(values[field]))
+        values[field] = Number(values[field]) + draw(this.#random, [1, 1, 3]);
     const isNewcomer = !operation.predecessor && !model.isRead(operation.name);
     const listPeriods = () =>
       (isNewcomer ? intersection(periods, operation.fields) : []).map((name) => `${name} ${values[name]}`);

@@ -151,7 +151,7 @@ export class ProblemModel {
     return this.listExamples(field).at(-1) ?? `old-${nameValue(field, tag)}`;
   }
 
-  /** Lists the functional dependencies: whoever has the same values of `key` has the same of `fields`. */
+  /** Lists the functional dependencies: two requests that agree on `key` also agree on `fields`. */
   readonly listDependencies = once((): { key: readonly string[]; fields: readonly string[] }[] => [
     ...this.list('operation').flatMap(({ name, identifier, fields }) => {
       const followers = this.list('operation').filter(({ predecessor }) => predecessor === name);
