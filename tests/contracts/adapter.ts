@@ -17,6 +17,8 @@ export interface AdapterUnderTest {
    * Why the platform has no second user and no threads. If set, every case skips its assertions about them.
    */
   readonly singleUserReason?: string;
+  /** Slack can't remove the private notice that a request is slow, so it stays beside the reply. */
+  readonly keepsProgressNotice?: boolean;
   /** The reason for skipping a case on this platform, by case name. */
   readonly skip?: Readonly<Record<string, string>>;
 }
@@ -52,6 +54,8 @@ export interface TestChatUser {
   /**
    * Waits up to a minute until `isDone` accepts the bot messages visible to this user, and returns them
    * oldest first.
+   *
+   * @throws Error that lists what the user sees, if the time runs out.
    */
   waitForMessages(
     isDone: (messages: readonly VisibleMessage[]) => boolean,
@@ -212,7 +216,9 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       await ana.waitForMessages(containsText('you said something-else'));
       await ana.press(notice, 'Stop');
       const after = await ana.waitForMessages(
-        (seen) => containsText('stopped')(seen) && !containsText('this takes long')(seen),
+        (seen) =>
+          containsText('stopped')(seen) &&
+          containsText('this takes long')(seen) === Boolean(subject.keepsProgressNotice),
       );
       expect(findOnly(after, 'stopped').buttons).toEqual([]);
       await pendingCommand;

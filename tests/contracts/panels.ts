@@ -22,9 +22,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
 
     const waitForMatch = async (person: TestChatUser, pattern: RegExp): Promise<VisibleMessage> => {
       const matches = (m: VisibleMessage) => pattern.test(m.text);
-      const found = (await person.waitForMessages((all) => all.some(matches))).findLast(matches);
-      if (!found) throw new Error(`never seen: ${pattern}`);
-      return found;
+      return (await person.waitForMessages((all) => all.some(matches))).findLast(matches)!;
     };
     /** Submits a level for each criterion, then the hiring vote with its justification. */
     const submitScores = async (person: TestChatUser, level: string, hire: string, because: string) => {

@@ -9,6 +9,7 @@ import type { BenchmarkResult } from '../support/benchmark-result.ts';
 import { createDailySchedule } from '../support/daily.ts';
 import type { FakeDiscordChannel } from '../support/discord/entities.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
+import { waitFor } from '../support/wait.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createCpuTimeReader, getMaxResidentMb, queryDeployment } from './resource-usage.ts';
 
@@ -16,7 +17,7 @@ import { createCpuTimeReader, getMaxResidentMb, queryDeployment } from './resour
 const SERVERS = Number(process.env.POSTS ?? 10_000);
 const MINUTE_MS = 60_000;
 /** If no post arrives for this long, the remaining ones count as missing. */
-const TIMEOUT_MS = 4 * MINUTE_MS;
+const WAIT = { timeoutMs: 4 * MINUTE_MS, intervalMs: 200 };
 
 /**
  * Takes about 13 minutes, almost all due to Discord's limits of 50 posts per second and one shard connection
@@ -46,7 +47,7 @@ function measurePostBurst(
     const channels = Array.from({ length: servers }, (_, i) => world.channel('daily', world.guild(`s${i}`)));
     await deployment.start(engine === 'sqlite' ? 1 : 2);
     const shards = gateway.getGatewayInfo().shards as number;
-    await waitUntil(() => gateway.listConnectedShards().length === shards);
+    await waitFor('every shard to connect', () => gateway.listConnectedShards().length === shards, WAIT);
     const idleMemoryMb = getMaxResidentMb(deployment);
     const due = await scheduleDailyPosts(deployment, channels);
 
@@ -54,12 +55,8 @@ function measurePostBurst(
     const before = readCpuTime();
 
     const waitForPosts = async (count: number) => {
-      for (
-        let postCount = 0;
-        postCount < count && (await waitUntil(() => world.messages.size > postCount));
-        await sleep(500)
-      )
-        postCount = world.messages.size;
+      for (let posted = 0; posted < count; posted = world.messages.size)
+        await waitFor(`post ${posted + 1} of ${count}`, () => world.messages.size > posted, WAIT);
     };
     const failoverRows = kill
       ? await waitForPosts(servers / 2).then(() => killPoster(deployment, shards))
@@ -144,17 +141,11 @@ async function killPoster(deployment: TestDeployment, shards: number): Promise<B
   await deployment.processes.find(({ pid }) => lease!.holder.includes(`-${pid}-`))!.kill();
   const from = performance.now();
   await sleep(500);
-  await waitUntil(() => gateway.listConnectedShards().length === shards);
+  await waitFor('every shard to connect', () => gateway.listConnectedShards().length === shards, WAIT);
   return [
     { name: 'time until all shards reconnect', value: (performance.now() - from) / 1000, unit: 's' },
     createLimitRow('sessions that were not resumed', gateway.counts.identified - identified, 0),
   ];
-}
-
-async function waitUntil(condition: () => boolean): Promise<boolean> {
-  for (const end = performance.now() + TIMEOUT_MS; performance.now() < end; await sleep(200))
-    if (condition()) return true;
-  return false;
 }
 
 const createLimitRow = (name: string, value: number, max: number): BenchmarkResult => ({

@@ -123,7 +123,7 @@ export async function waitForChange(
   const isMatch = ({ id, text }: VisibleMessage) => before.get(id) !== text && expected.test(text);
   await act();
   const seen = await user.waitForMessages((all) => all.some(isMatch));
-  return seen.findLast(isMatch) ?? expect.fail(`no ${expected} in ${seen.at(-1)?.text}`);
+  return seen.findLast(isMatch)!;
 }
 
 export const run = (user: TestChatUser, line: string, expected: RegExp) =>

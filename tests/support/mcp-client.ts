@@ -1,6 +1,5 @@
 /** Drives the MCP adapter through the protocol's official client, as an AI assistant would for its user. */
 import assert from 'node:assert/strict';
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   type CallToolResult,
   Client,
@@ -13,6 +12,7 @@ import type { StructuredMcpMessage, SuggestedMcpToolCall } from '../../adapters/
 import { startMcpAdapter } from '../../adapters/mcp/index.ts';
 import type { Bot } from '../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
+import { waitForVisibleMessages } from './wait.ts';
 
 export const getResultMessages = (result: CallToolResult): StructuredMcpMessage[] =>
   (result.structuredContent as { messages: StructuredMcpMessage[] }).messages;
@@ -109,10 +109,11 @@ export async function createMcpTestChat(bot: Bot): Promise<TestChat> {
       return follow([findOpenForm()], 'submit', { fields }).then(recordResult);
     },
     mention: (text) => call('say', { text }).then(recordResult),
-    async waitForMessages(isDone) {
-      while (!isDone([...messages.values()])) recordResult(await sleep(5).then(() => call('wait')));
-      return [...messages.values()];
-    },
+    waitForMessages: (isDone) =>
+      waitForVisibleMessages(async () => {
+        if (!isDone([...messages.values()])) recordResult(await call('wait'));
+        return [...messages.values()];
+      }, isDone),
   };
   return { adapter, person: () => person, close: adapter.close };
 }

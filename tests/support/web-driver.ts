@@ -3,6 +3,7 @@ import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { borrowBrowser, WEB_CLIENT_FOLDER } from './browser.ts';
+import { waitForVisibleMessages } from './wait.ts';
 import { startTestWebApp, type TestWebAppOptions } from './web-server.ts';
 
 /** The worker's shared browser, and a way to serve it the web app. */
@@ -101,6 +102,23 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
   const queue = createKeyedQueue();
   const runExclusively = <T>(action: (page: Page) => Promise<T>) =>
     queue('page', '', async () => action(await ready));
+  async function listMessages() {
+    const page = await ready;
+    await runExclusively(async () => {
+      const links = page.locator('.channel-pane .thread-link', {
+        hasNot: page.getByText('0 replies', { exact: true }),
+      });
+      for (const link of await links.all()) {
+        const thread = (await link.getAttribute('href'))?.split('/').at(-1);
+        // A click costs far more than a read, so a thread that is already open is not opened again.
+        if (!page.url().endsWith(`/${thread}`)) await link.click();
+        const replies = `.thread-pane article.bot[data-thread="${thread}"]`;
+        await page.locator(replies).first().waitFor();
+        for (const seen of await readMessages(page, replies, downloads)) inThreads.set(seen.id, seen);
+      }
+    });
+    return [...(await readMessages(page, '.channel-pane article.bot', downloads)), ...inThreads.values()];
+  }
   return {
     command: (line) => runExclusively((page) => sendComposerMessage(page, line)),
     mention: (text, thread) =>
@@ -172,6 +190,7 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
         .click();
     },
     async redeliver() {
+      if (!lastEventBody) throw new Error('nothing was delivered yet');
       await (await ready).evaluate(
         (body) =>
           fetch('/api/event', { method: 'POST', headers: { 'content-type': 'application/json' }, body }).then(
@@ -180,31 +199,7 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
         lastEventBody,
       );
     },
-    async waitForMessages(isDone) {
-      const page = await ready;
-      const deadline = Date.now() + 60_000;
-      for (;;) {
-        await runExclusively(async () => {
-          const links = page.locator('.channel-pane .thread-link', {
-            hasNot: page.getByText('0 replies', { exact: true }),
-          });
-          for (const link of await links.all()) {
-            const thread = (await link.getAttribute('href'))?.split('/').at(-1);
-            // A click costs far more than a read, so a thread that is already open is not opened again.
-            if (!page.url().endsWith(`/${thread}`)) await link.click();
-            const replies = `.thread-pane article.bot[data-thread="${thread}"]`;
-            await page.locator(replies).first().waitFor();
-            for (const seen of await readMessages(page, replies, downloads)) inThreads.set(seen.id, seen);
-          }
-        });
-        const seen = [
-          ...(await readMessages(page, '.channel-pane article.bot', downloads)),
-          ...inThreads.values(),
-        ];
-        if (isDone(seen) || Date.now() > deadline) return seen;
-        await page.waitForTimeout(100);
-      }
-    },
+    waitForMessages: (isDone) => waitForVisibleMessages(listMessages, isDone, { intervalMs: 100 }),
   };
 }
 

@@ -26,7 +26,7 @@ async function waitForChange(
   const isMatch = ({ id, text }: VisibleMessage) => before.get(id) !== text && expected.test(text);
   await act();
   const seen = await user.waitForMessages((all) => all.some(isMatch));
-  return seen.findLast(isMatch) ?? expect.fail(`no ${expected} in ${seen.at(-1)?.text}`);
+  return seen.findLast(isMatch)!;
 }
 
 const press = (user: TestChatUser, message: VisibleMessage, label: string, expected: RegExp) =>

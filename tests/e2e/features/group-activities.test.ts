@@ -42,10 +42,7 @@ afterAll(async () => {
 async function waitForText(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {
   const isMatch = ({ text }: VisibleMessage) => text.includes(expectedText);
   const seen = await user.waitForMessages((all) => all.some(isMatch));
-  return (
-    seen.findLast(isMatch) ??
-    expect.fail(`no “${expectedText}” in ${seen.map(({ text }) => text).join('\n')}`)
-  );
+  return seen.findLast(isMatch)!;
 }
 
 describe.each(['Slack', 'Discord', 'the web app'])('group activities on %s', (platform) => {

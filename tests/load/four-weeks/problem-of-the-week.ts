@@ -8,15 +8,16 @@ import { chunk, countBy } from 'es-toolkit';
 import { getLocalMinuteOfDay } from '../../../src/lib/time/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { waitFor } from '../../support/wait.ts';
 import type { LoadTestUser } from '../platforms.ts';
 import {
   askAll,
+  GROUP_WAIT,
   type Group,
   MEMBER_COUNT,
   type Simulation,
   type Storyline,
   TIMEZONE,
-  waitUntil,
 } from './simulation.ts';
 
 const WEEK_HOURS = 7 * 24;
@@ -82,7 +83,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
       const entry = entries[index]!;
       for (const label of index % 2 === 0 ? [show] : [show, hide]) {
         await member.perform((client) => client.press(entry, label));
-        await waitUntil('the choice to be saved', () =>
+        await waitFor('the choice to be saved', () =>
           group.channel
             .listMessages(4 * members.length)
             .some((one) => one.id === entry.id && !hasButton(label)(one)),
@@ -134,7 +135,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
     await openForms(group, members);
     const listVerdicts = watchFor(group, isVerdict);
     await Promise.all(members.map((member) => submit(group, member, week)));
-    await waitUntil('the verdicts', () => listVerdicts().size === members.length, 250);
+    await waitFor('the verdicts', () => listVerdicts().size === members.length, GROUP_WAIT);
   }
 
   /** Returns a function that waits for the remaining verdicts. Call it while the bot is down. */
@@ -165,7 +166,7 @@ export function createWeeklyStoryline(simulation: Simulation): Storyline {
     console.log(
       `  ${platform}, burst: another command was answered in ${seconds} s, with ${waitingCount} designs waiting`,
     );
-    await waitUntil('the places in the queue', () => listInformed().size === MEMBER_COUNT, 500);
+    await waitFor('the places in the queue', () => listInformed().size === MEMBER_COUNT, GROUP_WAIT);
     simulation.check(
       `${platform}, burst: saw their place or their verdict`,
       listInformed().size,

@@ -2,12 +2,12 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { HOUR_MS } from '@quorum/util';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { toVisibleDiscordMessage } from '../../support/discord/client.ts';
 import { BotProcess } from '../../support/process.ts';
 import { toVisibleSlackMessage } from '../../support/slack/client.ts';
+import { waitFor } from '../../support/wait.ts';
 import type { TestDeployment } from '../deployment.ts';
 import type { LoadTestChannel, LoadTestUser, PostedBotMessage, UserAction } from '../platforms.ts';
 
@@ -17,7 +17,8 @@ export const TIMEZONE = 'America/New_York';
 /** This is a Monday at 09:00 there. */
 export const START = Date.parse('2031-02-24T09:00:00-05:00');
 
-const TIMEOUT_MS = 3 * 60_000;
+/** A whole group's requests can take minutes on a small machine. */
+export const GROUP_WAIT = { timeoutMs: 3 * 60_000, intervalMs: 100 };
 const readRealClock = Date.now;
 
 export interface Group {
@@ -77,7 +78,7 @@ export class Simulation {
       env: { ...env, DATABASE_URL: url, LOG_LEVEL: 'error' },
     });
     await this.#waitForBot(this.#bot);
-    await waitUntil('the connection to Discord', () => discord.gateway.listConnectedShards().length > 0);
+    await waitFor('the connection to Discord', () => discord.gateway.listConnectedShards().length > 0);
   }
 
   async kill(): Promise<void> {
@@ -148,19 +149,6 @@ function listDirectMessagesOn(platform: Group['platform'], { discord, slack }: T
   return byRecipient;
 }
 
-/** Polls until `probe` returns a truthy value, in real time. */
-export async function waitUntil<T>(
-  description: string,
-  probe: () => T | undefined | false,
-  intervalMs = 50,
-): Promise<T> {
-  for (const end = performance.now() + TIMEOUT_MS; performance.now() < end; await sleep(intervalMs)) {
-    const found = probe();
-    if (found) return found;
-  }
-  throw new Error(`Timed out waiting for ${description}.`);
-}
-
 /** Has several members act at once, and returns the new private message in the channel that each is waiting for. */
 export async function askAll(
   { channel }: Group,
@@ -171,9 +159,13 @@ export async function askAll(
   const listRecent = () => channel.listMessages(6 * members.length).filter(isAnswer);
   const earlierIds = new Set(listRecent().map(({ id }) => id));
   await Promise.all(members.map((member, index) => member.perform(getAction(member, index))));
-  return waitUntil(`replies to ${members.map(({ name }) => name)}`, () => {
-    const recent = listRecent().filter(({ id }) => !earlierIds.has(id));
-    const answers = members.flatMap(({ id }) => recent.find(({ only }) => only === id) ?? []);
-    return answers.length === members.length && answers;
-  });
+  return waitFor(
+    `replies to ${members.map(({ name }) => name)}`,
+    () => {
+      const recent = listRecent().filter(({ id }) => !earlierIds.has(id));
+      const answers = members.flatMap(({ id }) => recent.find(({ only }) => only === id) ?? []);
+      return answers.length === members.length && answers;
+    },
+    GROUP_WAIT,
+  );
 }

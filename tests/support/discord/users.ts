@@ -9,6 +9,7 @@ import {
   MessageType,
 } from 'discord.js';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
+import { waitFor, waitForVisibleMessages } from '../wait.ts';
 import { uploadAttachment } from './cdn.ts';
 import {
   buildModalSubmission,
@@ -69,9 +70,6 @@ export interface DiscordTestUser extends TestChatUser {
   countLoadingMessages(): number;
 }
 
-const TIMEOUT_MS = 60_000;
-const POLL_INTERVAL_MS = 15;
-
 export function createDiscordTestUser(
   world: FakeDiscordState,
   gateway: FakeDiscordGateway,
@@ -131,16 +129,6 @@ export function createDiscordTestUser(
     dispatchLastEvent();
     current = open;
     return open;
-  };
-
-  const waitFor = async <T>(description: string, probe: () => T | undefined): Promise<T> => {
-    const end = Date.now() + TIMEOUT_MS;
-    for (;;) {
-      const found = probe();
-      if (found !== undefined) return found;
-      if (Date.now() > end) throw new Error(`${name} waited in vain: ${description}`);
-      await new Promise((r) => setTimeout(r, POLL_INTERVAL_MS));
-    }
   };
 
   const isVisible = ({ message, only }: StoredDiscordMessage): boolean => {
@@ -289,24 +277,15 @@ export function createDiscordTestUser(
       dispatchMessage('MESSAGE_UPDATE', message);
     },
     async redeliver() {
-      dispatchLastEvent?.();
+      if (!dispatchLastEvent) throw new Error('nothing was delivered yet');
+      dispatchLastEvent();
     },
     async autocomplete(line) {
       const command = parseSlashCommand(world, world.main, line, {}, true);
       const open = interact(InteractionType.ApplicationCommandAutocomplete, world.main, command);
       return waitFor('completions', () => open.choices);
     },
-    async waitForMessages(isDone) {
-      try {
-        return await waitFor('what it hoped to see', () => {
-          const now = listVisibleMessages();
-          return isDone(now) ? now : undefined;
-        });
-      } catch (error) {
-        const list = listVisibleMessages().map((m) => `${m.private ? '(private) ' : ''}${m.text}`);
-        throw new Error(`${(error as Error).message}; it sees ${JSON.stringify(list)}`);
-      }
-    },
+    waitForMessages: (isDone) => waitForVisibleMessages(listVisibleMessages, isDone),
     countLoadingMessages: () => listRawMessages().filter(isLoading).length,
   };
 }

@@ -1,5 +1,6 @@
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
+import { waitFor, waitForVisibleMessages } from '../wait.ts';
 import { checkSlackView } from './api.ts';
 import type { SlackJson } from './blockkit.ts';
 import { getBlockText, getButtonLabels, listVisibleMessages } from './client.ts';
@@ -129,12 +130,6 @@ export function createSlackTestUser(
     ...(e.style !== undefined && { style: e.style }),
   });
   const findOpenView = () => [...world.views.values()].reverse().find((v) => v.user === user.id && v.open);
-  /** The adapter acknowledges a click without its form if that is slow to open, which it can until the trigger expires. */
-  const waitForOpenView = async () => {
-    for (let waitedMs = 0; waitedMs < world.triggerLifetimeMs && !findOpenView(); waitedMs += 20)
-      await sleep(20);
-    return findOpenView();
-  };
   /**
    * Escapes text as the client does with `should_escape`: HTML entities are encoded, and channels are
    * replaced by their ids.
@@ -205,7 +200,13 @@ export function createSlackTestUser(
       await sendAction(message, buildButtonAction((send.elements as SlackJson[])[0]!, send));
     },
     async getOpenForm() {
-      const view = await waitForOpenView();
+      // The adapter acknowledges a click without its form if that is slow to open, which it can until the trigger expires.
+      const expiresAt = performance.now() + world.triggerLifetimeMs;
+      await waitFor(
+        'a form, or its trigger to expire',
+        () => findOpenView() ?? performance.now() > expiresAt,
+      );
+      const view = findOpenView();
       if (!view) return undefined;
       const blocks = view.content.blocks as SlackJson[];
       return {
@@ -217,8 +218,7 @@ export function createSlackTestUser(
       };
     },
     async submit(fields, files = {}) {
-      const view = await waitForOpenView();
-      if (!view) throw new Error('no form is open');
+      const view = await waitFor('a form', findOpenView, { timeoutMs: world.triggerLifetimeMs });
       const values = buildModalState(
         view.content.blocks as SlackJson[],
         fields,
@@ -306,14 +306,6 @@ export function createSlackTestUser(
       if (!last) throw new Error('nothing was delivered yet');
       await server.deliver(last.kind, last.payload, 1);
     },
-    async waitForMessages(isDone) {
-      for (let tries = 0; ; tries++) {
-        const seen = listVisibleMessages(world, user);
-        if (tries >= 3000 || isDone(seen)) return seen;
-        await sleep(20);
-      }
-    },
+    waitForMessages: (isDone) => waitForVisibleMessages(() => listVisibleMessages(world, user), isDone),
   };
 }
-
-const sleep = (ms: number) => new Promise((r) => setTimeout(r, ms));

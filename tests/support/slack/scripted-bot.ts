@@ -67,9 +67,5 @@ export function createSelectOptions(count: number) {
   return Array.from({ length: count }, (_, i) => ({ value: `v${i}`, label: `Option ${i}` }));
 }
 
-export const waitUntilTrue = async (condition: () => boolean): Promise<void> => {
-  for (let tries = 0; tries < 3000 && !condition(); tries++) await new Promise((r) => setTimeout(r, 20));
-};
-
 export const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
   seen.some((m) => m.text.includes(content));

@@ -40,6 +40,7 @@ export class FakeSlackServer extends SlackEventDispatcher {
   /** Called for every request that has no planned failure, and may return a fault to inject. */
   chooseFault: (path: string, world: FakeSlackWorkspace) => SlackApiFault | undefined = () => undefined;
   private readonly faults: { readonly method: string; readonly fault: SlackApiFault }[] = [];
+  private readonly internalErrors: string[] = [];
   private readonly http: Server;
   private readonly web = new WebSocketServer({ noServer: true });
   private readonly tickets = new Set<string>();
@@ -48,6 +49,8 @@ export class FakeSlackServer extends SlackEventDispatcher {
     this.oauth.grant(this.world, scopes, BOT_TOKEN);
     this.http = createServer((request, response) => {
       this.serve(request, response).catch((error: unknown) => {
+        // A client that was killed in the middle of a request is not a fault of this server.
+        if (request.complete) this.internalErrors.push(`${request.url}: ${error}`);
         response.writeHead(599).end(String(error));
       });
     });
@@ -83,12 +86,15 @@ export class FakeSlackServer extends SlackEventDispatcher {
     return index < 0 ? undefined : this.faults.splice(index, 1)[0]!.fault;
   }
 
+  /** @throws Error if the server couldn't handle a request, which the adapter would have taken for an outage. */
   async close(): Promise<void> {
     this.closeSockets();
     this.web.close();
     this.http.closeAllConnections();
     await new Promise((done) => this.http.close(done));
     await this.files.close();
+    if (this.internalErrors.length > 0)
+      throw new Error(`the local Slack broke: ${this.internalErrors.join('\n')}`);
   }
 
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -1,8 +1,12 @@
 import { buttons, text } from '../../../src/chat/index.ts';
+import { waitFor } from '../wait.ts';
 import type { SlackTestUser } from './driver.ts';
 import { createImageBlock, createScriptedSlackBot } from './scripted-bot.ts';
 import { startSlackOverSocket } from './start.ts';
 import type { FakeSlackMessage } from './workspace.ts';
+
+/** An upload may wait through several of Slack's one-minute rate limit windows. */
+const RATE_LIMITED_WAIT = { timeoutMs: 300_000 };
 
 interface SteppingResult {
   /** The number of images that the adapter gave up on and replaced with text. */
@@ -49,7 +53,7 @@ export async function stepThroughRuns(
     const before = getSectionText(message);
     const [seen] = (await person.waitForMessages(() => true)).filter((m) => m.id === message.ts);
     await person.press(seen!, label);
-    while (getSectionText(message) === before) await sleep(10);
+    await waitFor('the next step', () => getSectionText(message) !== before, RATE_LIMITED_WAIT);
     if (!getImageFile(message)) lost++;
   };
   const stepThroughRun = async (i: number) => {
@@ -59,8 +63,7 @@ export async function stepThroughRuns(
     const channel = world.im(person.user.id).id;
     const findOpenedMessage = () =>
       world.messages.find((m) => m.channel === channel && m.byBot && getImageFile(m));
-    while (!findOpenedMessage()) await sleep(20);
-    const message = findOpenedMessage()!;
+    const message = await waitFor('the first step', findOpenedMessage, RATE_LIMITED_WAIT);
     for (let n = 0; n < steps; n++) {
       const next = Date.now() + intervalMs;
       await press(person, message, 'Next');

@@ -22,7 +22,6 @@ import {
   createImageBlock,
   createScriptedSlackBot,
   createSelectOptions,
-  waitUntilTrue,
 } from '../../../support/slack/scripted-bot.ts';
 import { APP_TOKEN, BOT_TOKEN, FakeSlackServer } from '../../../support/slack/server.ts';
 import {
@@ -35,7 +34,7 @@ import {
 const transports = { 'Socket Mode': startSlackOverSocket, HTTP: startSlackOverHttp };
 
 for (const [name, start] of Object.entries(transports))
-  describeAdapterContract({ name: `Slack, ${name}`, start });
+  describeAdapterContract({ name: `Slack, ${name}`, start, keepsProgressNotice: true });
 for (const describeContract of [describeThreadContract, ...INTERVIEW_CONTRACTS])
   describeContract({ name: 'Slack', start: startSlackOverSocket });
 
@@ -186,7 +185,7 @@ describe('Slack adapter', () => {
       await ana.command('/run'); // This arrives on the remaining socket.
       await ana.waitForMessages((s) => s.length === before + 2);
       expect(chat.adapter.isReady()).toBe(true);
-      await waitUntilTrue(() => chat?.server.openSockets === 2);
+      await expect.poll(() => chat?.server.openSockets).toBe(2);
     }
     expect(await countMessagesContaining(ana, 'slowly')).toBe(2);
   });
@@ -221,11 +220,11 @@ describe('Slack adapter', () => {
     const bot = createScriptedSlackBot({});
     chat = await startSlackOverSocket(bot);
     await chat.person('Ana').command('/daily post #elsewhere at=09:00 <b>&amp;');
-    await waitUntilTrue(() => bot.received.length === 1);
+    await expect.poll(() => bot.received.length).toBe(1);
     await chat.person('Admin').command('');
-    await waitUntilTrue(() => bot.received.length === 2);
+    await expect.poll(() => bot.received.length).toBe(2);
     await chat.person('Ana').writeInThread('hello there');
-    await waitUntilTrue(() => bot.received.length === 3);
+    await expect.poll(() => bot.received.length).toBe(3);
     expect(bot.received.map((h) => ({ ...h, id: undefined, channelRef: undefined }))).toMatchObject([
       {
         kind: 'command',
@@ -260,7 +259,7 @@ describe('Slack adapter', () => {
     await ana.command('/ask');
     const [message] = await ana.waitForMessages((s) => s.some((m) => m.buttons.includes('Submit')));
     await ana.choose(message!, ['v0', 'v129']);
-    await waitUntilTrue(() => bot.received.length === 2);
+    await expect.poll(() => bot.received.length).toBe(2);
     expect(bot.received.slice(1)).toMatchObject([{ kind: 'choose', action: 'pick', values: ['v0', 'v129'] }]);
   });
 
@@ -318,7 +317,7 @@ describe('Slack adapter', () => {
     chat = await startSlackOverSocket(bot);
     const ana = chat.person('Ana');
     await ana.openHome();
-    await waitUntilTrue(() => ana.home() !== undefined);
+    await expect.poll(() => ana.home()).toBeDefined();
     await ana.pressHome('Ask me something');
     expect((await ana.waitForMessages(containsText('a question')))[0]?.private).toBe(true);
     expect(bot.received.at(-1)).toMatchObject({
@@ -335,7 +334,7 @@ describe('Slack adapter', () => {
     );
     const ana = chat.person('Ana');
     await ana.openHome();
-    await waitUntilTrue(() => ana.home() !== undefined);
+    await expect.poll(() => ana.home()).toBeDefined();
     expect(ana.home()?.text).toContain('your progress');
   });
 

@@ -18,7 +18,6 @@ import {
   containsText,
   createImageBlock,
   createScriptedSlackBot,
-  waitUntilTrue,
 } from '../../../support/slack/scripted-bot.ts';
 import type { FakeSlackWorkspace } from '../../../support/slack/workspace.ts';
 
@@ -173,7 +172,7 @@ describe('uninstalling the Slack app', () => {
     }
     site.server.oauth.uninstall(silent);
     await site.start({ checkIntervalMs: 20 });
-    await waitUntilTrue(() => workspaceStatus.get(silent.team.id) === 'removed');
+    await expect.poll(() => workspaceStatus.get(silent.team.id)).toBe('removed');
     expect([...workspaceStatus.values()]).toEqual(['removed', 'removed', 'added']);
   });
 });
@@ -250,7 +249,7 @@ describe('multiple Slack workspaces', () => {
         ? { status: 429, retryAfter: 1 }
         : undefined;
     const waiting = postTo(slow);
-    await waitUntilTrue(() => throttledCalls > 1);
+    await expect.poll(() => throttledCalls).toBeGreaterThan(1);
     await Promise.all([postTo(quick), waiting]);
   });
 

@@ -7,7 +7,6 @@ import {
   containsText,
   createImageBlock,
   createScriptedSlackBot,
-  waitUntilTrue,
 } from '../../../support/slack/scripted-bot.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
 import { stepThroughRuns } from '../../../support/slack/stepping.ts';
@@ -100,10 +99,10 @@ describe('progress indicator on Slack', () => {
     );
     const ana = chat.person('Ana');
     const opened = ana.openHome();
-    await waitUntilTrue(() => ana.home() !== undefined);
+    await expect.poll(() => ana.home()).toBeDefined();
     expect(ana.home()?.text).toContain('three of four');
     await opened;
-    await waitUntilTrue(() => JSON.stringify(ana.user.home).includes('slack_file'));
+    await expect.poll(() => JSON.stringify(ana.user.home)).toContain('slack_file');
     expect(JSON.stringify(ana.user.home)).toContain('slack_file');
   });
 
@@ -117,7 +116,7 @@ describe('progress indicator on Slack', () => {
     chat.server.failNext('views.publish', { status: 200, error: 'invalid_arguments' });
     const ana = chat.person('Ana');
     await ana.openHome();
-    await waitUntilTrue(() => ana.home() !== undefined);
+    await expect.poll(() => ana.home()).toBeDefined();
     expect(ana.home()?.text).toBe('your progress\nthree of four');
   });
 });
