@@ -161,7 +161,7 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
     });
 
     it("exports and erases one partner's data while the other keeps the meeting", async () => {
-      const [ana, ben] = [await joinPartnerPool('Ana'), await joinPartnerPool('Ben')];
+      const [ana, ben] = [await joinPartnerPool('Ana'), await joinPartnerPool('Benedetta')];
       const [matched] = await store.meetings.createMatches(CHANNEL, TEST_NOON_MS, pairFirstTwo);
       const exported = await store.learners.exportData(ana);
       expect(exported).toMatchObject({
@@ -170,7 +170,7 @@ export function describeMeetingStoreContract(getFixture: () => StoreFixture): vo
         notices: [{ kind: 'agreed' }],
         meetings: [{ day: '2026-11-23' }],
       });
-      expect(JSON.stringify(exported)).not.toContain('Ben');
+      expect(JSON.stringify(exported)).not.toContain('Benedetta');
       await store.learners.erase(ana);
       expect((await store.meetings.get(matched!.id))?.guests.map(({ learner }) => learner)).toEqual([ben]);
       expect(await store.learners.exportData(ana)).toEqual({});

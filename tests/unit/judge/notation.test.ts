@@ -89,7 +89,7 @@ describe('mistakes', () => {
         judgeDesign({ ...specification, faults: [] }, text, { effort: 0.05 });
         listCompletions(brief, text, Math.min(offset, text.length));
       }),
-      { seed: 1, numRuns: 600 },
+      { numRuns: 600 },
     );
   });
 });

@@ -108,7 +108,7 @@ describe('a design in SQL', () => {
           replacements.reduce((edited, [index, word]) => edited.with(index, word), words).join(''),
         );
       }),
-      { seed: 1, numRuns: 1000 },
+      { numRuns: 1000 },
     );
   });
 });

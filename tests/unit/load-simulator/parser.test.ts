@@ -271,7 +271,7 @@ describe('formatting and parsing', () => {
         expect(stripLineNumbers(reparsed)).toEqual(stripLineNumbers(design));
         expect(formatDesign(reparsed!)).toBe(formatted);
       }),
-      { numRuns: 200, seed: 1 },
+      { numRuns: 200 },
     );
   });
 });
@@ -310,7 +310,7 @@ describe('diagnostics', () => {
           ).toEqual([]);
         }
       }),
-      { numRuns: 150, seed: 1 },
+      { numRuns: 150 },
     );
   });
 });

@@ -219,7 +219,7 @@ describe('the merge laws catch broken merges', () => {
         ];
         return law(definition, a.data, b.data);
       }),
-      { numRuns: 500, seed: 1 },
+      { numRuns: 500 },
     );
     expect(result.failed).toBe(true);
   });

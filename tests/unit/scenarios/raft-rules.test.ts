@@ -271,6 +271,6 @@ it('RaftLog behaves like an immutable list under any sequence of operations', ()
         expect(log.entriesFrom(list.base + 1, 100).map((e) => e.term)).toEqual(list.entries);
       }
     }),
-    { numRuns: 200, seed: 3 },
+    { numRuns: 200 },
   );
 });

@@ -70,7 +70,7 @@ describe('the linear-time checks agree with the search', () => {
           if (searchResult !== undefined) expect(fastResult).toBe(searchResult);
         }
       }),
-      { numRuns: 600, seed: 11 },
+      { numRuns: 600 },
     );
     expect(Math.min(outcomeCounts.true, outcomeCounts.false)).toBeGreaterThan(50);
     expect(outcomeCounts.undefined).toBeLessThan(30);

@@ -261,7 +261,7 @@ describe('agreement with brute force', () => {
           expect(checkByBruteForce(counterexample, name, order)).toBe(false);
         }
       }),
-      { numRuns: 400, seed: 7 },
+      { numRuns: 400 },
     );
   });
 });
@@ -344,7 +344,7 @@ describe('a register whose values repeat', () => {
             ),
           );
       }),
-      { numRuns: RUNS, seed: 5 },
+      { numRuns: RUNS },
     );
   });
 
@@ -368,7 +368,7 @@ describe('a register whose values repeat', () => {
         for (const removed of blamed)
           expect(isCounterexample(blamed.filter((op) => op !== removed))).toBe(false);
       }),
-      { numRuns: RUNS, seed: 6 },
+      { numRuns: RUNS },
     );
     expect(checkedCount).toBeGreaterThan(RUNS / 10);
   });

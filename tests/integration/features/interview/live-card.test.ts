@@ -75,7 +75,7 @@ it('posts the card again when time is up, and edits it for any other change', as
   expect(readCard()).toContain('ends at 2026-12-17 18:12 UTC');
   await site.store.learners.erase((await ben.learner()).id);
   await passMinutes(1);
-  expect(readCard() + JSON.stringify(await loadOwnInterview(ana))).not.toContain('Ben');
+  expect(readCard() + JSON.stringify(await loadOwnInterview(ana))).not.toMatch(/\bBen\b/);
   expect(platform.posts).toHaveLength(length + 1);
 });
 
