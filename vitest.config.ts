@@ -54,7 +54,7 @@ export default defineConfig(({ mode }) => {
       // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
       isolate: false,
       globalSetup: 'tests/support/global-setup.ts',
-      setupFiles: ['tests/support/share-compiled-code.ts', 'tests/support/seed.ts'],
+      setupFiles: 'tests/support/setup.ts',
       // Node runs the sources directly, without Vite's transform, so simulations run at their production speed.
       experimental: { viteModuleRunner: false, nodeLoader: false },
       // The timeouts only catch hangs. They are long because tests also run on heavily loaded machines.

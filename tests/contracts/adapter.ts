@@ -234,7 +234,7 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       const ana = chat.person('Ana');
       await ana.command('/echo only-once');
       await ana.waitForMessages(containsText('you said only-once'));
-      await ana.redeliver?.();
+      await ana.redeliver!();
       await new Promise((r) => setTimeout(r, 300));
       expect(
         (await ana.waitForMessages(() => true)).filter((m) => m.text.includes('you said only-once')),

@@ -1,6 +1,8 @@
+import { createRandomStream } from '@quorum/sim';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AppServices } from '../../src/app/services.ts';
 import mock from '../../src/features/interview/commands/index.ts';
+import { TEST_SEED } from '../support/seed.ts';
 import { createTestApp, type TestApp } from '../support/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
@@ -62,7 +64,12 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
         new RegExp(`^https?://.*${meeting!.channelRef.channel}$`),
       );
       clockOffsetMs = meeting!.at - Date.now();
-      const services = { store: site.store, now, outbox, random: Math.random } as unknown as AppServices;
+      const services = {
+        store: site.store,
+        now,
+        outbox,
+        random: createRandomStream(TEST_SEED, 'meetings'),
+      } as unknown as AppServices;
       await mock.onTick?.(services);
       for (const person of [ana, ben]) {
         const invitation = await waitForText(person, 'It’s time to start.');

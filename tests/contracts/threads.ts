@@ -112,7 +112,7 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
       const ana = people.get('Ana')!;
       const whisper: Reply = { blocks: [text('between us')], dedupeKey: 'whisper 1' };
       const first = await adapter.sendDirect(ana, whisper);
-      expect((await adapter.sendDirect(ana, whisper, true))?.messageId).toBe(first?.messageId);
+      expect((await adapter.sendDirect(ana, whisper, true))?.messageId).toBe(first!.messageId);
 
       const { platform, workspaceId, channel } = eventChannels[0]!;
       const mentionReply = reply(mention(ana), text('it is time'));

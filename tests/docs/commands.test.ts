@@ -38,9 +38,12 @@ const root = resolve('.');
 const folder = mkdtempSync(join(tmpdir(), 'quorum-docs-'));
 const log = createRecordingLog();
 const issuer = openCertificateKeyStore(folder);
-const platform = new FakePlatform(Date.now, 'slack');
+/** The pages' example dates must be in the future, whenever this runs. */
+const clockOffsetMs = Date.parse('2026-12-17T10:00:00Z') - Date.now();
+const now = () => Date.now() + clockOffsetMs;
+const platform = new FakePlatform(now, 'slack');
 const { bot, services, cluster } = await createAppCore('file::memory:', log, {
-  now: Date.now,
+  now,
   outbox: () => platform,
   issuer,
   publicUrl: 'https://quorum.example',
@@ -90,9 +93,7 @@ async function awardCertificate() {
   return {
     code: getCredentialDetails(JSON.parse(json)).code,
     image: blocks.find((block) => block.kind === 'image')!.bytes,
-    issuerDocument: JSON.stringify(
-      await buildIssuerKeysAndRevocations(issuer, store.certificates, Date.now()),
-    ),
+    issuerDocument: JSON.stringify(await buildIssuerKeysAndRevocations(issuer, store.certificates, now())),
   };
 }
 const certificate = await awardCertificate();
@@ -110,7 +111,7 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   COMMAND: 'mock',
   'FILE.jsonl': 'rubric.jsonl',
   'FILE.tsv': 'questions.tsv',
-  DATE: new Date(Date.now() + 7 * 86_400_000).toISOString().slice(0, 10),
+  DATE: new Date(now() + 7 * 86_400_000).toISOString().slice(0, 10),
   FILE: 'shop.excalidraw',
   FOLDER: 'drawings',
   MEMBER: 'Ben',

@@ -4,8 +4,9 @@ import { createInbox } from '../../src/bot/inbox.ts';
 import { createBot } from '../../src/bot/index.ts';
 import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { startFakeDiscord } from './discord/index.ts';
-import { silentLog } from './log.ts';
+import { createErrorCollectingLog, silentLog } from './log.ts';
 import { manifestScopes, startSlackOverSocket } from './slack/start.ts';
+import { createErrorList } from './unexpected-errors.ts';
 import type { TestWebAppOptions } from './web-server.ts';
 
 type WebAdapter = PlatformAdapter & { readonly url: string };
@@ -21,7 +22,7 @@ export async function startOnAllPlatforms(
     now: Date.now,
     outbox: (name) => adapters.find(({ platform }) => platform === name),
   });
-  const bot = createBot(commands, { ...services, random }, silentLog);
+  const bot = createBot(commands, { ...services, random }, createErrorCollectingLog(createErrorList()));
   const inbox = createInbox({ ...services, log: silentLog });
   const discord = await startFakeDiscord();
   const { apiUrl, token, guildId } = discord;

@@ -9,6 +9,7 @@ import {
   simulate,
   TraceNarrator,
 } from '@quorum/sim';
+import { requireDefined } from '@quorum/util';
 import { tokenizeArguments } from '../../src/bot/argument-parser.ts';
 
 /**
@@ -74,7 +75,12 @@ function runGoldenCommand(command: string, scenarios: ScenarioRegistry): string[
       ...(mutant && { mutant }),
     }),
   );
-  const kinds = new Set(show.split(',').flatMap((name) => EVENT_KINDS[name] ?? []));
+  const kinds = new Set(
+    show
+      .split(',')
+      .filter(Boolean)
+      .flatMap((name) => requireDefined(EVENT_KINDS[name], `the event kind ${name}`)),
+  );
   const narrator = new TraceNarrator(run);
   return [
     scenario.presentation.headline(run),

@@ -15,7 +15,8 @@ import {
 import { getOptionKeys } from '../../src/content/questions/option-keys.ts';
 import { openCertificateKeyStore } from '../../src/features/exam/certificate/keys.ts';
 import { loadCommands, loadScenarios } from '../../src/infra/content-loader.ts';
-import { createRecordingLog, createTestScheduler, FakePlatform } from './daily.ts';
+import { createTestScheduler, FakePlatform } from './daily.ts';
+import { createErrorCollectingLog } from './log.ts';
 import { createTestApp, sampleBank, type TestApp } from './test-app.ts';
 import { stubAllJobs } from './workers.ts';
 
@@ -149,7 +150,7 @@ export class TestStudyGroup {
       ...services,
       platform: this.platform,
       bank: sampleBank,
-      log: createRecordingLog(),
+      log: createErrorCollectingLog(this.site.errors),
     }).clock.tick();
     for (const command of allCommands) await command.onTick?.(services);
     await this.#collectControls(createGroupMember('nobody'), { blocks: [] });

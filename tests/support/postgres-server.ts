@@ -66,7 +66,7 @@ export async function startPostgresServer(
   for (let tries = 1; ; tries++) {
     // Stay below the ephemeral port range, so that the system does not reassign the port while the server is
     // stopped.
-    const port = randomInt(15_000, 30_000);
+    const port = randomInt(15_000, 20_000);
     appendConfig(`port = ${port}`);
     try {
       await start();

@@ -1,4 +1,5 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import path from 'node:path';
@@ -85,7 +86,8 @@ export class BotProcess {
     this.#child = child;
     for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => (this.output += data));
     for (;;) {
-      if (child.exitCode !== null) throw new Error(`stopped with ${child.exitCode}: ${this.output}`);
+      const exit = child.exitCode ?? child.signalCode;
+      if (exit !== null) throw new Error(`stopped with ${exit}: ${this.output}`);
       const health = await fetch(`${this.url}/healthz/ready`).then(
         (r) => (r.ok ? (r.json() as Promise<Record<string, unknown>>) : undefined),
         () => undefined,
@@ -120,13 +122,18 @@ const PLATFORM_BY_TOKEN: Readonly<Record<string, string>> = {
   SLACK_BOT_TOKEN: 'slack',
 };
 
+const PORTS_PER_WORKER = 3000;
+const FIRST_PORT = 20_000 + (Number(process.env.VITEST_POOL_ID ?? 0) % 4) * PORTS_PER_WORKER;
+/** The random start keeps two test runs on one machine apart. */
+let portOffset = randomInt(PORTS_PER_WORKER);
+
 /**
  * Finds a port below the ephemeral range (32768 and up on Linux), so that it stays free while a process
- * restarts.
+ * restarts. Each test worker counts through a range of its own, so that no other test takes the port meanwhile.
  */
 export async function findFreePort(): Promise<number> {
   for (;;) {
-    const port = 20_000 + Math.floor(Math.random() * 12_000);
+    const port = FIRST_PORT + (portOffset++ % PORTS_PER_WORKER);
     const isFree = await new Promise<boolean>((resolve) => {
       const server = createServer().once('error', () => resolve(false));
       server.listen(port, '127.0.0.1', () => server.close(() => resolve(true)));

@@ -23,6 +23,7 @@ import type { ChartViews } from '../../src/infra/render/index.ts';
 import { openStore } from './engine.ts';
 import { createErrorCollectingLog } from './log.ts';
 import { SAMPLE_QUESTION_SOURCES } from './questions.ts';
+import { createErrorList } from './unexpected-errors.ts';
 import { createFakeWorkers, type FakeWorkers } from './workers.ts';
 
 /**
@@ -35,7 +36,7 @@ export interface TestApp {
   readonly learning: LearningService;
   readonly workers: FakeWorkers;
   readonly charts: { [K in keyof ChartViews]: ChartViews[K][] };
-  /** The internal errors that were logged. Tests expect this to stay empty. */
+  /** The internal errors that were logged. Any that a test leaves here fails it. */
   readonly errors: string[];
 }
 
@@ -54,7 +55,7 @@ export async function createTestApp(
   sleep: (ms: number) => Promise<unknown> = async () => {},
 ): Promise<TestApp> {
   const store = await openStore(url);
-  const errors: string[] = [];
+  const errors = createErrorList();
   const scenarios = createScenarioRegistry([]);
   const workers = createFakeWorkers(scenarios);
   const learning = createLearningService({
@@ -147,7 +148,8 @@ export class TestUser {
 
   file(extension: string): string {
     const found = (this.reply?.blocks ?? []).find((b) => b.kind === 'file' && b.name.endsWith(extension));
-    return found?.kind === 'file' ? new TextDecoder().decode(found.bytes) : '';
+    if (found?.kind !== 'file') throw new Error(`no ${extension} file in\n${this.replyText}`);
+    return new TextDecoder().decode(found.bytes);
   }
 
   runCommand = (line: string) => {
@@ -161,7 +163,11 @@ export class TestUser {
     return found;
   }
 
-  press = (label: string) => this.sendEvent({ kind: 'press', action: this.button(label).action });
+  press = (label: string) => {
+    const { action, disabled } = this.button(label);
+    if (disabled) throw new Error(`${label} is disabled in\n${this.replyText}`);
+    return this.sendEvent({ kind: 'press', action });
+  };
 
   /** Enters a code from another account and confirms the link. */
   async linkAccount(code: string): Promise<string> {
@@ -193,6 +199,8 @@ export class TestUser {
   /** Submits a form with its default values, overridden by `changed`. */
   async fill(label: string, changed: Record<string, string | string[]>): Promise<string> {
     const { action, fields } = this.form(label);
+    const unknown = Object.keys(changed).filter((name) => !fields.some((field) => field.name === name));
+    if (unknown.length > 0) throw new Error(`the form has no field ${unknown.join(', ')}`);
     const defaults = Object.fromEntries(
       fields.flatMap((f) => (f.value === undefined ? [] : [[f.name, f.value]])),
     );

@@ -3,6 +3,7 @@ import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { createKeyedQueue } from '../../src/chat/ordering.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { borrowBrowser, WEB_CLIENT_FOLDER } from './browser.ts';
+import { createErrorList } from './unexpected-errors.ts';
 import { waitForVisibleMessages } from './wait.ts';
 import { startTestWebApp, type TestWebAppOptions } from './web-server.ts';
 
@@ -33,6 +34,9 @@ export async function openUserPage(
     reducedMotion: 'reduce',
     ...options,
   });
+  context.setDefaultTimeout(60_000);
+  const pageErrors = createErrorList();
+  context.on('weberror', (error) => pageErrors.push(String(error.error().stack)));
   const page = await context.newPage();
   // Only the root accepts an access token in its query.
   if (new URL(url).search) await page.goto(url);
@@ -191,13 +195,14 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
     },
     async redeliver() {
       if (!lastEventBody) throw new Error('nothing was delivered yet');
-      await (await ready).evaluate(
+      const status = await (await ready).evaluate(
         (body) =>
           fetch('/api/event', { method: 'POST', headers: { 'content-type': 'application/json' }, body }).then(
-            (r) => r.text(),
+            (r) => r.status,
           ),
         lastEventBody,
       );
+      if (status >= 400) throw new Error(`the redelivery was refused with status ${status}`);
     },
     waitForMessages: (isDone) => waitForVisibleMessages(listMessages, isDone, { intervalMs: 100 }),
   };

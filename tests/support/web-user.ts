@@ -76,6 +76,7 @@ export class WebUser {
   async press(action: string | RegExp, fields: WebFormFields = {}): Promise<void> {
     const button = await this.#findControl(action);
     const { form: opened } = await this.#postEvent({ kind: 'press', ...button });
+    if (!opened && Object.keys(fields).length > 0) throw new Error(`${action} opened no form`);
     if (!opened) return;
     const { form, seal } = opened;
     await this.#postEvent({ kind: 'submit', message: button.message, action: form.action, seal, fields });

@@ -8,6 +8,7 @@ import { once } from 'es-toolkit';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { borrowBrowser, launchBrowser } from './browser.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from './process.ts';
+import { createErrorList } from './unexpected-errors.ts';
 
 export const VIEWPORTS = {
   desktop: { width: 1280, height: 800 },
@@ -67,7 +68,7 @@ export async function startWorkspaceBrowser(url: string, browserArgs?: readonly 
     ? { browser: ownBrowser, close: () => ownBrowser.close() }
     : await borrowBrowser();
   /** Uncaught exceptions, content security policy violations and requests to other hosts. Tests expect none. */
-  const pageErrors: string[] = [];
+  const pageErrors = createErrorList();
   return {
     browser,
     close,
@@ -91,7 +92,7 @@ export async function startWorkspaceBrowser(url: string, browserArgs?: readonly 
       context.on('request', (request) => {
         if (new URL(request.url()).origin !== url) pageErrors.push(`requested ${request.url()}`);
       });
-      await context.request.post('/api/join', { data: { name } });
+      await context.request.post('/api/join', { data: { name }, failOnStatusCode: true });
       const page = await context.newPage();
       await page.goto(address);
       return page;

@@ -9,10 +9,12 @@ import { createErrorCollectingLog } from '../../support/log.ts';
 import { platformStarters } from '../../support/platforms.ts';
 
 const errors: string[] = [];
+/** The clock starts in the morning, so that the number of days left can't change during a test. */
+const clockOffsetMs = Date.parse('2027-01-05T10:00:00Z') - Date.now();
 let core: AppCore;
 beforeAll(async () => {
   core = await createAppCore('file::memory:', createErrorCollectingLog(errors), {
-    now: Date.now,
+    now: () => Date.now() + clockOffsetMs,
     outbox: () => undefined,
   });
 });

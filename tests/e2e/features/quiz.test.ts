@@ -1,11 +1,13 @@
 // @module-tag slow
 
+import { createRandomStream } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grading.ts';
 import { createHeadlessBot } from '../../support/headless-bot.ts';
 import { platformStarters } from '../../support/platforms.ts';
+import { TEST_SEED } from '../../support/seed.ts';
 import { TestUser } from '../../support/test-app.ts';
 
 async function waitForTextOrButton(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {
@@ -87,7 +89,7 @@ it('orders the Quiz me questions by relevance: first the run, then its protocol,
     await ana.learner(),
     { ...filter, count: 500 },
     0,
-    Math.random,
+    createRandomStream(TEST_SEED, 'quiz'),
   ))!;
   const relevance = sessionItem.session.questions.map((id) => {
     const { run, topic } = learning.bank.get(id)!;

@@ -1,5 +1,6 @@
 // @module-tag slow
 
+import { createRandomStream } from '@quorum/sim';
 import Database from 'better-sqlite3';
 import { expect, it } from 'vitest';
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../../adapters/slack/answer.ts';
@@ -16,6 +17,9 @@ import {
 import { daily, exporting, review } from '../../load/flows.ts';
 import { createGuestFlow, GUEST_SETTINGS, submission } from '../../load/judge-flows.ts';
 import { seedAnswerHistory } from '../../load/seed-history.ts';
+import { TEST_SEED } from '../../support/seed.ts';
+
+const random = createRandomStream(TEST_SEED, 'episodes');
 
 const setting: EpisodeOptions = { timeoutMs: 60_000, beforeAct: async () => {}, halfway: async () => {} };
 
@@ -24,7 +28,7 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     const { discord, slack, platforms, url } = deployment;
     const pairs = createUserPairs(platforms, 1);
     const playOnBothPlatforms = (flow: UserFlow) =>
-      Promise.all(pairs.map((pair) => runEpisode(flow, pair, setting, Math.random)));
+      Promise.all(pairs.map((pair) => runEpisode(flow, pair, setting, random)));
     await seedAnswerHistory(url, getPairUsers(pairs), 3);
     await deployment.start();
 
@@ -80,10 +84,10 @@ it('the audit detects lost or duplicated submissions, disputes, drafts and sessi
     const flows = [submission, createGuestFlow(deployment)];
     await deployment.start(1, GUEST_SETTINGS);
     const episodes = await Promise.all(
-      pairs.map((pair, i) => runEpisode(flows[i]!, { ...pair, isNew: true }, setting, Math.random)),
+      pairs.map((pair, i) => runEpisode(flows[i]!, { ...pair, isNew: true }, setting, random)),
     );
     const listAuditResults = async () => {
-      await Promise.all(pairs.map((pair) => runEpisode(exporting, pair, setting, Math.random)));
+      await Promise.all(pairs.map((pair) => runEpisode(exporting, pair, setting, random)));
       return auditEpisodes(episodes).map(({ kind, description }) => `${kind} ${description}`);
     };
     expect(await listAuditResults()).toEqual([]);

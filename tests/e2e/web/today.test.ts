@@ -68,7 +68,8 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.getByRole('button', { name: 'Create my plan' }).click();
     const planned = await page.getByRole('link', { name: /Start$/ }).getAttribute('href');
     await page.getByRole('link', { name: 'Today', exact: true }).click();
-    await page.getByText('28 days until your interview.').waitFor();
+    // The server's midnight may pass in between.
+    await page.getByText(/2[78] days until your interview\./).waitFor();
     await expect.poll(() => start.getAttribute('href')).toBe(planned);
     await page.close();
   });

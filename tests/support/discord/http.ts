@@ -94,6 +94,11 @@ export class FakeDiscordRestApi {
     this.#failures.push({ failure, left: failure.times ?? 1 });
   }
 
+  /** Lists the planned failures that no request has met. */
+  listUnusedFailures(): DiscordRestFailure[] {
+    return this.#failures.flatMap(({ failure, left }) => (left === (failure.times ?? 1) ? [failure] : []));
+  }
+
   /**
    * Drops the connection of the given fraction of requests from now on: before handling, after handling, or
    * mid-response. The choice is deterministic for a seed. Real Discord does this too:

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { inspect } from 'node:util';
 import { GatewayIntentBits } from 'discord.js';
 import type { DiscordJson, FakeDiscordChannel } from './entities.ts';
 import { FakeDiscordGateway } from './gateway.ts';
@@ -111,6 +112,8 @@ export async function startFakeDiscord(
       await new Promise((done) => http.close(done));
       if (rest.internalErrors.length > 0)
         throw new Error(`the local Discord broke: ${rest.internalErrors.join('\n')}`);
+      const unused = rest.listUnusedFailures();
+      if (unused.length > 0) throw new Error(`planned faults never happened: ${inspect(unused)}`);
     },
   };
 }

@@ -14,8 +14,10 @@ export function buildModalState(
   getUserId: (name: string) => string,
 ): Record<string, Record<string, SlackJson>> {
   const inputs = blocks.filter((b) => b.type === 'input');
-  const unknown = Object.keys(files).filter((name) => !inputs.some((b) => b.block_id === name));
-  if (unknown.length > 0) throw new Error(`the form asks for no file ${unknown.join(', ')}`);
+  const unknown = Object.keys({ ...fields, ...files }).filter(
+    (name) => !inputs.some((b) => b.block_id === name),
+  );
+  if (unknown.length > 0) throw new Error(`the form has no field ${unknown.join(', ')}`);
   return Object.fromEntries(
     inputs.map((block) => {
       const name = String(block.block_id);
@@ -50,11 +52,16 @@ function buildInputState(
   getUserId: (name: string) => string,
 ): SlackJson {
   const options = (element.options as SlackJson[] | undefined) ?? [];
+  const getOption = (chosen: string) => {
+    const option = options.find((o) => o.value === chosen);
+    if (!option) throw new Error(`the form has no option ${chosen}`);
+    return option;
+  };
   switch (element.type) {
     case 'plain_text_input':
       return { value: value ?? null };
     case 'static_select':
-      return { selected_option: options.find((o) => o.value === value) ?? null };
+      return { selected_option: value ? getOption(value) : null };
     case 'multi_users_select':
       return { selected_users: value ? value.split(',').map(getUserId) : [] };
     case 'conversations_select':
@@ -62,6 +69,6 @@ function buildInputState(
     case 'file_input':
       return { files: file ? [file] : [] };
     default:
-      return { selected_options: options.filter((o) => value?.split(',').includes(String(o.value))) };
+      return { selected_options: value ? value.split(',').map(getOption) : [] };
   }
 }

@@ -86,7 +86,7 @@ export class FakeSlackServer extends SlackEventDispatcher {
     return index < 0 ? undefined : this.faults.splice(index, 1)[0]!.fault;
   }
 
-  /** @throws Error if the server couldn't handle a request, which the adapter would have taken for an outage. */
+  /** @throws Error if the server itself failed on a request, or a planned fault never happened. */
   async close(): Promise<void> {
     this.closeSockets();
     this.web.close();
@@ -95,6 +95,8 @@ export class FakeSlackServer extends SlackEventDispatcher {
     await this.files.close();
     if (this.internalErrors.length > 0)
       throw new Error(`the local Slack broke: ${this.internalErrors.join('\n')}`);
+    if (this.faults.length > 0)
+      throw new Error(`planned faults never happened: ${JSON.stringify(this.faults)}`);
   }
 
   private async serve(request: IncomingMessage, response: ServerResponse): Promise<void> {

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { AppServices } from '../../../src/app/services.ts';
 import type { Command } from '../../../src/bot/command.ts';
 import { createBot } from '../../../src/bot/index.ts';
@@ -65,7 +65,7 @@ describe('a long-running request', () => {
     const { handle, getAckMode } = createTestBot();
     const notices: Reply[] = [];
     const pendingReply = handle(createCommandEvent('say', 'long'), (notice) => notices.push(notice));
-    await vi.waitFor(() => expect(notices).toHaveLength(1));
+    await expect.poll(() => notices).toHaveLength(1);
     expect(toPlainText(notices[0]!.blocks)).toMatch(
       /up to \*\*10 s\*\*\. It is queued behind 2 other runs\.\n\[Cancel\]/,
     );
@@ -87,7 +87,7 @@ describe('a long-running request', () => {
     const startAndGetCancelEvent = async ({ handle }: typeof before, crashedAttemptCount: number) => {
       const notices: Reply[] = [];
       const answered = handle({ ...event, crashedAttemptCount }, (notice) => notices.push(notice));
-      await vi.waitFor(() => expect(notices).toHaveLength(1));
+      await expect.poll(() => notices).toHaveLength(1);
       const [button] = notices[0]!.blocks.flatMap((b) => (b.kind === 'buttons' ? b.buttons : []));
       return { cancel: createPressEvent('ana', button!.action), answered };
     };

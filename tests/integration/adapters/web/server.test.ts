@@ -356,7 +356,7 @@ describe('posted events', () => {
     const [a, b, c, d, e, f] = sources;
     expect([a, d]).toEqual([b, e]);
     expect(new Set([a, c, d, f]).size).toBe(4);
-    expect(sources.join()).not.toMatch(/113|db8/);
+    expect(sources.join()).not.toMatch(/0\.113|:db8/);
     await page.close();
   });
 

@@ -2,14 +2,11 @@ import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
-import {
-  createDailySchedule,
-  createRecordingLog,
-  createTestScheduler,
-  FakePlatform,
-} from '../../../support/daily.ts';
+import { createDailySchedule, createTestScheduler, FakePlatform } from '../../../support/daily.ts';
+import { createErrorCollectingLog } from '../../../support/log.ts';
 import { TEST_NOON_MS } from '../../../support/store.ts';
 import { sampleBank } from '../../../support/test-app.ts';
+import { createErrorList } from '../../../support/unexpected-errors.ts';
 
 /** Schedules a channel that is due at noon in each workspace. `beforePost` runs before every post. */
 async function setUpDueChannels(
@@ -36,7 +33,7 @@ async function setUpDueChannels(
       platform,
       bank: sampleBank,
       scenarios: createScenarioRegistry([]),
-      log: createRecordingLog(),
+      log: createErrorCollectingLog(createErrorList()),
       now,
     }),
   };

@@ -4,14 +4,11 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { postTodaysQuestionNow } from '../../../../src/features/daily/post-now.ts';
-import {
-  createDailySchedule,
-  createRecordingLog,
-  createTestScheduler,
-  FakePlatform,
-} from '../../../support/daily.ts';
+import { createDailySchedule, createTestScheduler, FakePlatform } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { createErrorCollectingLog } from '../../../support/log.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { createErrorList } from '../../../support/unexpected-errors.ts';
 
 it.each([
   ['a scheduled day', [], 'posted'],
@@ -28,7 +25,7 @@ it.each([
     platform,
     bank: createQuestionBank([parseQuestion(SAMPLE_QUESTION_SOURCES.choice, 'q.md')]),
     scenarios: createScenarioRegistry([]),
-    log: createRecordingLog(),
+    log: createErrorCollectingLog(createErrorList()),
     now,
   });
   const settings = createDailySchedule('general', 9 * 60, 'UTC', time, { holidays });

@@ -18,7 +18,9 @@ import {
   FakePlatform,
 } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { createErrorCollectingLog } from '../../../support/log.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { createErrorList } from '../../../support/unexpected-errors.ts';
 import { unusedServices } from '../../../support/unused-services.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 
@@ -45,7 +47,7 @@ describe('scheduler tick', () => {
     const clock = createDailyScheduler({
       store: { repairFutureTimestamps: async () => {}, schedules: { listActive: async () => [] } },
       now: Date.now,
-      log: createRecordingLog(),
+      log: createErrorCollectingLog(createErrorList()),
       outbox: () => undefined,
       getPlatforms: () => {
         ticks.push(new Date().toISOString().slice(11, 19));

@@ -90,7 +90,7 @@ const settingsCommand: Command<AccountServices> = defineCommandGroup({
   private: true,
   defaultSubcommand: 'set',
   endpoints: accountEndpoints,
-  examples: ['/settings', '/settings timezone=Europe/Lisbon remind=08:30', '/settings interview=2027-03-14'],
+  examples: ['/settings', '/settings timezone=Europe/Lisbon remind=08:30', '/settings interview=4weeks'],
   subcommands: {
     set: defineSubcommand({
       summary: 'View or change your settings',
