@@ -19,14 +19,17 @@ function canRunOnPostgres(file: string): boolean {
   );
 }
 
-/** Vitest would import such a file only to skip all of its tests. */
-const isSlowFile = (file: string) => /^\/\/ @module-tag slow$/m.test(readFileSync(file, 'utf8'));
-
 const TEST_FILES = '{packages/*/tests,tests}/**/*.test.ts';
+
+/** Vitest imports a file to learn its tests' tags, which is wasted on a file whose tests are all skipped. */
+const listFilesWith = (pattern: RegExp) =>
+  globSync(TEST_FILES).filter((file) => pattern.test(readFileSync(file, 'utf8')));
 
 /** docs/contributing/testing.md describes the tiers. */
 function selectTests(mode: string) {
   switch (mode) {
+    case 'slow':
+      return { include: listFilesWith(/'slow'|@module-tag slow/), tagsFilter: ['slow && !large'] };
     case 'full':
       return { include: [TEST_FILES], env: { TEST_SWEEPS: 'full' } };
     case 'postgres':
@@ -37,9 +40,8 @@ function selectTests(mode: string) {
     default:
       return {
         include: [TEST_FILES],
-        exclude: globSync(TEST_FILES).filter(isSlowFile),
-        tagsFilter: ['!slow'],
-        reporters: ['default', longestTestsReporter],
+        exclude: listFilesWith(/^\/\/ @module-tag (slow|large)$/m),
+        tagsFilter: ['!slow && !large'],
       };
   }
 }
@@ -50,7 +52,11 @@ export default defineConfig(({ mode }) => {
       // The folders are not separate projects, because Vitest would start new workers for each, which would load and
       // optimize the same code again.
       ...selectTests(mode),
-      tags: [{ name: 'slow', description: 'Runs in `npm run test:full`, but not in `npm test`.' }],
+      tags: [
+        { name: 'slow', description: 'Runs in CI, but not in `npm test`.' },
+        { name: 'large', description: "A sweep that can't be made small. Only `npm run test:full` runs it." },
+      ],
+      reporters: ['default', longestTestsReporter],
       // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
       isolate: false,
       globalSetup: 'tests/support/global-setup.ts',

@@ -12,7 +12,6 @@ const CODE_CHECKS = [
   'biome check .',
   'knip',
   'npm run -s task -- check:links',
-  'vitest run tests/unit/architecture.test.ts',
 ];
 
 const [part, ...contentArgs] = process.argv.slice(2);
