@@ -2,11 +2,10 @@ import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
 import { chooseRunsToCompare, extendRunPastReaction, simulate, summarizeRun } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { renderTimelineGif } from '../../infra/render/gif.ts';
-import { renderLayoutPng } from '../../infra/render/glyph-cache.ts';
 import { chooseKeyMoments } from '../../infra/render/overview/key-moments.ts';
 import { layoutOverview } from '../../infra/render/overview/layout.ts';
 import { buildOverviewView } from '../../infra/render/overview/view.ts';
-import { convertSvgToImage, renderTimelineSvg } from '../../infra/render/render.ts';
+import { convertSvgToImage, renderLayoutSvg, renderTimelineSvg } from '../../infra/render/render.ts';
 import { defineJobHandler, type JobBudget, type JobHandler } from '../../infra/workers/job.ts';
 import type { JobAttempt } from '../../infra/workers/messages.ts';
 import {
@@ -51,8 +50,8 @@ export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobH
     defineJobHandler(runOverviewJob, async ({ runConfig, step, theme }, budget) => {
       const run = getRun(runConfig, budget);
       const keyMoments = chooseKeyMoments(run);
-      const picture = await renderLayoutPng(layoutOverview(buildOverviewView(run, keyMoments, step)), theme);
-      return { picture, summary: summarizeRun(run, { step }), keyMoments };
+      const svg = await renderLayoutSvg(layoutOverview(buildOverviewView(run, keyMoments, step)), theme);
+      return { picture: await convertSvgToImage(svg), summary: summarizeRun(run, { step }), keyMoments };
     }),
     defineJobHandler(runTimelineImageJob, async ({ runConfig, against, ...options }, budget) => {
       const run = getRun(runConfig, budget);

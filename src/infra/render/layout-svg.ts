@@ -177,9 +177,6 @@ const createPathMark = (layerName: Layer) => ({
   },
 });
 
-/** How far a text's baseline is below its `y`. This centers the capital letters rather than the font's bounding box. */
-export const BASELINE_OFFSET_EM = 0.364;
-
 const createTextMark = (layerName: Layer) => ({
   type: 'text' as const,
   aria: false,
@@ -188,7 +185,8 @@ const createTextMark = (layerName: Layer) => ({
     enter: {
       x: { field: 'x' },
       y: { field: 'y' },
-      dy: { signal: `datum.size * ${BASELINE_OFFSET_EM}` },
+      // This centers the capital letters rather than the font's bounding box.
+      dy: { signal: 'datum.size * 0.364' },
       text: { field: 'text' },
       align: { field: 'align' },
       baseline: { value: 'alphabetic' as const },

@@ -6,7 +6,6 @@
 import { createRequire } from 'node:module';
 import { getEnvironmentData, isMainThread } from 'node:worker_threads';
 import type { SimulationRun } from '@quorum/sim';
-import type { Sharp } from 'sharp';
 import type { DiagramLayout } from './diagram-layout.ts';
 import { configureFonts } from './fonts.ts';
 import { type RenderedImage, SVG_IMAGES_KEY } from './index.ts';
@@ -87,19 +86,15 @@ const sharp: typeof import('sharp').default = createRequire(import.meta.url)('sh
 sharp.cache(false);
 sharp.concurrency(1);
 
-export const rasterize = (svg: string) => {
+const rasterize = (svg: string) => {
   if (isMainThread) configureFonts();
   return sharp(Buffer.from(svg), { density: 72 }).removeAlpha();
 };
 
-export const convertSvgToPng = async (svg: string): Promise<RenderedImage> => encodePng(rasterize(svg));
-
-/** @param rgb Three bytes per pixel, row by row. */
-export const convertPixelsToPng = (rgb: Uint8Array, width: number, height: number): Promise<RenderedImage> =>
-  encodePng(sharp(rgb, { raw: { width, height, channels: 3 } }));
-
-async function encodePng(image: Sharp): Promise<RenderedImage> {
-  const { data, info } = await image.png({ compressionLevel: 3 }).toBuffer({ resolveWithObject: true });
+export async function convertSvgToPng(svg: string): Promise<RenderedImage> {
+  const { data, info } = await rasterize(svg)
+    .png({ compressionLevel: 3 })
+    .toBuffer({ resolveWithObject: true });
   return { bytes: data, mime: 'image/png', width: info.width, height: info.height };
 }
 

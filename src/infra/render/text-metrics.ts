@@ -34,20 +34,12 @@ export function measureTextWidth(text: string, size: number, weight: FontWeight 
   return (units * size) / UNITS_PER_EM;
 }
 
-/** Returns how far each character starts from the start of the text, in pixels. */
-export function listCharacterOffsets(text: string, size: number, weight: FontWeight): number[] {
-  const offsets: number[] = [];
-  sumAdvances(text, metricsByWeight[weight], (units) => offsets.push((units * size) / UNITS_PER_EM));
-  return offsets;
-}
-
-function sumAdvances(text: string, table: FontMetrics, onCharacter?: (offsetUnits: number) => void): number {
+function sumAdvances(text: string, table: FontMetrics): number {
   let units = 0;
   let previousChar = '';
   for (const char of text) {
-    if (previousChar !== '') units += table.kerning[previousChar + char] ?? 0;
-    onCharacter?.(units);
     units += table.advances[char] ?? fallbackAdvances[char] ?? estimateAdvance(char);
+    if (previousChar !== '') units += table.kerning[previousChar + char] ?? 0;
     previousChar = char;
   }
   return units;

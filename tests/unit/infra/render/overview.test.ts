@@ -1,12 +1,9 @@
 import { createRunConfig } from '@quorum/sim';
-import sharp from 'sharp';
 import { expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { renderLayoutPng } from '../../../../src/infra/render/glyph-cache.ts';
 import { chooseKeyMoments } from '../../../../src/infra/render/overview/key-moments.ts';
 import { layoutOverview } from '../../../../src/infra/render/overview/layout.ts';
 import { buildOverviewView } from '../../../../src/infra/render/overview/view.ts';
-import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 
 const scenarios = await loadScenarios();
 const runPreset = (id: string, preset?: string, seed?: number) =>
@@ -31,23 +28,3 @@ it.each([
   expect(texts.map(({ text }) => text).join(' ')).toMatch(story);
   expect(height / width).toBeLessThanOrEqual(350 / 550);
 });
-
-it.each(['dark', 'light'] as const)(
-  'draws cached letters where the SVG has them in the %s theme',
-  async (theme) => {
-    const run = runPreset('raft', 'leader-crash');
-    const view = buildOverviewView(run, chooseKeyMoments(run));
-    const layout = layoutOverview({ ...view, span: { ...view.span!, label: 'Another font: 选举' } });
-    const images = [
-      await renderLayoutPng(layout, theme),
-      await convertSvgToPng(await renderLayoutSvg(layout, theme)),
-    ];
-    // Shrinking forgives a shift of less than a pixel, but not a missing word.
-    const [cached, direct] = await Promise.all(
-      images.map(({ bytes }) => sharp(bytes).resize(100).raw().toBuffer()),
-    );
-    expect(cached!.reduce((max, value, i) => Math.max(max, Math.abs(value - direct![i]!)), 0)).toBeLessThan(
-      40,
-    );
-  },
-);
