@@ -1,6 +1,5 @@
 /** A user who earns a certificate from a running server, for `try-package` and `try-upgrade`. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { generateRunQuestion } from '@quorum/sim';
@@ -18,6 +17,7 @@ import type { ProgressApi, QuizApi, QuizResponse } from '../src/features/practic
 import type { PuzzlesApi } from '../src/features/puzzles/api.ts';
 import { getBreakItTask, getLearnerBreakItVariant } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
+import { readTextFile } from '../src/lib/text-file.ts';
 import { type WebSession, WebUser } from '../tests/support/web-user.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
@@ -91,7 +91,7 @@ export class Candidate extends WebUser {
     for (const exercise of EXERCISES) {
       // A reference solution would be recognized, and wouldn't count.
       const file = join(PROJECT_ROOT, 'tests/fixtures/independent-solutions', exercise, 'follows-hints.js');
-      const source = readFileSync(file, 'utf8');
+      const source = readTextFile(file);
       const result = await this.request('exercise/submit', { exercise, language: 'typescript', source });
       assert(result.attempt && result.report.verdict === 'pass', `${exercise}: ${JSON.stringify(result)}`);
     }

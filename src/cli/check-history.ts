@@ -1,4 +1,4 @@
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { type Command, Option } from '@commander-js/extra-typings';
 import { ISOLATION_LEVELS } from '@quorum/sim/checkers';
 import {
@@ -9,6 +9,7 @@ import {
   parseHistoryFile,
   startTimeBudget,
 } from '../history-files/index.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import {
   createChoiceOption,
   describeReadError,
@@ -100,7 +101,7 @@ function parseShrinkTime(text: string): number {
 function readHistory(file: string): string {
   const path = resolvePathFromCallerDirectory(file);
   try {
-    if (statSync(path).size <= MAX_FILE_MEGABYTES * 1e6) return readFileSync(path, 'utf8');
+    if (statSync(path).size <= MAX_FILE_MEGABYTES * 1e6) return readTextFile(path);
   } catch (error) {
     throw new UsageError(`Cannot read ${file}: ${describeReadError(error)}.`);
   }

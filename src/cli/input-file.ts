@@ -1,6 +1,6 @@
 /** Reads the design or drawing that a subcommand of `quorum design` is given. */
-import { readFileSync } from 'node:fs';
-import { decodeText } from '../lib/decode-text.ts';
+
+import { readTextFile } from '../lib/text-file.ts';
 import { describeReadError, UsageError } from './command-line.ts';
 
 /**
@@ -9,7 +9,7 @@ import { describeReadError, UsageError } from './command-line.ts';
  */
 export function readInputFile(name: string, advice = 'Specify a file, or - for standard input.'): string {
   try {
-    return decodeText(readFileSync(name === '-' ? 0 : name));
+    return readTextFile(name === '-' ? 0 : name);
   } catch (error) {
     throw new UsageError(`Cannot read ${name}: ${describeReadError(error)}. ${advice}`);
   }

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import type { Command } from '@commander-js/extra-typings';
 import type { RunConfig, Scenario, SimulationRun } from '@quorum/sim';
 import {
@@ -11,6 +10,7 @@ import {
 } from '@quorum/sim';
 import { DEFAULT_MODEL_CHECK_BOUNDS, exploreStateSpace } from '@quorum/sim/exploration';
 import { loadScenarios } from '../infra/content-loader.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import {
   createChoiceOption,
   createDeprecatedAlias,
@@ -140,7 +140,7 @@ export function configureCliCommand(command: Command): void {
 /** Reads the file behind a parameter such as `arrivals=trace:FILE`. */
 function readTraceFile(path: string): string {
   try {
-    return readFileSync(path, 'utf8');
+    return readTextFile(path);
   } catch (error) {
     throw new UsageError(
       `Cannot read ${path}: ${describeReadError(error)}. trace:FILE needs a file of arrival times in seconds.`,

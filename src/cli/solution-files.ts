@@ -1,9 +1,10 @@
 /** Finds the files of a solution, given its project folder or its main file. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve, sep } from 'node:path';
 import { listImportCandidates, listRelativeImports } from '../grader/javascript/transpile.ts';
 import { detectSubmissionLanguage, MAX_SUBMISSION_CHARACTERS } from '../grader/language.ts';
 import { bundleSourceFiles, MAX_SOURCE_FILES, type SourceFile } from '../grader/source-files.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import { describeReadError, UsageError } from './command-line.ts';
 
 /** Where a project folder may keep the file that exports the handlers, in order of preference. */
@@ -114,7 +115,7 @@ function readSourceFile(file: string): string {
       throw new UsageError(
         `${file} is ${Math.round(size / 1000)} kB, but a submission can have at most ${MAX_SUBMISSION_CHARACTERS.toLocaleString('en-US')} characters.`,
       );
-    return readFileSync(file, 'utf8');
+    return readTextFile(file);
   } catch (error) {
     if (error instanceof UsageError) throw error;
     throw new UsageError(

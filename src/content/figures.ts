@@ -1,7 +1,7 @@
 /** Hand-drawn SVG figures, which lessons and model answers embed as Markdown images. See `docs/contributing/figures.md`. */
-import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { projectRoot } from '../infra/content-loader.ts';
+import { readTextFile } from '../lib/text-file.ts';
 
 export interface AuthoredFigure {
   /** The SVG file, relative to the project root. */
@@ -22,5 +22,4 @@ export function parseFigureLine(line: string, file: string): AuthoredFigure {
   return { path: posix.join(posix.dirname(file), line.slice(end + 2, -1)), description: line.slice(2, end) };
 }
 
-export const readFigureSvg = ({ path }: AuthoredFigure): string =>
-  readFileSync(join(projectRoot, path), 'utf8');
+export const readFigureSvg = ({ path }: AuthoredFigure): string => readTextFile(join(projectRoot, path));

@@ -25,7 +25,7 @@ export function parseFrontMatter<Schema extends z.ZodObject>(
   schema: Schema,
   contentKind: string,
 ): FrontMatter<z.output<Schema>> {
-  const lines = source.replace(/^\uFEFF/, '').split(/\r?\n/);
+  const lines = source.split('\n');
   if (lines[0]?.trim() !== '---')
     throw new ContentFileError(file, 1, `${contentKind} must begin with --- and a header`);
   const endLineIndex = lines.findIndex((line, i) => i > 0 && line.trim() === '---');

@@ -1,10 +1,10 @@
-import { readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import { getElementOrThrow } from '@quorum/util';
 import { isNode, LineCounter, parseDocument } from 'yaml';
 import type * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
 import { diskCache } from '../infra/disk-cache.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import { ContentFileError } from './body.ts';
 
 /**
@@ -13,7 +13,7 @@ import { ContentFileError } from './body.ts';
  * @throws ContentFileError with the line and path of the first invalid value.
  */
 export function readYamlFile<Schema extends z.ZodType>(path: string, schema: Schema): z.output<Schema> {
-  const source = readFileSync(path, 'utf8');
+  const source = readTextFile(path);
   const file = relative(projectRoot, path);
   return diskCache.getOrCompute(file, source, () => parseYamlContent(source, schema, file));
 }

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { findClosestMatch, getElementOrThrow, getOrThrow, InvalidInputError } from '@quorum/util';
@@ -6,6 +6,7 @@ import * as z from 'zod';
 import { ContentFileError } from '../content/body.ts';
 import { parseFrontMatter } from '../content/front-matter.ts';
 import { codeRoot, projectRoot } from '../infra/content-loader.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import { API_CHEAT_SHEET } from './api-reference.ts';
 import type { ExerciseGraderDefinition } from './exercise.ts';
 import { parseSolutionMutants, type SolutionMutant } from './mutants.ts';
@@ -70,8 +71,7 @@ export function listExerciseMetadata(): NonNullable<typeof cachedHeaders> {
       const file = `${EXERCISES_DIRECTORY}/${id}/brief.md`;
       return {
         id,
-        ...parseFrontMatter(readFileSync(join(projectRoot, file), 'utf8'), file, headerSchema, 'a brief')
-          .data,
+        ...parseFrontMatter(readTextFile(join(projectRoot, file)), file, headerSchema, 'a brief').data,
       };
     })
     .sort((a, b) => a.level - b.level);
@@ -101,7 +101,7 @@ async function readExerciseFolder(id: string): Promise<CodingExercise> {
   const read = (name: string) => {
     const file = join(projectRoot, path(name));
     if (!existsSync(file)) throw new ContentFileError(path(name), 1, 'this file is missing');
-    return readFileSync(file, 'utf8');
+    return readTextFile(file);
   };
   const extension = import.meta.url.endsWith('.ts') ? '.ts' : '.js';
   const loaded = (await import(

@@ -2,9 +2,10 @@
  * Recognizes a copy of a solution that Quorum has published. Wrongly rejecting someone's own work is much worse
  * than missing a copy, so anything in doubt counts as own work. `npm run bench -- copies` measures both errors.
  */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../infra/content-loader.ts';
+import { readTextFile } from '../lib/text-file.ts';
 import { createFingerprint, markMatchingTokens, tokenizeSolution } from './fingerprint.ts';
 import { loadJavaExerciseFiles } from './java/files.ts';
 import type { SubmittedCode } from './language.ts';
@@ -55,7 +56,7 @@ export function listPublishedSolutions({
 
 function loadPublishedTokens(exercise: CodingExercise): { name: string; tokens: string[] }[] {
   const path = getEarlierSolutionsPath(exercise.id);
-  const earlierLines = existsSync(path) ? readFileSync(path, 'utf8').trim().split(/\r?\n/) : [];
+  const earlierLines = existsSync(path) ? readTextFile(path).trim().split('\n') : [];
   return [
     { name: 'starter', tokens: tokenizeSolution(exercise.starter) },
     {

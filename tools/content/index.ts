@@ -15,7 +15,7 @@
  * - `report.ts`: formats the results.
  */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from '@commander-js/extra-typings';
 import { getElementOrThrow } from '@quorum/util';
@@ -28,6 +28,7 @@ import { ESTIMATION_LESSON_ID } from '../../src/content/questions/estimation.ts'
 import { createQuestionGeneratorRegistry } from '../../src/content/questions/generated.ts';
 import type { Question } from '../../src/content/questions/question.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../src/infra/content-loader.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 import { compareBlindAnswers, formatBlindReviewSheet } from './blind-review.ts';
 import { formatConceptCoverage } from './concepts.ts';
 import { findQuestionCoverageGaps } from './coverage.ts';
@@ -97,10 +98,7 @@ program.action(async (positionals, values) => {
     return printReport(lines, problems);
   }
   if (values.record)
-    writeFileSync(
-      QUESTION_LEDGER_PATH,
-      updateQuestionLedger(readFileSync(QUESTION_LEDGER_PATH, 'utf8'), questions),
-    );
+    writeFileSync(QUESTION_LEDGER_PATH, updateQuestionLedger(readTextFile(QUESTION_LEDGER_PATH), questions));
   return checkQuestions(bank, questions);
 });
 
@@ -113,7 +111,7 @@ function printReport(lines: readonly string[], problems: readonly string[] = [])
 
 function readAnswersFile(file: string): string {
   try {
-    return readFileSync(file, 'utf8');
+    return readTextFile(file);
   } catch {
     throw new UsageError(
       `Cannot read ${file}. --answers needs a file with a label and an answer on each line.`,
@@ -169,7 +167,7 @@ async function checkQuestions(bank: QuestionBank, questions: readonly Question[]
   if (questions === bank.questions) {
     const { all } = createQuestionGeneratorRegistry(scenarios, async () => undefined);
     const guessableItems: MultipleChoiceItem[] = JSON.parse(
-      readFileSync(join(projectRoot, 'tests/fixtures/guessable-questions.json'), 'utf8'),
+      readTextFile(join(projectRoot, 'tests/fixtures/guessable-questions.json')),
     );
     const generatedItems = sampleGeneratedQuestions(scenarios);
     const generatedReport = checkGuessability(
@@ -208,7 +206,7 @@ async function checkQuestions(bank: QuestionBank, questions: readonly Question[]
     ],
     [
       ...questions.flatMap((question) => findQuestionFormatProblems(question, bank)),
-      ...findQuestionLedgerProblems(readFileSync(QUESTION_LEDGER_PATH, 'utf8'), bank, questions),
+      ...findQuestionLedgerProblems(readTextFile(QUESTION_LEDGER_PATH), bank, questions),
       ...proofProblems.flat(),
       ...problems,
     ],

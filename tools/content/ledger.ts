@@ -3,19 +3,19 @@
  * records each ID with its correct answer. Each question takes one line and the order is irrelevant, so git
  * can merge two authors' ledgers by keeping both.
  */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { QuestionBank } from '../../src/content/questions/bank.ts';
 import type { Question } from '../../src/content/questions/question.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 
 export const QUESTION_LEDGER_PATH = join(projectRoot, 'questions/ledger.txt');
 
 const parseId = (line: string): string => line.replace(/ .*/s, '');
-const splitLines = (ledger: string): string[] => ledger.split(/\r?\n/).filter((line) => line !== '');
+const splitLines = (ledger: string): string[] => ledger.split('\n').filter((line) => line !== '');
 
 function formatLedgerLine({ id, file }: Question): string {
-  const source = readFileSync(join(projectRoot, file), 'utf8');
+  const source = readTextFile(join(projectRoot, file));
   const correctAnswers = source.matchAll(/^(?:- \[x\]|answer:|\d+\.|- must:) (.*?)(?= ::|$)/gm);
   return [id, ...[...correctAnswers].map(([, answer]) => answer)].join(' | ');
 }

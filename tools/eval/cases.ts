@@ -1,9 +1,9 @@
 /** What the evaluations have in common: reading a file of cases, choosing a method and printing a rate. */
-import { readFileSync } from 'node:fs';
 import { describeReadError, UsageError } from '../../src/cli/command-line.ts';
 import { openConfiguredEmbeddingModel } from '../../src/cli/configured-model.ts';
 import { getProblemCatalog, type Problem } from '../../src/content/problems/index.ts';
 import type { EmbeddingModel } from '../../src/infra/embeddings/index.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 
 export interface CaseLine {
   readonly text: string;
@@ -20,7 +20,7 @@ export interface CaseLine {
 export function readCaseLines(file: string, format: string): CaseLine[] {
   let source: string;
   try {
-    source = readFileSync(file, 'utf8');
+    source = readTextFile(file);
   } catch (error) {
     throw new UsageError(`Cannot read ${file}: ${describeReadError(error)}. ${format}`);
   }

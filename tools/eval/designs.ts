@@ -1,9 +1,10 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
 import { addComponents, formatImportedBox } from '../../src/drawings/components.ts';
 import { importDrawing } from '../../src/drawings/drawing.ts';
 import { DRAWING_FILE_EXTENSIONS } from '../../src/drawings/formats.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 
 /**
  * Prints what becomes of each box of each drawing in a folder, and then how many drawings opened. Only the first page of
@@ -17,7 +18,7 @@ export function evaluateDesigns(folder: string): void {
   for (const file of files.sort()) {
     console.log(`=== ${file}`);
     try {
-      const { boxes } = addComponents('', importDrawing(readFileSync(join(folder, file), 'utf8')).boxes);
+      const { boxes } = addComponents('', importDrawing(readTextFile(join(folder, file))).boxes);
       console.log(boxes.map(formatImportedBox).join('\n'));
       openedCount++;
       boxCount += boxes.length;

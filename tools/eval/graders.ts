@@ -1,9 +1,10 @@
 /** Measures the exercises' graders on solutions that were written without seeing them. */
-import { existsSync, globSync, readFileSync } from 'node:fs';
+import { existsSync, globSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { InvalidInputError } from '@quorum/util';
 import { median, partition, sumBy } from 'es-toolkit';
+import { readTextFile } from '../../src/lib/text-file.ts';
 import { PROJECT_ROOT } from '../checkout.ts';
 
 type Grader = typeof import('../../src/grader/exercise.ts') &
@@ -69,7 +70,7 @@ export async function evaluateGraders(folder: string, only: string, checkout?: s
   const other = checkout ? await importGrader(checkout) : undefined;
   const results = [];
   for (const file of files.sort()) {
-    const source = readFileSync(join(folder, file), 'utf8');
+    const source = readTextFile(join(folder, file));
     const isBug = basename(file).startsWith('bug');
     const result = await gradeUntilFailure(current, dirname(file), source);
     const before = other && isBug ? await gradeUntilFailure(other, dirname(file), source) : undefined;

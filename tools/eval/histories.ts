@@ -1,9 +1,10 @@
 /** Compares the verdicts of `check-history` with those that other checkers publish for their test histories. */
-import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
 import { UsageError } from '../../src/cli/command-line.ts';
 import { checkHistory, type HistoryCheckOptions, parseHistoryFile } from '../../src/history-files/index.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 
 interface PublishedVerdict {
   /** The path, relative to the suite's folder. */
@@ -45,7 +46,7 @@ function compareVerdict(folder: string, { file, isValid, options }: PublishedVer
   const path = resolve(folder, file);
   if (!existsSync(path)) return ['missing', 'no such file'];
   try {
-    const { holds, summary } = checkHistory(parseHistoryFile(readFileSync(path, 'utf8')), options);
+    const { holds, summary } = checkHistory(parseHistoryFile(readTextFile(path)), options);
     if (holds === undefined) return ['undecided', summary];
     return holds === isValid
       ? ['agree']
@@ -64,7 +65,7 @@ function findPublishedVerdicts(folder: string): PublishedVerdict[] {
   );
 }
 
-const readIfPresent = (path: string) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+const readIfPresent = (path: string) => (existsSync(path) ? readTextFile(path) : '');
 
 function readPorcupineTests(folder: string): PublishedVerdict[] {
   const calls = readIfPresent(join(folder, 'porcupine_test.go')).matchAll(
@@ -104,9 +105,9 @@ function readElleCliTests(folder: string): PublishedVerdict[] {
 }
 
 function readManifest(path: string): PublishedVerdict[] {
-  const [header = [], ...rows] = readFileSync(path, 'utf8')
+  const [header = [], ...rows] = readTextFile(path)
     .trim()
-    .split(/\r?\n/)
+    .split('\n')
     .map((line) => line.split('\t'));
   return rows.map((row, i) => {
     const get = (column: string) => row[header.indexOf(column)] || undefined;

@@ -1,5 +1,4 @@
 /** Measures the judge, its parser and its readback on what others have written. */
-import { readFileSync } from 'node:fs';
 import { judgeDesign } from '@quorum/judge';
 import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { listRequestedOperations, type Specification } from '@quorum/judge/problem';
@@ -11,6 +10,7 @@ import {
 } from '@quorum/judge/races';
 import type { Verdict } from '@quorum/judge/verdict';
 import { loadJudgedProblem } from '../../src/content/problems/judged.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 import { readCaseLines } from './cases.ts';
 
 type Outcome = Pick<Verdict, 'verdict' | 'headline'>;
@@ -41,7 +41,7 @@ function judgeRaces(specification: Specification, text: string): Outcome {
 /** Reads a file in which each design is below a line `## PROBLEM, TITLE`. */
 const readDesigns = (file: string) =>
   Promise.all(
-    readFileSync(file, 'utf8')
+    readTextFile(file)
       .split(/^## /m)
       .slice(1)
       .map(async (section) => {

@@ -1,5 +1,5 @@
-import { readFileSync } from 'node:fs';
 import { EXIT_FAILURE } from '../../src/cli/command-line.ts';
+import { readTextFile } from '../../src/lib/text-file.ts';
 import {
   comparePlans,
   isAgreement,
@@ -9,7 +9,7 @@ import {
 
 /** @param isCheckOnly Only says which shapes are refused, so that their writer learns nothing about the results. */
 export async function evaluateQueryPlans(file: string, isCheckOnly: boolean): Promise<void> {
-  const shapes = parseShapes(readFileSync(file, 'utf8'));
+  const shapes = parseShapes(readTextFile(file));
   const reasons = await listInvalidShapes(shapes);
   if (reasons.length > 0) process.exitCode = EXIT_FAILURE;
   if (reasons.length > 0 || isCheckOnly) {

@@ -2,8 +2,9 @@
  * Finds where lessons, questions and problems mention an AWS value or name. This is a text search, so a person must
  * review the results.
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import type { AwsPublishedValue } from '@quorum/sim/aws/constant';
+import { readTextFile } from '../../src/lib/text-file.ts';
 import { NUMBER_WORDS } from './client-changes.ts';
 
 /** Maps paths relative to the project root to Markdown text, or to YAML that contains it. */
@@ -18,7 +19,7 @@ export const readCourseMarkdown = (): MarkdownByPath =>
           .sort(),
       )
       .filter((path) => /\.(?:md|yaml)$/.test(path))
-      .map((path) => [path, readFileSync(path, 'utf8')]),
+      .map((path) => [path, readTextFile(path)]),
   );
 
 /**

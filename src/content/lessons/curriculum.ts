@@ -1,11 +1,12 @@
 /** The curriculum: all lessons in their recommended order, and the links between them. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Scenario, ScenarioRegistry } from '@quorum/sim';
 import { getElementOrThrow } from '@quorum/util';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { type Frequency, frequencySchema } from '../frequency.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import type { Question, QuestionBank, QuestionTopic } from '../questions/index.ts';
@@ -144,7 +145,7 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
   return names
     .sort()
     .map((name) => {
-      const source = readFileSync(join(folder, name), 'utf8');
+      const source = readTextFile(join(folder, name));
       const { data, pages } = parseLesson(source, `content/lessons/${name}`, fundamentalsHeaderSchema);
       const scenario = scenarios.ids.find((id) => id === data.scenario);
       return {
@@ -163,7 +164,7 @@ function loadFundamentals(scenarios: ScenarioRegistry) {
 function readLesson(path: string, metadata: Omit<Lesson, 'pages' | 'frequency'>): Lesson[] {
   const file = join(projectRoot, path);
   if (!existsSync(file)) return [];
-  const source = readFileSync(file, 'utf8');
+  const source = readTextFile(file);
   const { data, pages } = parseLesson(
     source.startsWith('---') ? source : `---\n---\n${source}`,
     path,

@@ -1,9 +1,10 @@
 /** The glossary. `content/glossary/<lesson>.yaml` defines the terms that the lesson with that id teaches. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { parseYamlContent } from '../yaml.ts';
 import type { Curriculum, Lesson } from './curriculum.ts';
 import type { LessonPage } from './pages.ts';
@@ -57,7 +58,7 @@ export function loadGlossary(curriculum: Curriculum): Glossary {
     .filter((name) => name.endsWith('.yaml'))
     .flatMap((name) => {
       const file = `content/glossary/${name}`;
-      const source = readFileSync(join(projectRoot, file), 'utf8');
+      const source = readTextFile(join(projectRoot, file));
       const lessonId = basename(name, '.yaml');
       const lesson = curriculum.get(lessonId);
       const pages = lesson?.pages ?? [];

@@ -56,7 +56,6 @@ const LIST_ITEM_BOUNDARY = /\n(?=(?:-|\d+\.) )/;
  */
 export function parseLessonPages(source: string, file: string): LessonPage[] {
   const pages = source
-    .replaceAll('\r\n', '\n')
     .split(/^#{1,3} +/m)
     .map((section) => parsePage(section, file))
     .filter(({ markdown, selfCheck }) => markdown !== '' || selfCheck);

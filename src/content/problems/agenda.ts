@@ -1,8 +1,8 @@
 /** The open questions of an interview. Each text is written once, in `rubric.yaml` or as a heading of `answer.md`. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { ContentFileError } from '../body.ts';
 import { parseYamlContent } from '../yaml.ts';
 import type { Problem } from './problem.ts';
@@ -47,8 +47,7 @@ export function listAgendaQuestions(problem: Problem): AgendaQuestion[] {
  */
 export function readAgendaAnswers(problem: Problem): Omit<AgendaQuestion, 'points'>[] {
   const file = getRubricPath(problem);
-  const [source = ''] =
-    /^agenda:.*(?:\r?\n(?![a-z]).*)*/m.exec(readFileSync(join(projectRoot, file), 'utf8')) ?? [];
+  const [source = ''] = /^agenda:.*(?:\n(?![a-z]).*)*/m.exec(readTextFile(join(projectRoot, file))) ?? [];
   return [...listEntries(problem, parseYamlContent(source, z.object({ agenda: agendaSchema }), file).agenda)];
 }
 

@@ -1,11 +1,12 @@
 /** Discovers and loads the problems in `content/problems/`. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { findClosestMatch, splitIntoLowercaseWords } from '@quorum/util';
 import { memoize } from 'es-toolkit';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { ContentFileError } from '../body.ts';
 import { parseFrontMatter } from '../front-matter.ts';
 import { parseYamlContent } from '../yaml.ts';
@@ -41,7 +42,7 @@ export function loadProblemCatalog(folder = join(projectRoot, 'content/problems'
     throw new ContentFileError(`content/problems/${path}`, 1, 'this file is missing');
   };
   function parseFile<T>(path: string, parse: (source: string, file: string) => T, otherInputs?: unknown): T {
-    const source = readFileSync(requireFile(path), 'utf8');
+    const source = readTextFile(requireFile(path));
     const file = `content/problems/${path}`;
     return diskCache.getOrCompute(file, [source, otherInputs], () => parse(source, file));
   }

@@ -1,11 +1,12 @@
 /** Loads the problems and tutorials that the judge knows, with the designs that each lists. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { Specification } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { memoize } from 'es-toolkit';
 import { importContentModule, projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 
 /**
  * - `accepted` and `rejected` designs get that verdict. The first accepted one fails every follow-up.
@@ -64,7 +65,7 @@ const readDesigns = memoize((problemFolder: string): readonly ListedDesign[] =>
       return listFiles(join(problemFolder, folder))
         .filter((file) => file.endsWith('.design'))
         .map((file) => {
-          const text = readFileSync(join(problemFolder, folder, file), 'utf8');
+          const text = readTextFile(join(problemFolder, folder, file));
           const title = /^# (.+)/.exec(text)?.[1] ?? file;
           return { name: file.replace(/\.design$/, ''), title, folder, followUp, isRejected, text };
         });
@@ -81,7 +82,7 @@ export const findListedDesign = (problemId: string, path: string): ListedDesign 
     : undefined;
 
 function readTutorial(folder: string): JudgedProblem['tutorial'] {
-  const [heading = '', ...lines] = readFileSync(join(folder, 'tutorial.md'), 'utf8').split('\n');
+  const [heading = '', ...lines] = readTextFile(join(folder, 'tutorial.md')).split('\n');
   return { title: heading.replace(/^# /, ''), markdown: lines.join('\n').trim() };
 }
 
@@ -89,7 +90,7 @@ const readTextProblem = memoize(async (file: string) => {
   if (!existsSync(file)) return undefined;
   // Parsing all the problems in a row would block other requests.
   await setImmediate();
-  const text = readFileSync(file, 'utf8');
+  const text = readTextFile(file);
   const { problem, errors } = parseProblem(text, { isTrusted: true });
   if (problem) return { text, specification: problem.specification };
   throw new Error(

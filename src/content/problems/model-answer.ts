@@ -79,7 +79,7 @@ function splitSections<Heading extends string>(
   headings: readonly Heading[],
   file: string,
 ): Record<Heading, string> {
-  const lines = source.split(/\r?\n/);
+  const lines = source.split('\n');
   const starts = headings.map((heading) => lines.indexOf(`## ${heading}`));
   const entries = starts.map((start, i) => {
     if (start <= (starts[i - 1] ?? -1))

@@ -1,7 +1,8 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { findClosestMatch, InvalidInputError } from '@quorum/util';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { ContentFileError } from '../body.ts';
 import { parseQuestion } from './parse.ts';
 import type { Question } from './question.ts';
@@ -36,7 +37,7 @@ export async function loadQuestionBank(folder: string): Promise<QuestionBank> {
     const files = readdirSync(join(folder, topic))
       .filter((name) => name.endsWith('.md'))
       .sort()
-      .map((name) => ({ name, source: readFileSync(join(folder, topic, name), 'utf8') }));
+      .map((name) => ({ name, source: readTextFile(join(folder, topic, name)) }));
     return diskCache.getOrCompute(`questions/${topic}`, files, () => parseTopic(topic, files));
   });
   return createQuestionBank(

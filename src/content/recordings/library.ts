@@ -1,12 +1,13 @@
 /** Discovers the recordings in `content/recordings/`, whose README describes the format. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { ScenarioRegistry } from '@quorum/sim';
 import { stringifyRunSettings } from '@quorum/sim';
 import * as z from 'zod';
 import { projectRoot } from '../../infra/content-loader.ts';
 import { diskCache } from '../../infra/disk-cache.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { parseYamlContent, readYamlFile } from '../yaml.ts';
 import type { RecordingSummary } from './api.ts';
 
@@ -64,7 +65,7 @@ export function loadRecordingLibrary(): RecordingLibrary {
 }
 
 export const readRecordingText = (id: string): string =>
-  readFileSync(join(projectRoot, FOLDER, `${id}.jsonl`), 'utf8');
+  readTextFile(join(projectRoot, FOLDER, `${id}.jsonl`));
 
 function readExperiment(experiment: string): ShippedRecording[] {
   const { variants } = readYamlFile(join(projectRoot, FOLDER, `${experiment}.yaml`), experimentSchema);

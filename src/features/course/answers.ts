@@ -2,7 +2,6 @@
  * What the search can quote. An answer must make sense alone, so it is never a single paragraph of an argument: that
  * paragraph could describe the naive approach, and leave its correction to the next one.
  */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import type { Curriculum, Lesson } from '../../content/lessons/curriculum.ts';
@@ -11,6 +10,7 @@ import { type LessonPage, splitPageIntoQuotableParts } from '../../content/lesso
 import { type Problem, readAgendaAnswers } from '../../content/problems/index.ts';
 import { getQuestionKindHandler, type Question, type QuestionBank } from '../../content/questions/index.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { EMPHASIS_PATTERN } from './passages.ts';
 
 /**
@@ -70,7 +70,7 @@ const FOLLOW_UP_PATTERN = /^\*([^*]+)\* ([\s\S]+)/;
 export function loadListedQuestions(): ListedQuestions {
   const questions = new Map<string, string[]>();
   let prefix = '';
-  for (const line of readFileSync(join(projectRoot, 'content/search-questions.txt'), 'utf8').split(/\r?\n/)) {
+  for (const line of readTextFile(join(projectRoot, 'content/search-questions.txt')).split('\n')) {
     const [, kind, owner] = /^(lesson|problem) (\S+)$/.exec(line) ?? [];
     const [, id, text] = /^([\w-]+): (.+)/.exec(line) ?? [];
     if (owner) prefix = kind === 'problem' ? `dive/${owner}` : owner;

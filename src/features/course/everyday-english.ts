@@ -1,9 +1,9 @@
 /** How common words are in conversation, which tells the subject of a question from the talk around it. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { chunk } from 'es-toolkit/array';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { extractSearchStems, type SearchTermVariant } from './terms.ts';
 import type { PhraseLookup } from './text-index.ts';
 
@@ -19,7 +19,7 @@ const PRIOR_RATE = 3;
 const MIN_SUBJECT_WEIGHT = 0.35;
 
 export async function loadEverydayRates(): Promise<EverydayRates> {
-  const source = await readFile(join(projectRoot, 'assets/word-frequencies/english.txt'), 'utf8');
+  const source = readTextFile(join(projectRoot, 'assets/word-frequencies/english.txt'));
   const rates = new Map<string, number>();
   for (const line of source.trim().split('\n')) {
     const [count, ...words] = line.split(' ');

@@ -1,8 +1,8 @@
 /** Finds evidence that a question is about something that the course doesn't teach, even if it shares a term with it. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { sumBy } from 'es-toolkit/math';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { extractSearchStems, toBigrams } from './terms.ts';
 import type { PhraseLookup } from './text-index.ts';
 
@@ -15,8 +15,8 @@ export interface OtherSubjects {
   countTerms(stems: readonly string[]): number;
 }
 
-export async function loadOtherSubjects(find: PhraseLookup): Promise<OtherSubjects> {
-  const source = await readFile(join(projectRoot, 'content/other-subjects.txt'), 'utf8');
+export function loadOtherSubjects(find: PhraseLookup): OtherSubjects {
+  const source = readTextFile(join(projectRoot, 'content/other-subjects.txt'));
   const names = source.replace(/^#.*/gm, '').trim().split(/\s+/);
   const terms = new Set(names.map((name) => extractSearchStems(name).join(' ')));
   return {

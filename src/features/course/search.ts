@@ -94,7 +94,7 @@ export async function createLessonSearch(
   const { passages, vocabulary, find } = await buildIndex(course, bank, glossary);
   const semanticIndex = createSemanticIndex(passages);
   const everydayRates = await loadEverydayRates();
-  const otherSubjects = await loadOtherSubjects(find);
+  const otherSubjects = loadOtherSubjects(find);
   const isRealWord = (stem: string) =>
     otherSubjects.has(stem) || (everydayRates.get(stem) ?? 0) >= MIN_REAL_WORD_RATE;
   const measureKeyness = createKeynessMeasure(everydayRates, find, passages.length);

@@ -1,8 +1,8 @@
 /** Tokenization and synonym expansion for the lesson search. */
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { getWordStem, SYNONYM_GLOSSARY } from '../../content/questions/index.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 
 /** Function words and generic question words, which say nothing about the subject. */
 const STOP_WORDS = new Set(
@@ -59,7 +59,7 @@ export function createSynonymExpander(): (stems: readonly string[]) => SearchTer
           .filter((name) => name.length > 0),
       }));
   const synonymGroups = [
-    ...parseSynonymGroups(readFileSync(join(projectRoot, 'questions/synonyms.txt'), 'utf8'), 0.9),
+    ...parseSynonymGroups(readTextFile(join(projectRoot, 'questions/synonyms.txt')), 0.9),
     ...parseSynonymGroups(SYNONYM_GLOSSARY, 0.4),
   ];
   return (stems) =>

@@ -1,11 +1,12 @@
 /** Loads incidents from `content/incidents/<id>.md`. `docs/contributing/content.md` describes the format. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import { ContentFileError } from '../../content/body.ts';
 import { parseFrontMatter } from '../../content/front-matter.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 import { designRunConfigSchema } from '../../load-simulator/model/run-config.ts';
 
 const changeSchema = z.strictObject({
@@ -72,7 +73,7 @@ export function getIncident(id: string): IncidentDefinition {
 function readIncident(id: string): IncidentDefinition {
   const file = `content/incidents/${id}.md`;
   const { data, lines, endLineIndex, getFieldLine } = parseFrontMatter(
-    readFileSync(join(projectRoot, file), 'utf8'),
+    readTextFile(join(projectRoot, file)),
     file,
     headerSchema,
     'an incident',

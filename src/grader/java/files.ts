@@ -1,7 +1,8 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { ContentFileError } from '../../content/body.ts';
 import { projectRoot } from '../../infra/content-loader.ts';
+import { readTextFile } from '../../lib/text-file.ts';
 
 /** The contents of `content/exercises/<id>/java/`, which holds Reference.java and one other file, the starter. */
 export interface JavaExerciseFiles {
@@ -21,6 +22,6 @@ export function loadJavaExerciseFiles(id: string): JavaExerciseFiles {
   );
   if (name === undefined)
     throw new ContentFileError(`content/exercises/${id}/java`, 1, 'the Java starter is missing');
-  const read = (file: string) => readFileSync(join(directory, file), 'utf8');
+  const read = (file: string) => readTextFile(join(directory, file));
   return { name, starter: read(name), reference: read(REFERENCE_FILE) };
 }

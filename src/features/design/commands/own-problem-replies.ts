@@ -1,6 +1,5 @@
 /** The private replies of `/design problem` and its buttons. */
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { MAX_PROBLEM_CHARS, type ProblemMessage } from '@quorum/judge/problem-text';
 import { formatProblemAudit } from '@quorum/judge/report';
@@ -23,6 +22,7 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
+import { readTextFile } from '../../../lib/text-file.ts';
 import { ownProblemActions } from '../actions.ts';
 import type { OwnProblem } from '../api.ts';
 import { buildJudgeText, MAX_INLINE_LENGTH } from '../judge/verdicts.ts';
@@ -174,8 +174,8 @@ export async function buildTemplateReply(templateId: string, context: DesignCont
 }
 
 /** The reference has tables, which chat can't show, so it is a file. An assistant reads Markdown as it is. */
-export async function buildFormatReply({ channelRef }: DesignContext): Promise<Reply> {
-  const reference = await readFile(join(projectRoot, 'docs/reference/problem-format.md'), 'utf8');
+export function buildFormatReply({ channelRef }: DesignContext): Reply {
+  const reference = readTextFile(join(projectRoot, 'docs/reference/problem-format.md'));
   if (PLATFORM_TRAITS[channelRef.platform].isReadByModel)
     return privateReply(code(reference, 'markdown'), buttons(NEW_BUTTON));
   const [, example = ''] = reference.split(/^```.*\n/m);

@@ -4,6 +4,7 @@
  */
 
 import { tryParseJson } from '@quorum/util';
+import { decodeText } from '../../../lib/decode-text.ts';
 import { extractCredentialFromPng, isPng } from './baking.ts';
 import { credentialSchema, getCredentialDetails, UNPROCTORED_NOTICE } from './credential.ts';
 import { isDocumentSignedBy } from './proof.ts';
@@ -27,7 +28,7 @@ export async function verifyCertificateFile(
   file: Uint8Array,
   { keys, revoked }: IssuerKeysAndRevocations,
 ): Promise<CertificateCheckResult> {
-  const text = isPng(file) ? extractCredentialFromPng(file) : new TextDecoder().decode(file);
+  const text = isPng(file) ? extractCredentialFromPng(file) : decodeText(file);
   if (text === undefined)
     return {
       status: 'unreadable',

@@ -1,6 +1,5 @@
 /** Loads and validates the behavioral questions in `questions/behavioral.yaml`. */
 
-import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findClosestMatch } from '@quorum/util';
 import * as z from 'zod';
@@ -8,6 +7,7 @@ import { frequencySchema } from '../../../content/frequency.ts';
 import { LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { parseYamlContent } from '../../../content/yaml.ts';
 import { projectRoot } from '../../../infra/content-loader.ts';
+import { readTextFile } from '../../../lib/text-file.ts';
 
 const QUESTION_BANK_FILE = 'questions/behavioral.yaml';
 
@@ -67,7 +67,7 @@ export const parseQuestionBank = (source: string): readonly Principle[] =>
 let cachedPrinciples: readonly Principle[] | undefined;
 /** Returns every principle with its questions, loading them on first use. */
 export const getPrinciples = (): readonly Principle[] =>
-  (cachedPrinciples ??= parseQuestionBank(readFileSync(join(projectRoot, QUESTION_BANK_FILE), 'utf8')));
+  (cachedPrinciples ??= parseQuestionBank(readTextFile(join(projectRoot, QUESTION_BANK_FILE))));
 
 export function findQuestion(id: string): BehavioralQuestion | undefined {
   for (const principle of getPrinciples()) {
