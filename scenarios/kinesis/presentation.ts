@@ -49,6 +49,3 @@ export const sharedKinesisMetrics = {
     description: 'peak iterator age, measured per shard with source=workers',
   },
 } satisfies MetricDefinitions;
-
-export const formatMsOrSeconds = (ms: number): string =>
-  ms >= 1000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms)} ms`;

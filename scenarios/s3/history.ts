@@ -5,8 +5,8 @@ import {
   createSequentialSpec,
   type HistoryOperation,
 } from '@quorum/sim/checkers';
-import { requireDefined } from '@quorum/util';
-import { formatRoundedDuration, S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from './values.ts';
+import { formatUsAsDuration, requireDefined } from '@quorum/util';
+import { S3_EMPTY_LISTING, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from './values.ts';
 
 /**
  * One read or write of a single key, in the form that the linearizability checker needs. HEAD and LIST return
@@ -148,7 +148,7 @@ export const classifyReadAnomaly = (read: S3KeyOperation, write: S3KeyOperation)
 
 function describeAnomaly(read: S3KeyOperation, write: S3KeyOperation): string {
   const { process, key, value, invoke } = read.historyOperation;
-  const ago = `${formatRoundedDuration(invoke - getReturnTimeUs(write))} earlier`;
+  const ago = `${formatUsAsDuration(invoke - getReturnTimeUs(write))} earlier`;
   const isListing = read.operationName === 'list';
   switch (classifyReadAnomaly(read, write)) {
     case 'deleted':

@@ -6,7 +6,8 @@
  */
 
 import { flushCompileCache } from 'node:module';
-import { createScenarioRegistry, formatVirtualDuration, RunAbortedError } from '@quorum/sim';
+import { createScenarioRegistry, RunAbortedError } from '@quorum/sim';
+import { formatUsAsDuration } from '@quorum/util';
 import { once } from 'es-toolkit/function';
 import {
   chooseRunsToCompareJob,
@@ -33,8 +34,8 @@ function toTimeout(error: unknown, jobName: string): JobTimeoutResponse | undefi
   return {
     status: 'timed-out',
     progress: {
-      reached: formatVirtualDuration(error.at),
-      total: formatVirtualDuration(error.endUs),
+      reached: formatUsAsDuration(error.at),
+      total: formatUsAsDuration(error.endUs),
       suggestedSetting: error.suggestedSetting,
     },
   };

@@ -4,7 +4,7 @@
  * treated as a plain word.
  */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, getUnitSeconds, pickTimeUnits } from '@quorum/util';
 import { normalizeNumerals, parseLeadingNumber } from './numerals.ts';
 
 interface UnitDefinition {
@@ -14,29 +14,9 @@ interface UnitDefinition {
 }
 
 const UNIT_FAMILIES: Record<string, Record<string, number>> = {
-  time: {
-    ns: 1e-9,
-    nanosecond: 1e-9,
-    us: 1e-6,
-    µs: 1e-6,
-    μs: 1e-6,
-    usec: 1e-6,
-    microsecond: 1e-6,
-    ms: 1e-3,
-    msec: 1e-3,
-    millisecond: 1e-3,
-    s: 1,
-    sec: 1,
-    second: 1,
-    m: 60,
-    min: 60,
-    minute: 60,
-    h: 3600,
-    hr: 3600,
-    hour: 3600,
-    d: 86_400,
-    day: 86_400,
-  },
+  time: pickTimeUnits(
+    'ns nanosecond us µs μs usec microsecond ms msec millisecond s sec second m min minute h hr hour d day',
+  ),
   size: {
     b: 1,
     byte: 1,
@@ -139,7 +119,7 @@ function parseClockTime(text: string): Quantity[] | undefined {
   return units.map((unitName) => ({ value, unit: unitName }));
 }
 
-const TIME_UNIT_SECONDS = [86_400, 3600, 60, 1];
+const TIME_UNIT_SECONDS = ['day', 'hour', 'minute', 'second'].map(getUnitSeconds);
 
 /**
  * Parses durations in decreasing units, such as `1h15`, `2 min 30 s` or `1 day 2.7 h`. A final bare number

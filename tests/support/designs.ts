@@ -1,4 +1,4 @@
-import { formatDesignDuration } from '@quorum/util';
+import { formatDuration } from '@quorum/util';
 import { findRootCauseBottleneck } from '../../src/load-simulator/analysis/bottleneck.ts';
 import { formatTargetResult } from '../../src/load-simulator/analysis/report-text.ts';
 import { evaluateDesignTargets } from '../../src/load-simulator/analysis/targets.ts';
@@ -50,7 +50,7 @@ function runFixture(subject: Design, seconds = 60, faults: readonly DesignFault[
     metrics: measured,
     annotations: {
       headline: diagnosis
-        ? `${diagnosis.bottleneck.name} became the bottleneck at ${formatDesignDuration(diagnosis.bottleneck.atMs)}${dragged.length > 0 ? `, affecting ${dragged.join(' and ')}` : ''}.`
+        ? `${diagnosis.bottleneck.name} became the bottleneck at ${formatDuration(diagnosis.bottleneck.atMs)}${dragged.length > 0 ? `, affecting ${dragged.join(' and ')}` : ''}.`
         : 'No bottleneck.',
       subtitle: `${subject.title} · seed ${seed} · ${seconds} s`,
       ...(subject.targets.length > 0 && {

@@ -1,5 +1,7 @@
 /** Searching and formatting virtual time. All times are in µs. */
 
+import { chooseTimeUnit } from '@quorum/util';
+
 export interface TimeRange {
   readonly startUs: number;
   readonly endUs: number;
@@ -28,19 +30,10 @@ export const findLatest = <T extends Timestamped>(items: readonly T[], time: num
 export const findNeighbor = <T extends Timestamped>(items: readonly T[], time: number, direction: 1 | -1) =>
   direction === 1 ? items[countUntil(items, time)] : findLatest(items, time - 1);
 
-const UNITS = [
-  { name: 'h', size: 3600e6, minDuration: 36_000e6 },
-  { name: 'min', size: 60e6, minDuration: 600e6 },
-  { name: 's', size: 1e6, minDuration: 10e6 },
-];
-const MILLISECONDS = { name: 'ms', size: 1e3 };
-
-const chooseUnit = (duration: number) => UNITS.find((unit) => duration >= unit.minDuration) ?? MILLISECONDS;
-
 /** Formats a time in the one unit that suits the whole run, so that times in a list are easy to compare. */
 export function formatTime(time: number, duration: number): string {
-  const unit = chooseUnit(duration);
-  return `${(time / unit.size).toFixed(unit === MILLISECONDS ? 1 : 3)} ${unit.name}`;
+  const unit = chooseTimeUnit(duration);
+  return `${(time / unit.sizeUs).toFixed(unit.name === 'ms' ? 1 : 3)} ${unit.name}`;
 }
 
 /** Returns the smallest of 1, 2 and 5 times a power of ten that is at least `value`. */
@@ -50,10 +43,10 @@ export function roundUpToStep(value: number): number {
 }
 
 export function listTimeTicks({ startUs, endUs }: TimeRange, maxCount: number, duration: number) {
-  const unit = chooseUnit(duration);
-  const step = roundUpToStep((endUs - startUs) / unit.size / maxCount);
+  const unit = chooseTimeUnit(duration);
+  const step = roundUpToStep((endUs - startUs) / unit.sizeUs / maxCount);
   const ticks: { at: number; label: string }[] = [];
-  for (let i = Math.ceil(startUs / unit.size / step); i * step * unit.size <= endUs; i++)
-    ticks.push({ at: i * step * unit.size, label: `${Number((i * step).toPrecision(10))} ${unit.name}` });
+  for (let i = Math.ceil(startUs / unit.sizeUs / step); i * step * unit.sizeUs <= endUs; i++)
+    ticks.push({ at: i * step * unit.sizeUs, label: `${Number((i * step).toPrecision(10))} ${unit.name}` });
   return ticks;
 }

@@ -1,4 +1,4 @@
-import { formatThousands, getElementOrThrow, InvalidInputError } from '@quorum/util';
+import { formatThousands, formatUsAsDuration, getElementOrThrow, InvalidInputError } from '@quorum/util';
 import type { AnyParamDefinitions, ParamValues } from './params.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -14,7 +14,7 @@ export class RunAbortedError extends InvalidInputError {
   readonly suggestedSetting: string | undefined;
   constructor(at: number, until: number, suggestedSetting: string | undefined) {
     super(
-      `The run was stopped at ${formatVirtualDuration(at)} of ${formatVirtualDuration(until)}${suggestedSetting === undefined ? '' : `; try ${suggestedSetting}`}`,
+      `The run was stopped at ${formatUsAsDuration(at)} of ${formatUsAsDuration(until)}${suggestedSetting === undefined ? '' : `; try ${suggestedSetting}`}`,
     );
     this.at = at;
     this.endUs = until;
@@ -137,7 +137,3 @@ function roundDownToTwoDigits(value: number): number {
   const unit = 10 ** (Math.floor(Math.log10(value)) - 1);
   return Number((Math.floor(value / unit) * unit).toPrecision(2));
 }
-
-/** Formats µs of virtual time as `412 ms` or `3,600 s`. */
-export const formatVirtualDuration = (us: number): string =>
-  us < 10_000_000 ? `${formatThousands(us / 1000)} ms` : `${formatThousands(us / 1_000_000)} s`;

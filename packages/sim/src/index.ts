@@ -4,7 +4,7 @@
  * reading order.
  */
 export { type BackoffPolicy, computeBackoffMs, getBackoffRangeMs } from './backoff.ts';
-export { formatVirtualDuration, RunAbortedError } from './budget.ts';
+export { RunAbortedError } from './budget.ts';
 export {
   type ClientMessage,
   type ClientOperationCall,

@@ -1,5 +1,5 @@
-import { formatThousands, getOrThrow } from '@quorum/util';
-import { formatVirtualDuration, SimulationProgressWatchdog } from './budget.ts';
+import { formatThousands, formatUsAsDuration, getOrThrow } from '@quorum/util';
+import { SimulationProgressWatchdog } from './budget.ts';
 import { type QueuedSimEvent, SimEventQueue } from './event-queue.ts';
 import { injectFault } from './fault-injection.ts';
 import { MessageTransport, NetworkLinkSimulator } from './network.ts';
@@ -143,7 +143,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
       const next = queue.peek();
       if (next === undefined || next.atUs > endUs) break;
       if (this.steps >= stepLimit) {
-        this.recorder.truncationReason = `the run was stopped after ${formatThousands(stepLimit)} steps, at ${formatVirtualDuration(this.now)} of ${formatVirtualDuration(endUs)}`;
+        this.recorder.truncationReason = `the run was stopped after ${formatThousands(stepLimit)} steps, at ${formatUsAsDuration(this.now)} of ${formatUsAsDuration(endUs)}`;
         return true;
       }
       if (this.steps >= watchdog.nextCheckStep) watchdog.check(this.now);

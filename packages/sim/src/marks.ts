@@ -1,6 +1,6 @@
 /** Finds the events that a diagram numbers, so that a lesson can explain a run step by step. */
 
-import { InvalidInputError } from '@quorum/util';
+import { getUnitSeconds, InvalidInputError } from '@quorum/util';
 import type { SimulationRun } from './scenario.ts';
 import { formatVirtualTime, TraceNarrator } from './summary.ts';
 
@@ -12,8 +12,6 @@ export interface ResolvedMark {
   /** The index of the matching trace event. A mark given as a time has none. */
   readonly eventIndex?: number;
 }
-
-const MICROSECONDS_PER_UNIT: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, min: 60e6, h: 3600e6 };
 
 /**
  * Resolves each mark, which is either a time (`430 ms`, `26 s`) or text from a line of the run's event log.
@@ -37,10 +35,9 @@ export function resolveMarks(run: SimulationRun, marks: readonly string[]): Reso
 }
 
 function resolveTimeMark(run: SimulationRun, mark: string): ResolvedMark | undefined {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h)$/.exec(normalize(mark)) ?? [];
-  const scale = MICROSECONDS_PER_UNIT[unit];
-  if (scale === undefined) return undefined;
-  const atUs = Math.round(Number(amount) * scale);
+  const [, amount, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|min|h)$/.exec(normalize(mark)) ?? [];
+  if (unit === undefined) return undefined;
+  const atUs = Math.round(Number(amount) * getUnitSeconds(unit) * 1e6);
   if (atUs > run.durationUs)
     throw new InvalidInputError(
       `The mark \`${mark}\` is after the end of the run, which lasts ${formatVirtualTime(run.durationUs)}.`,

@@ -1,7 +1,6 @@
 /** Records a run's trace and the violations that its monitors find. */
 
-import { formatThousands } from '@quorum/util';
-import { formatVirtualDuration } from './budget.ts';
+import { formatThousands, formatUsAsDuration } from '@quorum/util';
 import type { ProtocolEffect } from './protocol.ts';
 import type { LiveSimulationState, PropertyMonitor, Scenario, StateChange } from './scenario.ts';
 import type { TraceEvent } from './trace.ts';
@@ -81,7 +80,7 @@ export class TraceRecorder {
       }
     } else if (this.events.length - this.#operationEventCount < limit) this.events.push(event);
     else if (limit > 0)
-      this.truncationReason ??= `the trace was truncated after ${formatThousands(limit)} events, at ${formatVirtualDuration(this.#world.now)}, but the checks covered the whole run`;
+      this.truncationReason ??= `the trace was truncated after ${formatThousands(limit)} events, at ${formatUsAsDuration(this.#world.now)}, but the checks covered the whole run`;
     for (const watcher of this.#listeners[event.kind]) {
       if (watcher.violation !== undefined) continue;
       // biome-ignore lint/style/noNonNullAssertion: Only monitors that define `event` are listeners.

@@ -1,4 +1,4 @@
-import { formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
+import { chooseTimeUnit, formatCountWithNoun, getElementOrThrow, joinWithAnd } from '@quorum/util';
 import { type FaultOption, listInjectableFaults } from './fault-options.ts';
 import { findRunWarning } from './outcome.ts';
 import { describeDurationDistribution } from './params.ts';
@@ -355,8 +355,6 @@ const formatShare = (share: number) => `${Math.round(share * 1000) / 10}%`;
  * `12.51 h` (from ten hours).
  */
 export function formatVirtualTime(us: number): string {
-  if (us < 10_000_000) return `${Math.round(us / 1000)} ms`;
-  const [unit, name] =
-    us < 600_000_000 ? [1_000_000, 's'] : us < 36_000_000_000 ? [60_000_000, 'min'] : [3_600_000_000, 'h'];
-  return `${(us / Number(unit)).toFixed(2)} ${name}`;
+  const { name, sizeUs } = chooseTimeUnit(us);
+  return `${(us / sizeUs).toFixed(name === 'ms' ? 0 : 2)} ${name}`;
 }

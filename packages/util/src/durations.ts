@@ -1,8 +1,54 @@
-/** Units of time. A day here is always 24 hours; `time/` handles calendar days in a time zone. */
+/**
+ * Units of time. A day here is always 24 hours, a month 30 days and a year 365, as is usual in estimates. Calendar days
+ * in a time zone are handled by `src/lib/time`.
+ */
+import { requireDefined } from './invariants.ts';
+
+export const SECONDS_PER_HOUR = 3600;
+export const SECONDS_PER_DAY = 24 * SECONDS_PER_HOUR;
 
 export const MINUTE_MS = 60_000;
-export const HOUR_MS = 60 * MINUTE_MS;
-export const DAY_MS = 24 * HOUR_MS;
+export const HOUR_MS = SECONDS_PER_HOUR * 1000;
+export const DAY_MS = SECONDS_PER_DAY * 1000;
 export const WEEK_MS = 7 * DAY_MS;
 
-export const SECONDS_PER_DAY = DAY_MS / 1000;
+/** Each parser chooses the names that it accepts, because `m` is a minute in `30m` but a million in `30m users`. */
+const TIME_UNITS = [
+  { seconds: 1e-9, names: ['nanosecond', 'ns'] },
+  { seconds: 1e-6, names: ['microsecond', 'usec', 'us', 'µs', 'μs'] },
+  { seconds: 1e-3, names: ['millisecond', 'millis', 'msec', 'ms'] },
+  { seconds: 1, names: ['second', 'sec', 's'] },
+  { seconds: 60, names: ['minute', 'min', 'm'] },
+  { seconds: SECONDS_PER_HOUR, names: ['hour', 'hr', 'h', 'hourly'] },
+  { seconds: SECONDS_PER_DAY, names: ['day', 'd', 'daily'] },
+  { seconds: 7 * SECONDS_PER_DAY, names: ['week', 'wk', 'weekly'] },
+  { seconds: 30 * SECONDS_PER_DAY, names: ['month', 'mon', 'mo', 'monthly'] },
+  { seconds: 365 * SECONDS_PER_DAY, names: ['year', 'yr', 'y', 'yearly', 'annually'] },
+];
+
+const findUnit = (name: string) => TIME_UNITS.find(({ names }) => names.includes(name));
+
+/**
+ * Returns the seconds in a unit of time.
+ *
+ * @param name A lowercase name, singular or plural, such as `ms`, `hours` or `daily`.
+ * @throws Error if no unit has that name.
+ */
+export const getUnitSeconds = (name: string): number =>
+  requireDefined(findUnit(name) ?? findUnit(name.replace(/s$/, '')), 'the unit of time').seconds;
+
+/**
+ * Returns the seconds in each unit of a space-separated list, in the list's order.
+ *
+ * @throws Error if a name is not a unit.
+ * @example
+ * pickTimeUnits('s min h'); // { s: 1, min: 60, h: 3600 }
+ */
+export const pickTimeUnits = (names: string): Readonly<Record<string, number>> =>
+  Object.fromEntries(names.split(' ').map((name) => [name, getUnitSeconds(name)]));
+
+/** Chooses the unit for a time in a simulated run: the largest that fits into it ten times, from `ms` to `h`. */
+export function chooseTimeUnit(us: number): { readonly name: string; readonly sizeUs: number } {
+  const name = ['h', 'min', 's'].find((unit) => us / 1e6 >= 10 * getUnitSeconds(unit)) ?? 'ms';
+  return { name, sizeUs: getUnitSeconds(name) * 1e6 };
+}

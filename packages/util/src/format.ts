@@ -1,5 +1,5 @@
 /** Formats counts, percentages and durations for a reader. */
-import { DAY_MS, HOUR_MS, MINUTE_MS } from './durations.ts';
+import { getUnitSeconds, HOUR_MS, MINUTE_MS } from './durations.ts';
 
 /** Formats a count with its noun, such as `1 message`, `3 messages`, or `12,400 messages`. */
 export const formatCountWithNoun = (count: number, singular: string, pluralForm = `${singular}s`): string =>
@@ -19,17 +19,23 @@ export const formatUsAsSeconds = (us: number, decimals = 1): string => `${(us / 
 export const formatPercent = (share: number, decimals = share > 0 && share < 0.1 ? 1 : 0): string =>
   `${(share * 100).toFixed(decimals)}%`;
 
-const UNITS = [
-  ['year', 365 * DAY_MS],
-  ['month', 30 * DAY_MS],
-  ['day', DAY_MS],
-  ['hour', HOUR_MS],
-  ['minute', MINUTE_MS],
-] as const;
+/** Formats milliseconds as `0.4 ms`, `212 ms`, `1.2 s` or `3 min`. */
+export function formatDuration(ms: number): string {
+  if (!Number.isFinite(ms)) return 'forever';
+  if (ms < 10) return `${Number(ms.toFixed(1))} ms`;
+  if (ms < 1000) return `${Math.round(ms)} ms`;
+  if (ms < 2 * MINUTE_MS) return `${Number((ms / 1000).toFixed(ms < 10_000 ? 1 : 0))} s`;
+  if (ms < 2 * HOUR_MS) return `${Number((ms / MINUTE_MS).toFixed(ms < 10 * MINUTE_MS ? 1 : 0))} min`;
+  return `${Number((ms / HOUR_MS).toFixed(1))} h`;
+}
+
+export const formatSecondsAsDuration = (seconds: number): string => formatDuration(seconds * 1000);
+export const formatUsAsDuration = (us: number): string => formatDuration(us / 1000);
 
 /** Rounds a duration to its largest unit, as in `3 days`. */
 export function formatApproximateDuration(ms: number): string {
-  for (const [unit, unitMs] of UNITS) {
+  for (const unit of ['year', 'month', 'day', 'hour', 'minute']) {
+    const unitMs = getUnitSeconds(unit) * 1000;
     const count = Math.round(ms / unitMs);
     if (count >= 1 && ms >= 0.95 * unitMs) return `${count} ${unit}${count === 1 ? '' : 's'}`;
   }

@@ -1,15 +1,28 @@
 /** Small pure helpers that the simulator, the judge and the application share. */
 
 export { listCodeBlocks } from './code-blocks.ts';
-export { DAY_MS, HOUR_MS, MINUTE_MS, SECONDS_PER_DAY, WEEK_MS } from './durations.ts';
+export {
+  chooseTimeUnit,
+  DAY_MS,
+  getUnitSeconds,
+  HOUR_MS,
+  MINUTE_MS,
+  pickTimeUnits,
+  SECONDS_PER_DAY,
+  SECONDS_PER_HOUR,
+  WEEK_MS,
+} from './durations.ts';
 export { InvalidInputError } from './errors.ts';
 export {
   formatApproximateDuration,
   formatCountWithNoun,
+  formatDuration,
   formatMinutesAndSeconds,
   formatPercent,
+  formatSecondsAsDuration,
   formatThousands,
   formatTimeUntil,
+  formatUsAsDuration,
   formatUsAsMs,
   formatUsAsSeconds,
   joinWithAnd,
@@ -24,8 +37,6 @@ export {
 } from './invariants.ts';
 export { renameLegacyFields, renameLegacyTag } from './legacy-fields.ts';
 export {
-  formatDesignDuration,
-  formatDesignSeconds,
   formatDollars,
   formatFractionAsPercent,
   formatRequestRate,

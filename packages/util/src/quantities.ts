@@ -1,17 +1,5 @@
 /** Formats the quantities in a report on a design. */
 
-/** Formats milliseconds as `0.4 ms`, `212 ms`, `1.2 s` or `3 min`. */
-export function formatDesignDuration(ms: number): string {
-  if (!Number.isFinite(ms)) return 'forever';
-  if (ms < 10) return `${Number(ms.toFixed(1))} ms`;
-  if (ms < 1000) return `${Math.round(ms)} ms`;
-  if (ms < 120_000) return `${Number((ms / 1000).toFixed(ms < 10_000 ? 1 : 0))} s`;
-  if (ms < 7_200_000) return `${Number((ms / 60_000).toFixed(ms < 600_000 ? 1 : 0))} min`;
-  return `${Number((ms / 3_600_000).toFixed(1))} h`;
-}
-
-export const formatDesignSeconds = (seconds: number): string => formatDesignDuration(seconds * 1000);
-
 /** Formats a fraction as `42%`, with more digits near 0 and 1, as in `99.95%` or `0.4%`. */
 export function formatFractionAsPercent(fraction: number): string {
   const distanceToEdge = Math.min(fraction, 1 - fraction);

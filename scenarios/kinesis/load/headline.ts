@@ -1,7 +1,6 @@
 import type { SimulationRun } from '@quorum/sim';
 import { getEventsOfKind } from '@quorum/sim';
-import { formatPercent, formatThousands } from '@quorum/util';
-import { formatMsOrSeconds } from '../presentation.ts';
+import { formatDuration, formatPercent, formatSecondsAsDuration, formatThousands } from '@quorum/util';
 import type { KinesisLoadMetrics } from './metrics.ts';
 import { canDrawEveryKinesisMessage, hasConsumerSlowdown, type KinesisLoadParams } from './params.ts';
 import { getMaxShardWritesPerSecond } from './stream.ts';
@@ -25,11 +24,11 @@ export function formatKinesisLoadHeadline(run: SimulationRun<KinesisLoadParams, 
   if (expired_unread > 0)
     return `Iterator age hits ${params.retentionPeriodHours} h retention: ${formatThousands(expired_unread)} records expire unread`;
   if (hasConsumerSlowdown(params))
-    return `Slow consumer: iterator age peaks at ${formatSecondsOrHours(iterator_age_max_s)}`;
+    return `Slow consumer: iterator age peaks at ${formatSecondsAsDuration(iterator_age_max_s)}`;
   if (canDrawEveryKinesisMessage(params) && params.enhancedConsumers > 0 && params.consumers > 0)
-    return `Enhanced fan-out takes about ${formatMsOrSeconds(pushed_mean_ms)}; polling takes up to ${formatMsOrSeconds(propagation_max_ms)}`;
+    return `Enhanced fan-out takes about ${formatDuration(pushed_mean_ms)}; polling takes up to ${formatDuration(propagation_max_ms)}`;
   if (canDrawEveryKinesisMessage(params) && params.consumers > 0)
-    return `Polling delay averages ${formatMsOrSeconds(propagation_mean_ms)} and peaks at ${formatMsOrSeconds(propagation_max_ms)}`;
+    return `Polling delay averages ${formatDuration(propagation_mean_ms)} and peaks at ${formatDuration(propagation_max_ms)}`;
   const before = run.metrics.taken_before;
   const hotKeyRate = (params.skew.shares(params.keys)[0] ?? 0) * params.arrivals.rate;
   if (before !== undefined && hotKeyRate > getMaxShardWritesPerSecond(params))
@@ -38,12 +37,9 @@ export function formatKinesisLoadHeadline(run: SimulationRun<KinesisLoadParams, 
     return `Throughput is ${formatThousands(before)}/s before the ${params.reshard} and ${formatThousands(taken_after)}/s after`;
   const shards = `${params.shards} shard${params.shards > 1 ? 's' : ''}`;
   if (throttled_share > 0)
-    return `${formatThousands(offered_peak)} records/s overload ${shards}: p99 put latency is ${formatMsOrSeconds(put_p99_ms)}`;
+    return `${formatThousands(offered_peak)} records/s overload ${shards}: p99 put latency is ${formatDuration(put_p99_ms)}`;
   return `No throttling: ${shards} at ${formatPercent(capacity_used_share)} utilization`;
 }
-
-const formatSecondsOrHours = (seconds: number) =>
-  seconds >= 7200 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds)} s`;
 
 /** Returns the delivery interval of the record that took longest to reach a polling consumer. */
 function findSlowestPollSpan(run: SimulationRun<KinesisLoadParams>) {
@@ -55,7 +51,7 @@ function findSlowestPollSpan(run: SimulationRun<KinesisLoadParams>) {
     worst && {
       from: worst.at - worst.ms * 1000,
       to: worst.at,
-      label: `longest polling delay: ${formatMsOrSeconds(worst.ms)}`,
+      label: `longest polling delay: ${formatDuration(worst.ms)}`,
     }
   );
 }
@@ -78,7 +74,7 @@ export function findKinesisLoadHighlightSpan(run: SimulationRun<KinesisLoadParam
   )?.at;
   const to = end ?? run.durationUs;
   const seconds = (to - degraded.at) / 1e6;
-  const durationText = formatSecondsOrHours(seconds);
+  const durationText = formatSecondsAsDuration(seconds);
   return {
     from: degraded.at,
     to,

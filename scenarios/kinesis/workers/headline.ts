@@ -1,7 +1,6 @@
 import type { SimulationRun } from '@quorum/sim';
 import { getFaultEvents } from '@quorum/sim';
-import { formatCountWithNoun } from '@quorum/util';
-import { formatMsOrSeconds } from '../presentation.ts';
+import { formatCountWithNoun, formatDuration } from '@quorum/util';
 import type { KclMetrics } from './metrics.ts';
 import type { KclParams } from './params.ts';
 
@@ -15,14 +14,14 @@ export function formatKclHeadline(run: SimulationRun<KclParams, KclMetrics>): st
       : `${formatCountWithNoun(processed_twice, 'record')} processed twice`;
   const wasPaused = getFaultEvents(run, 'resume').length > 0;
   if (takeover_ms !== undefined && wasPaused && processed_twice > 0)
-    return `Zombie worker: failover takes ${formatMsOrSeconds(takeover_ms)}, with ${formatCountWithNoun(processed_twice, 'duplicate')}`;
+    return `Zombie worker: failover takes ${formatDuration(takeover_ms)}, with ${formatCountWithNoun(processed_twice, 'duplicate')}`;
   if (takeover_ms !== undefined)
-    return `Lease failover takes ${formatMsOrSeconds(takeover_ms)}, with ${duplicatesText}`;
+    return `Lease failover takes ${formatDuration(takeover_ms)}, with ${duplicatesText}`;
   const subject = run.params.reshard === 'merge' ? 'The child shard waits' : 'Child shards wait';
   if (child_wait_ms !== undefined)
     return parent_unread === 0
-      ? `${subject} ${formatMsOrSeconds(child_wait_ms)} for a lease`
-      : `${subject} ${formatMsOrSeconds(child_wait_ms)} for ${formatCountWithNoun(parent_unread, 'unprocessed parent record')}`;
+      ? `${subject} ${formatDuration(child_wait_ms)} for a lease`
+      : `${subject} ${formatDuration(child_wait_ms)} for ${formatCountWithNoun(parent_unread, 'unprocessed parent record')}`;
   return `${formatCountWithNoun(processed, 'record')} processed, ${duplicatesText}`;
 }
 
@@ -37,7 +36,7 @@ export function findKclHighlightSpan(run: SimulationRun<KclParams, KclMetrics>) 
     return {
       from: fault.at,
       to: fault.at + takeover_ms * 1000,
-      label: `${formatMsOrSeconds(takeover_ms)} without an owner`,
+      label: `${formatDuration(takeover_ms)} without an owner`,
     };
   const from = run.params.reshardAt * 1e6;
   return child_wait_ms === undefined
@@ -45,6 +44,6 @@ export function findKclHighlightSpan(run: SimulationRun<KclParams, KclMetrics>) 
     : {
         from,
         to: from + child_wait_ms * 1000,
-        label: `${formatMsOrSeconds(child_wait_ms)} draining parent shards`,
+        label: `${formatDuration(child_wait_ms)} draining parent shards`,
       };
 }

@@ -1,6 +1,6 @@
 import type { SimulationRun } from '@quorum/sim';
 import { defineVariant, getEventsOfKind, getNetworkConfig } from '@quorum/sim';
-import { formatRoundedDuration } from '../values.ts';
+import { formatUsAsDuration } from '@quorum/util';
 import { type BucketLoadMetrics, bucketLoadMetrics, createBucketLoadMetricsCollector } from './metrics.ts';
 import { type BucketLoadParams, bucketLoadParams, validateBucketLoadParams } from './params.ts';
 import { bucketLoadProperties } from './properties.ts';
@@ -26,7 +26,7 @@ function findLongestSlowDownSpan(run: SimulationRun<BucketLoadParams>) {
     event.state === 'throttling' ? [{ from: event.at, to: states[i + 1]?.at ?? run.durationUs }] : [],
   );
   const longest = periods.sort((a, b) => b.to - b.from - (a.to - a.from))[0];
-  return longest && { ...longest, label: `${formatRoundedDuration(longest.to - longest.from)} of 503s` };
+  return longest && { ...longest, label: `${formatUsAsDuration(longest.to - longest.from)} of 503s` };
 }
 
 /** A short run is enough to catch the mutants. */

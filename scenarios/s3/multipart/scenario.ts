@@ -1,8 +1,7 @@
 import type { DistributionSampler, SimulationRun } from '@quorum/sim';
 import { defineVariant, RESPONSE_STYLE } from '@quorum/sim';
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, formatDuration, formatUsAsDuration } from '@quorum/util';
 import { createNumberedNodes } from '../nodes.ts';
-import { formatRoundedDuration } from '../values.ts';
 import { CORRECT_MULTIPART_RULES, createMultipartBucketProtocol } from './bucket.ts';
 import { findEvents } from './event-data.ts';
 import { createMultipartMetricsCollector, type MultipartMetrics, multipartMetrics } from './metrics.ts';
@@ -22,7 +21,7 @@ function formatMultipartHeadline(run: SimulationRun<MultipartParams, MultipartMe
   const completedSummary =
     visible_ms === undefined
       ? ''
-      : `A ${Math.round(run.params.size)} MiB upload takes ${formatRoundedDuration(visible_ms * 1000)}`;
+      : `A ${Math.round(run.params.size)} MiB upload takes ${formatDuration(visible_ms)}`;
   const abortedSummary =
     aborted > 0
       ? `${formatCountWithNoun(aborted, 'abandoned upload is', 'abandoned uploads are')} aborted`
@@ -42,7 +41,7 @@ function findAbandonedPartsSpan(run: SimulationRun<MultipartParams, MultipartMet
   if (!crash || run.metrics.billed_mib_s === undefined) return undefined;
   const to = abort?.at ?? run.durationUs;
   return to > crash.at
-    ? { from: crash.at, to, label: `abandoned parts billed for ${formatRoundedDuration(to - crash.at)}` }
+    ? { from: crash.at, to, label: `abandoned parts billed for ${formatUsAsDuration(to - crash.at)}` }
     : undefined;
 }
 

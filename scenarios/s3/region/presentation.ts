@@ -1,8 +1,7 @@
 import type { SimulationRun } from '@quorum/sim';
 import { getEventsOfKind } from '@quorum/sim';
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, formatUsAsDuration } from '@quorum/util';
 import { findWriteMissedByRead, getReturnTimeUs, S3KeyOperationRecorder } from '../history.ts';
-import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './event-data.ts';
 import type { ConditionalWriteMetrics, ReadConsistencyMetrics } from './metrics.ts';
 import type { S3RegionParams } from './params.ts';
@@ -55,7 +54,7 @@ function findFirstStaleReadSpan(run: SimulationRun<S3RegionParams>) {
   return (
     first && {
       ...first,
-      label: `still stale ${formatRoundedDuration(first.to - first.from)} after the write`,
+      label: `still stale ${formatUsAsDuration(first.to - first.from)} after the write`,
     }
   );
 }

@@ -1,6 +1,6 @@
 import type { CorrectnessProperty, LiveSimulationState, PropertyMonitor, StateChange } from '@quorum/sim';
+import { formatUsAsDuration } from '@quorum/util';
 import { createS3LinearizabilityMonitor } from '../history.ts';
-import { formatRoundedDuration } from '../values.ts';
 import { matchEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';
 import { REPLICA_REGION, type S3ObjectVersion, type S3ReplicationStates, SOURCE_REGION } from './protocol.ts';
@@ -100,7 +100,7 @@ export const s3ReplicationProperties: Record<
           const lost = unreplicated.getLostVersions(world);
           const first = lost?.versions[0];
           if (!lost || !first) return undefined;
-          return `${lost.versions.length} acknowledged version${lost.versions.length === 1 ? ' was' : 's were'} not yet replicated when ${SOURCE_REGION} failed; the oldest was ${formatRoundedDuration(lost.at - first.writtenAt)} old`;
+          return `${lost.versions.length} acknowledged version${lost.versions.length === 1 ? ' was' : 's were'} not yet replicated when ${SOURCE_REGION} failed; the oldest was ${formatUsAsDuration(lost.at - first.writtenAt)} old`;
         },
       };
     },

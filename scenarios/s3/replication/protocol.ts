@@ -15,8 +15,8 @@ import {
   setStateLabel,
   setTimer,
 } from '@quorum/sim';
-import { getElementOrThrow, isNonEmpty } from '@quorum/util';
-import { formatRoundedDuration, S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
+import { formatUsAsDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
+import { S3_GET_NOT_FOUND, S3_OBJECT_KEYS } from '../values.ts';
 import { logEvent } from './event-data.ts';
 import type { S3ReplicationParams } from './params.ts';
 
@@ -223,7 +223,7 @@ export function createReplicatedBucketProtocol(
           ...(late
             ? [
                 addTraceNote(
-                  `finally replicates ${late.key}=${late.value}, ${formatRoundedDuration(ctx.uptimeUs - late.writtenAt)} after it was written`,
+                  `finally replicates ${late.key}=${late.value}, ${formatUsAsDuration(ctx.uptimeUs - late.writtenAt)} after it was written`,
                 ),
               ]
             : []),
@@ -275,7 +275,7 @@ export function createReplicatedBucketProtocol(
           state.missedThresholdCount === 0
             ? [
                 logEvent(
-                  `misses the RTC threshold: ${version.key}=${version.value} is still not replicated after ${formatRoundedDuration(ctx.uptimeUs - version.writtenAt)}`,
+                  `misses the RTC threshold: ${version.key}=${version.value} is still not replicated after ${formatUsAsDuration(ctx.uptimeUs - version.writtenAt)}`,
                   { eventType: 'overdue' },
                 ),
               ]

@@ -1,9 +1,8 @@
 import type { SimulationRun } from '@quorum/sim';
 import { defineVariant, getFaultEvents, parseDistribution, RESPONSE_STYLE } from '@quorum/sim';
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, formatSecondsAsDuration, formatUsAsDuration } from '@quorum/util';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
-import { formatRoundedDuration } from '../values.ts';
 import { findEvents } from './event-data.ts';
 import {
   createS3ReplicationMetricsCollector,
@@ -24,14 +23,14 @@ function formatS3ReplicationHeadline(run: SimulationRun<S3ReplicationParams, S3R
   const { metrics } = run;
   const { lost_writes, rpo_s = 0, missed_threshold = 0, lag_max_s = 0 } = metrics;
   if (lost_writes)
-    return `Region failure loses ${lost_writes} of ${metrics.versions} writes, all from the last ${formatRoundedDuration(rpo_s * 1e6)}`;
+    return `Region failure loses ${lost_writes} of ${metrics.versions} writes, all from the last ${formatSecondsAsDuration(rpo_s)}`;
   if (lost_writes === 0)
     return `The Region fails, but all ${metrics.versions} writes were already replicated`;
   if (missed_threshold > 0)
-    return `Replication lag reaches ${formatRoundedDuration(lag_max_s * 1e6)}, and ${formatCountWithNoun(missed_threshold, 'write misses', 'writes miss')} the target`;
+    return `Replication lag reaches ${formatSecondsAsDuration(lag_max_s)}, and ${formatCountWithNoun(missed_threshold, 'write misses', 'writes miss')} the target`;
   return metrics.stale_remote_reads > 0
-    ? `Replication lag of up to ${formatRoundedDuration(lag_max_s * 1e6)} causes ${formatCountWithNoun(metrics.stale_remote_reads, 'stale read')}`
-    : `Every write replicates within ${formatRoundedDuration(lag_max_s * 1e6)}, with no stale reads`;
+    ? `Replication lag of up to ${formatSecondsAsDuration(lag_max_s)} causes ${formatCountWithNoun(metrics.stale_remote_reads, 'stale read')}`
+    : `Every write replicates within ${formatSecondsAsDuration(lag_max_s)}, with no stale reads`;
 }
 
 /**
@@ -45,7 +44,7 @@ function findReplicationRiskSpan(run: SimulationRun<S3ReplicationParams, S3Repli
     return {
       from: crash.at - rpoSeconds * 1e6,
       to: crash.at,
-      label: `${formatRoundedDuration(rpoSeconds * 1e6)} of writes at risk`,
+      label: `${formatSecondsAsDuration(rpoSeconds)} of writes at risk`,
     };
   const cut = getFaultEvents(run, 'partition', 'cut')[0];
   const [overdue] = findEvents(run, 'overdue');
@@ -53,7 +52,7 @@ function findReplicationRiskSpan(run: SimulationRun<S3ReplicationParams, S3Repli
     ? {
         from: cut.at,
         to: overdue.at,
-        label: `${formatRoundedDuration(overdue.at - cut.at)} until the first alarm`,
+        label: `${formatUsAsDuration(overdue.at - cut.at)} until the first alarm`,
       }
     : undefined;
 }

@@ -1,13 +1,8 @@
 /** Formulas multiply and divide figures, numbers and durations, as in `newLinks * 12 * linkSize`. */
 
-/** Durations in seconds. A month has 30 days, as is usual in back-of-the-envelope estimates. */
-const DURATIONS: Readonly<Record<string, number>> = {
-  minute: 60,
-  hour: 3600,
-  day: 86_400,
-  month: 2_592_000,
-  year: 31_536_000,
-};
+import { pickTimeUnits } from '@quorum/util';
+
+const DURATIONS = pickTimeUnits('minute hour day month year');
 
 const parseFactors = (formula: string) =>
   `*${formula}`

@@ -1,4 +1,6 @@
 /** Tells a request, such as "give me a mock interview", from a question about the course's content. */
+
+import { getUnitSeconds, SECONDS_PER_DAY } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { type CourseContent, getLessonSearch } from './course.ts';
 
@@ -53,7 +55,6 @@ const DESIGN_PATTERN =
   /^(?:how (?:(?:do|would|should|can) (?:i|you|we)|to) |walk me through )?(?:design(?:ing)?|build(?:ing)?|system design (?:of|for)) (.+)/;
 
 const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten eleven twelve'.split(' ');
-const DAYS_PER_UNIT: Readonly<Record<string, number>> = { day: 1, week: 7, month: 30, year: 365 };
 const PERIOD_PATTERN = new RegExp(
   `\\b(in (?:about |just |only )?)?(\\d{1,3}|a|next|${NUMBER_WORDS.join('|')}) ?(day|week|month|year)s?( (?:away|from now|left|until|before|to (?:go|prepare|study)))?\\b`,
 );
@@ -120,5 +121,5 @@ function parseDaysAhead(words: string): number | undefined {
   const [, before, count = '', unit = '', after] = PERIOD_PATTERN.exec(words) ?? [];
   if (!before && !after && count !== 'next') return undefined;
   const number = NUMBER_WORDS.includes(count) ? NUMBER_WORDS.indexOf(count) : Number(count) || 1;
-  return number * (DAYS_PER_UNIT[unit] ?? 1);
+  return number * (getUnitSeconds(unit) / SECONDS_PER_DAY);
 }

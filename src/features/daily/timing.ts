@@ -1,6 +1,6 @@
 /** Pure date arithmetic that decides when a schedule is due. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { getUnitSeconds, MINUTE_MS } from '@quorum/util';
 import { getLocalDate } from '../../bot/learner-days.ts';
 import { addDays, getIsoWeekday, localTimeToEpochMs } from '../../lib/time/index.ts';
 import type { ScheduleSettings } from './store/schedules.ts';
@@ -113,7 +113,7 @@ export function parseAnswerWindow(input: string): { readonly minutes?: number } 
   const normalized = input.trim().toLowerCase();
   if (/^(next|next post|none)?$/.test(normalized)) return {};
   const match = /^(\d{1,5})\s*(m|min|minutes?|h|hours?|d|days?)?$/.exec(normalized);
-  const minutesPerUnit = { m: 1, h: 60, d: 1440 }[match?.[2]?.charAt(0) ?? 'm'] ?? 1;
+  const minutesPerUnit = getUnitSeconds(match?.[2] ?? 'min') / 60;
   const minutes = Number(match?.[1]) * minutesPerUnit;
   if (match === null || minutes < 5 || minutes > 7 * 1440)
     return `\`${input.trim().slice(0, 20)}\` is not a valid duration. Enter 5 minutes to 7 days, such as \`30m\`, \`8h\` or \`2d\`, or use \`next\` to keep it open until the next question.`;

@@ -1,6 +1,6 @@
 /** A learner's goal: the interview date, the target level and the hours per week. */
 
-import { stripMarkdown } from '@quorum/util';
+import { getUnitSeconds, SECONDS_PER_DAY, stripMarkdown } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { getLearnerStudyDate, getLocalDate, getStudyDayStart } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
@@ -15,7 +15,6 @@ export const DEFAULT_GOAL = { level: 3, hoursPerWeek: 6 } as const;
 /** The first week needs room for a design and a mock interview, which one hour doesn't give. */
 export const HOURS_PER_WEEK = { min: 2, max: 40 };
 const MAX_DAYS_UNTIL_INTERVIEW = 366;
-const DAYS_PER_UNIT: Readonly<Record<string, number>> = { day: 1, week: 7, month: 30 };
 const MONTHS = 'january february march april may june july august september october november december'.split(
   ' ',
 );
@@ -90,7 +89,7 @@ function parseRelativeDate(words: string, today: string): string | undefined {
   if (namedOffset >= 0) return addDays(today, namedOffset - 1);
   const [, count, unit = ''] = /^(?:in )?(\d{1,3}|a) ?(day|week|month|year)s?$/.exec(words) ?? [];
   if (count === undefined) return undefined;
-  return addDays(today, (count === 'a' ? 1 : Number(count)) * (DAYS_PER_UNIT[unit] ?? 365));
+  return addDays(today, (count === 'a' ? 1 : Number(count)) * (getUnitSeconds(unit) / SECONDS_PER_DAY));
 }
 
 /** Without a year, the date is its next occurrence. */

@@ -6,7 +6,7 @@
 import type { ScenarioRegistry, SimulationOptions, StateStyle } from '@quorum/sim';
 import { createRunConfig, getEventsOfKind } from '@quorum/sim';
 import {
-  formatDesignDuration,
+  formatDuration,
   formatPercent,
   formatThousands,
   formatUsAsSeconds,
@@ -263,7 +263,7 @@ const formatComponentStats = ({
   messages,
 }: DesignComponentMetrics): string[] => [
   `requests in ${RUN_SECONDS} s: ${formatCounts({ received: requestCount, completed, rejected: refused, throttled, errors, 'completed after the caller timed out': completedAfterTimeout })}`,
-  `latency: p50 ${formatDesignDuration(latency.p50)}, p99 ${formatDesignDuration(latency.p99)}`,
+  `latency: p50 ${formatDuration(latency.p50)}, p99 ${formatDuration(latency.p99)}`,
   ...(hitRate === undefined ? [] : [`hit ratio: ${formatPercent(hitRate)}`]),
   ...(messages
     ? [

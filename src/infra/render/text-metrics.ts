@@ -1,4 +1,4 @@
-import { requireDefined, splitNameAndLearnerId } from '@quorum/util';
+import { chooseTimeUnit, requireDefined, splitNameAndLearnerId } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import advances from './advances.json' with { type: 'json' };
 import type { FontWeight } from './font-family.ts';
@@ -147,10 +147,8 @@ export function formatTimelineDuration(us: number): string {
   if (us === 0) return '0 ms';
   if (us < 1000) return `${us} µs`;
   if (us < 10_000) return `${formatDecimal(us / 1000, 2)} ms`;
-  if (us < 10_000_000) return `${Math.round(us / 1000)} ms`;
-  if (us < 600_000_000) return `${formatDecimal(us / 1_000_000, 1)} s`;
-  if (us < 36_000_000_000) return `${formatDecimal(us / 60_000_000, 1)} min`;
-  return `${formatDecimal(us / 3_600_000_000, 1)} h`;
+  const { name, sizeUs } = chooseTimeUnit(us);
+  return `${name === 'ms' ? Math.round(us / sizeUs) : formatDecimal(us / sizeUs, 1)} ${name}`;
 }
 
 /** Formats a number with at most the given number of decimals and no trailing zeros. */

@@ -1,6 +1,6 @@
 /** Makes the run length, the targets' results and the cost account for traffic that changes over time. */
 
-import { formatDesignDuration, formatRequestRate } from '@quorum/util';
+import { formatDuration, formatRequestRate } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { Design, DesignComponent, DesignDoubt } from '../model/design.ts';
 import client, { getClientSettings } from '../model/kinds/client.ts';
@@ -59,7 +59,7 @@ export function findScheduleDoubts(
   if (run === undefined || (run.warmUpSeconds + run.seconds) * 1000 >= endMs) return [];
   return [
     {
-      reason: `the run was too short for the spike or ramp, which ends at ${formatDesignDuration(endMs)}`,
+      reason: `the run was too short for the spike or ramp, which ends at ${formatDuration(endMs)}`,
       targets: ['latency', 'mean-latency', 'throughput', 'availability', 'message-age', 'stale-reads'],
     },
   ];

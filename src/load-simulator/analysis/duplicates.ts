@@ -1,11 +1,6 @@
 /** Reports the work that a run did more than once because of retries and redeliveries. */
 
-import {
-  formatDesignDuration,
-  formatFractionAsPercent,
-  formatRoundedCount,
-  getElementOrThrow,
-} from '@quorum/util';
+import { formatDuration, formatFractionAsPercent, formatRoundedCount, getElementOrThrow } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import { type Design, type DesignCall, getDesignComponent } from '../model/design.ts';
 import { componentKinds } from '../model/kinds/index.ts';
@@ -37,8 +32,8 @@ function describeExpiredJobs(design: Design, { call, metrics }: MeasuredCall): r
   if (share < MIN_REDELIVERED_SHARE) return [];
   const limit =
     call.timeout !== undefined && call.timeout < visibilityTimeout
-      ? `the ${formatDesignDuration(call.timeout)} timeout of its consumer`
-      : `its ${formatDesignDuration(visibilityTimeout)} visibility timeout`;
+      ? `the ${formatDuration(call.timeout)} timeout of its consumer`
+      : `its ${formatDuration(visibilityTimeout)} visibility timeout`;
   const consequence =
     succeeded === 0
       ? `Every job in \`${call.from}\` outlasts ${limit}, so every job runs at least twice and is never deleted as done`

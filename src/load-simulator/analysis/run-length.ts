@@ -1,6 +1,6 @@
 /** Decides how long a run must be for failover, autoscaling and the design's own timers to act, and what a shorter run cannot show. */
 
-import { formatCountWithNoun, formatDesignDuration, formatDesignSeconds } from '@quorum/util';
+import { formatCountWithNoun, formatDuration, formatSecondsAsDuration } from '@quorum/util';
 import { sum, sumBy } from 'es-toolkit/math';
 import {
   type Design,
@@ -77,13 +77,13 @@ function listTimers(design: Design): readonly DesignTimer[] {
   };
   const work = [...new Set(calls.map(({ to }) => to))].map((component) => {
     const ms = estimateResponseMs(component);
-    const description = `the ${formatDesignDuration(ms)} that \`${component}\` takes per request`;
+    const description = `the ${formatDuration(ms)} that \`${component}\` takes per request`;
     // The warm-up is a tenth of a run, so at the ideal length the first requests finish before measuring starts.
     return { component, description, minMs: 2 * ms, idealMs: 10 * ms };
   });
   const bursts = listSendingClients(design).map((client) => {
     const { periodMs = 0 } = getClientSettings(client).requestRate;
-    const description = `the bursts of \`${client.name}\`, which repeat every ${formatDesignDuration(periodMs)}`;
+    const description = `the bursts of \`${client.name}\`, which repeat every ${formatDuration(periodMs)}`;
     // The first burst takes up the second quarter of a period, and the third one shows the recovery.
     return { component: client.name, description, minMs: periodMs / 2, idealMs: 0.75 * periodMs };
   });
@@ -109,7 +109,7 @@ function findTimerDoubts(
     }));
   const faultDoubts = faults
     .filter(({ atMs }) => atMs >= endMs)
-    .map(({ atMs }) => ({ reason: `the run ended before the fault at ${formatDesignDuration(atMs)}` }));
+    .map(({ atMs }) => ({ reason: `the run ended before the fault at ${formatDuration(atMs)}` }));
   return [...timerDoubts, ...faultDoubts];
 }
 
@@ -150,7 +150,7 @@ function findRedeliveryDoubts(
     )
       return [];
     return {
-      reason: `some messages in \`${from}\` would fail ${formatCountWithNoun(failures, 'time')} in a row, and the run was too short for that many visibility timeouts of ${formatDesignDuration(visibilityTimeout)}`,
+      reason: `some messages in \`${from}\` would fail ${formatCountWithNoun(failures, 'time')} in a row, and the run was too short for that many visibility timeouts of ${formatDuration(visibilityTimeout)}`,
       components: [from],
     };
   });
@@ -192,7 +192,7 @@ function findFailoverDoubts(
   if (endSeconds < warmUpSeconds + seconds) return [];
   return [
     {
-      reason: `the run ended before the failover, which completes at ${formatDesignSeconds(endSeconds)}`,
+      reason: `the run ended before the failover, which completes at ${formatSecondsAsDuration(endSeconds)}`,
       targets: listLoadTargets(plan),
     },
   ];

@@ -1,6 +1,6 @@
 /** Finds problems in a design without running it. */
 
-import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
+import { formatDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import {
   type Design,
@@ -166,7 +166,7 @@ const checkNestedTimeouts: Rule = (design) =>
     return [
       createWarning(
         call.line,
-        `\`${call.from}\` waits up to ${formatDesignDuration(getTotalTimeoutMs(call))} for \`${call.to}\`${attemptsNote}, but its caller \`${caller.from}\` times out after ${formatDesignDuration(caller.timeout)}. Any work after that is wasted.`,
+        `\`${call.from}\` waits up to ${formatDuration(getTotalTimeoutMs(call))} for \`${call.to}\`${attemptsNote}, but its caller \`${caller.from}\` times out after ${formatDuration(caller.timeout)}. Any work after that is wasted.`,
       ),
     ];
   });

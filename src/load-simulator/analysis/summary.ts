@@ -1,6 +1,6 @@
 import {
   formatCountWithNoun,
-  formatDesignDuration,
+  formatDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
@@ -115,11 +115,11 @@ function describeBottleneck(
 
 function describeAbsorbedBacklog(design: Design, run: DesignRunMetrics, { name }: ComponentFailure): string {
   const oldestMs = run.components.find((c) => c.name === name)?.messages?.maxAgeMs ?? 0;
-  return `Excess load was buffered in ${describeComponent(getDesignComponent(design, name))}, where messages waited up to ${formatDesignDuration(oldestMs)}. ${describeAvailabilityAndLatency(run)}`;
+  return `Excess load was buffered in ${describeComponent(getDesignComponent(design, name))}, where messages waited up to ${formatDuration(oldestMs)}. ${describeAvailabilityAndLatency(run)}`;
 }
 
 const describeAvailabilityAndLatency = (run: DesignRunMetrics): string =>
-  `Availability was ${formatFractionAsPercent(computeSuccessRate(run))} and p99 latency was ${formatDesignDuration(Math.max(...run.clients.map((c) => c.latency.p99)))}`;
+  `Availability was ${formatFractionAsPercent(computeSuccessRate(run))} and p99 latency was ${formatDuration(Math.max(...run.clients.map((c) => c.latency.p99)))}`;
 
 /** Adds the component's type unless its name already implies one, as `orders-db` does. */
 const describeComponent = ({ name, kind }: DesignComponent): string =>
@@ -147,7 +147,7 @@ function describeImpact(
   const isMissed = (kind: string) =>
     results.some((result) => result.target.kind === kind && !result.isMetAsSimulated);
   if (cause === 'backlog' || isMissed('latency') || !isMissed('message-age')) return describeTailLatency(run);
-  return `Messages waited up to ${formatDesignDuration(Math.max(...run.components.map((c) => c.messages?.maxAgeMs ?? 0)))}`;
+  return `Messages waited up to ${formatDuration(Math.max(...run.components.map((c) => c.messages?.maxAgeMs ?? 0)))}`;
 }
 
 /** Returns the share of all requests (0 to 1) that were answered. */
@@ -159,7 +159,7 @@ export const computeSuccessRate = ({ clients }: DesignRunMetrics): number =>
   );
 
 const describeTailLatency = ({ clients }: DesignRunMetrics): string =>
-  `The p99 latency was ${formatDesignDuration(Math.max(...clients.map((c) => c.latency.p99)))}`;
+  `The p99 latency was ${formatDuration(Math.max(...clients.map((c) => c.latency.p99)))}`;
 
 /**
  * The time includes the warm-up, as it does in the charts and in faults. It is undefined if the component
@@ -178,7 +178,7 @@ function describeCause(
 ): string {
   const component = getDesignComponent(design, failure.name);
   const onsetMs = getOnsetMs(failure, run);
-  const onset = onsetMs === undefined ? '' : ` at ${formatDesignDuration(onsetMs)}`;
+  const onset = onsetMs === undefined ? '' : ` at ${formatDuration(onsetMs)}`;
   const arrivalRate = formatRequestRate(metrics.requestCount / run.seconds);
   const throughput = formatRequestRate(metrics.completed / run.seconds);
   if (component.kind === 'websocket' && failure.cause === 'saturated' && metrics.waiting.max === 0)
@@ -191,7 +191,7 @@ function describeCause(
     case 'errors':
       return `It started failing${onset} and returned errors for ${formatFractionAsPercent(metrics.errors / Math.max(1, metrics.requestCount))} of its requests${describeShortTimeout(metrics, run, design)}`;
     case 'backlog':
-      return `Its consumers fell behind${onset} under a load of ${arrivalRate}, and messages waited up to ${formatDesignDuration(metrics.messages?.maxAgeMs ?? 0)}`;
+      return `Its consumers fell behind${onset} under a load of ${arrivalRate}, and messages waited up to ${formatDuration(metrics.messages?.maxAgeMs ?? 0)}`;
     case 'down':
       return metrics.series.instances.includes(0)
         ? `It went down${onset}`
@@ -208,7 +208,7 @@ function describeShortTimeout(
   for (const { from, to, timeout } of design.calls) {
     const medianMs = run.components.find((callee) => callee.name === to)?.latency.p50 ?? 0;
     if (from === name && timeout !== undefined && timeout < medianMs)
-      return `, because its ${formatDesignDuration(timeout)} timeout is below the ${formatDesignDuration(medianMs)} median of ${to}`;
+      return `, because its ${formatDuration(timeout)} timeout is below the ${formatDuration(medianMs)} median of ${to}`;
   }
   return '';
 }
@@ -292,7 +292,7 @@ function explainMissWithoutBottleneck(
   const isLatency = target.kind === 'latency' || target.kind === 'mean-latency';
   const [slowest] = computeOwnLatencyByComponent(design, run);
   if (isLatency && slowest !== undefined && measured !== undefined && measured.value > target.ms)
-    return `Latency is too high, although no component is saturated. The slowest is ${slowest.name}, at ${formatDesignDuration(slowest.ms)} per request${describeTailAmplification(getDesignComponent(design, slowest.name))}`;
+    return `Latency is too high, although no component is saturated. The slowest is ${slowest.name}, at ${formatDuration(slowest.ms)} per request${describeTailAmplification(getDesignComponent(design, slowest.name))}`;
   const outcome = status === 'missed' || isInDoubt ? `was missed: ${observed}` : 'was missed in some runs';
   const cause = isLatency || target.kind === 'availability' ? describeMainErrorSource(run) : '';
   return `${description} ${outcome}${cause}`;

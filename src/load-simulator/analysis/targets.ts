@@ -1,6 +1,6 @@
 import {
-  formatDesignDuration,
   formatDollars,
+  formatDuration,
   formatFractionAsPercent,
   formatRequestRate,
   formatRoundedCount,
@@ -138,9 +138,9 @@ function describeDesignTarget(target: DesignTarget): string {
   const scope = 'scope' in target && target.scope !== undefined ? ` for ${target.scope}` : '';
   switch (target.kind) {
     case 'latency':
-      return `Latency SLO${scope} (${formatPercentile(target.share)} < ${formatDesignDuration(target.ms)})`;
+      return `Latency SLO${scope} (${formatPercentile(target.share)} < ${formatDuration(target.ms)})`;
     case 'mean-latency':
-      return `Latency SLO${scope} (mean < ${formatDesignDuration(target.ms)})`;
+      return `Latency SLO${scope} (mean < ${formatDuration(target.ms)})`;
     case 'throughput':
       return `Throughput SLO${scope} (at least ${formatRequestRate(target.perSecond)})`;
     case 'unrecognized':
@@ -148,7 +148,7 @@ function describeDesignTarget(target: DesignTarget): string {
     case 'availability':
       return `Availability SLO${scope} (${Number((target.share * 100).toPrecision(12))}%)`;
     case 'message-age':
-      return `${target.isEndToEnd ? 'Freshness' : 'Message age'} SLO${scope} (under ${formatDesignDuration(target.ms)})`;
+      return `${target.isEndToEnd ? 'Freshness' : 'Message age'} SLO${scope} (under ${formatDuration(target.ms)})`;
     case 'stale-reads':
       return `Freshness SLO${scope} (${target.share === 0 ? 'no' : `at most ${formatFractionAsPercent(target.share)}`} stale reads)`;
     case 'cost':
@@ -218,7 +218,7 @@ function checkLatency(
   if (succeeded === 0) return { isMet: false, observed: 'no requests succeeded' };
   const isMet = getShareInTime(worst) >= share;
   const percentileMs = latency.quantile(share);
-  const observed = `${formatPercentile(share)} was ${formatDesignDuration(percentileMs)}`;
+  const observed = `${formatPercentile(share)} was ${formatDuration(percentileMs)}`;
   if (!isMet && percentileMs <= ms && succeeded < sent)
     return {
       isMet,
@@ -241,7 +241,7 @@ function checkMeanLatency({ ms }: TargetOf<'mean-latency'>, samples: readonly Re
   const meanMs = Math.max(...samples.map(({ latency }) => latency.mean));
   return {
     isMet: meanMs <= ms,
-    observed: `the mean was ${formatDesignDuration(meanMs)}`,
+    observed: `the mean was ${formatDuration(meanMs)}`,
     measured: { value: meanMs, unit: 'ms' },
   };
 }
@@ -357,7 +357,7 @@ function checkMessageAge(
   return {
     isMet: oldestMs <= ms && !isGrowing,
     measured: { value: oldestMs, unit: 'ms' },
-    observed: `${isEndToEnd ? 'results were delayed by up to' : 'the oldest message waited'} ${formatDesignDuration(oldestMs)}${isGrowing && oldestMs <= ms ? ', and the backlog keeps growing' : ''}`,
+    observed: `${isEndToEnd ? 'results were delayed by up to' : 'the oldest message waited'} ${formatDuration(oldestMs)}${isGrowing && oldestMs <= ms ? ', and the backlog keeps growing' : ''}`,
   };
 }
 

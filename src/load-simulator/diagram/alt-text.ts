@@ -1,4 +1,4 @@
-import { formatDesignDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
+import { formatDuration, getElementOrThrow, isNonEmpty } from '@quorum/util';
 import type {
   ArchitectureView,
   CallArrowView,
@@ -74,7 +74,7 @@ const appendBadge = (caption: string, { badge }: { readonly badge?: ResultBadgeV
 const describeFaults = ({ faults }: DesignChartsView): string[] =>
   faults.map(
     ({ fromUs, toUs, labels }) =>
-      `${labels[0]} from ${formatDesignDuration(fromUs / 1000)} to ${formatDesignDuration(toUs / 1000)}`,
+      `${labels[0]} from ${formatDuration(fromUs / 1000)} to ${formatDuration(toUs / 1000)}`,
   );
 
 const describeArchitecture = (view: ArchitectureView): string[] =>

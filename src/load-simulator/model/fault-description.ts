@@ -1,12 +1,12 @@
-import { formatCountWithNoun, formatDesignDuration, formatFractionAsPercent } from '@quorum/util';
+import { formatCountWithNoun, formatDuration, formatFractionAsPercent } from '@quorum/util';
 import type { DesignFault } from './design.ts';
 import { formatZoneOrRegion } from './wording.ts';
 
 /** Returns a sentence such as `At 40 s, shop goes down for 10 s.` */
 export function describeDesignFault({ atMs, durationMs, effect }: DesignFault): string {
-  const after = `At ${formatDesignDuration(atMs)},`;
+  const after = `At ${formatDuration(atMs)},`;
   const during = Number.isFinite(durationMs)
-    ? `for ${formatDesignDuration(durationMs)}`
+    ? `for ${formatDuration(durationMs)}`
     : 'for the rest of the run';
   switch (effect.kind) {
     case 'kill':

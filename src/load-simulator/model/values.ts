@@ -6,6 +6,7 @@
  */
 
 import type { ParamDefinition } from '@quorum/sim';
+import { getUnitSeconds } from '@quorum/util';
 import { convertQuantity, parseQuantityInterpretations, type Quantity } from '../../lib/units.ts';
 import type { DesignSettingValue } from './kind.ts';
 
@@ -28,13 +29,7 @@ interface PhysicalQuantity {
 const MEASURES: Readonly<Record<string, PhysicalQuantity>> = {
   ms: {
     unit: 'ms',
-    displayUnits: [
-      [' days', 86_400_000],
-      [' h', 3_600_000],
-      [' min', 60_000],
-      [' s', 1000],
-      [' ms', 1],
-    ],
+    displayUnits: ['days', 'h', 'min', 's', 'ms'].map((unit) => [` ${unit}`, getUnitSeconds(unit) * 1000]),
     example: '200 ms or 2 s',
   },
   KB: {

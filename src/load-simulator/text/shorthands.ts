@@ -1,5 +1,5 @@
 /** Expands the wordings that do not map to one setting of the component on whose line they are. */
-import { formatDesignDuration } from '@quorum/util';
+import { formatDuration } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
 import type { Design, DesignComponent, DesignDoubt } from '../model/design.ts';
 import { listRequestCalls } from '../model/pushes.ts';
@@ -40,7 +40,7 @@ export function fitProcessingTimeToPercentiles(
       ...phrases.filter((phrase) => phrase !== median.phrase && phrase !== p99.phrase),
       `lognormal:${Number(mu.toFixed(4))}:${Number(sigma.toFixed(4))}`,
     ],
-    assumption: `The processing time of \`${componentName}\` is assumed to be lognormal, with a median of ${formatDesignDuration(median.ms)} and a p99 of ${formatDesignDuration(p99.ms)}.`,
+    assumption: `The processing time of \`${componentName}\` is assumed to be lognormal, with a median of ${formatDuration(median.ms)} and a p99 of ${formatDuration(p99.ms)}.`,
   };
 }
 

@@ -14,7 +14,9 @@ describe('the limits of a run', () => {
     };
     const abortError = await runWithBudget('3600000').catch((error) => error);
     expect(abortError).toBeInstanceOf(RunAbortedError);
-    expect(abortError.message).toMatch(/^The run was stopped at \d+ s of 3,600 s; try duration=\d+000$/);
+    expect(abortError.message).toMatch(
+      /^The run was stopped at [\d.]+ (s|min) of 60 min; try duration=\d+000$/,
+    );
     const suggestedDuration = abortError.suggestedSetting.replace('duration=', '');
     expect((await runWithBudget(suggestedDuration)).durationUs).toBe(suggestedDuration * 1000);
   });

@@ -1,5 +1,5 @@
 /** Finds the line that is responsible for an overload or a bill, and says why. Nothing here affects a verdict. */
-import { formatDesignSeconds, formatFractionAsPercent } from '@quorum/util';
+import { formatFractionAsPercent, formatSecondsAsDuration } from '@quorum/util';
 import { maxBy, sumBy } from 'es-toolkit';
 import { describeComponent } from '../catalog/index.ts';
 import { type Component, getPartitionKey } from '../notation/syntax.ts';
@@ -30,7 +30,7 @@ function findCacheMisses({ step, access }: Work): Cause | undefined {
         text:
           cache.ttlSeconds === 0
             ? `\`${cache.name}\` never hits, because the read finds no row or the same visit deletes its entry.`
-            : `\`${cache.name}\` holds at most ${formatDesignSeconds(cache.ttlSeconds)} of reads, and its hit rate is ${formatFractionAsPercent(hitRate)}.`,
+            : `\`${cache.name}\` holds at most ${formatSecondsAsDuration(cache.ttlSeconds)} of reads, and its hit rate is ${formatFractionAsPercent(hitRate)}.`,
         line: cache.line,
       },
     ],

@@ -3,7 +3,7 @@
  * it a single row, so no scenario can show a backlog.
  */
 
-import { formatCountWithNoun, formatDesignSeconds } from '@quorum/util';
+import { formatCountWithNoun, formatSecondsAsDuration } from '@quorum/util';
 import { isEqual, sumBy } from 'es-toolkit';
 import type { Program } from '../interpreter/program.ts';
 import { listEqualities } from '../notation/access.ts';
@@ -121,7 +121,7 @@ export function findSweeperBacklog(
             text: `The ${name} leave it ${formatAmount(perSecond)} rows of \`${query.table}\` per second${isPurge ? ' on average' : ''}.`,
           })),
           {
-            text: `It takes at most ${formatCountWithNoun(query.limit, 'row')} every ${formatDesignSeconds(trigger.periodSeconds)}.`,
+            text: `It takes at most ${formatCountWithNoun(query.limit, 'row')} every ${formatSecondsAsDuration(trigger.periodSeconds)}.`,
             line: query.line,
             cause: `With \`limit ${query.limit}\`, each tick takes fewer rows than have arrived since the last one.`,
           },

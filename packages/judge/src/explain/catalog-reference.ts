@@ -1,7 +1,7 @@
 /** Generates `docs/reference/judge-catalog.md` from the figures that the judge uses. */
 
 import { estimateMonthlyCost, HOURS_PER_MONTH } from '@quorum/sim/aws/cost';
-import { formatDesignSeconds, formatPercent } from '@quorum/util';
+import { formatPercent, formatSecondsAsDuration } from '@quorum/util';
 import {
   BILLED_PRICES,
   BROKER_MB_PER_SECOND,
@@ -39,7 +39,7 @@ const TIMING_LABELS: Record<keyof typeof TIMING, string> = {
 const listTimingRows = () =>
   Object.entries(TIMING).map(([name, seconds]) => [
     TIMING_LABELS[name as keyof typeof TIMING],
-    formatDesignSeconds(seconds),
+    formatSecondsAsDuration(seconds),
   ]);
 
 const listSizeRows = () =>
@@ -116,7 +116,7 @@ export const buildCatalogMarkdown = (): string =>
     formatTable(['Bound', 'At most'], listTimingRows()),
     [
       '- **Without a disturbance,** one piece of work can take as long as its bounds add up to, or run on a server whose clock is behind. A call can take its p99. Every requirement must hold then.',
-      `- **A pause** holds up the work in flight, or replication, while any number of delays and leases run out. It lasts up to ${formatDesignSeconds(MAX_PAUSE_SECONDS)}, and no longer than the retry window in a run that also has a fault.`,
+      `- **A pause** holds up the work in flight, or replication, while any number of delays and leases run out. It lasts up to ${formatSecondsAsDuration(MAX_PAUSE_SECONDS)}, and no longer than the retry window in a run that also has a fault.`,
       '- **A TTL or a sweeper that outlasts the retry window** is safe from a pause, unless the paused work took that row as a lock. A cache’s TTL starts when the entry is stored, so it bounds staleness whatever the pause.',
       '- **A timer** can fire at any moment, but a row that has just come due may wait a whole period for it, and one that matches for less than a period may be missed.',
       '- **Deadlines don’t count the time in which work was held up.** The Load test checks how long work usually takes.',

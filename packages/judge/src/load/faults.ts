@@ -3,7 +3,7 @@
  * either can or cannot carry the peak, however long one waits, so the outcome is computed and has no noise.
  */
 
-import { formatDesignSeconds } from '@quorum/util';
+import { formatSecondsAsDuration } from '@quorum/util';
 import { maxBy } from 'es-toolkit';
 import { type Demand, estimateDemand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
 import { markCause, quoteSource, removeMark } from '../capacity/explanation.ts';
@@ -288,7 +288,7 @@ function emptyCaches(
 ): TestFailure | undefined {
   const slowest = maxBy(listAllCaches(design), ({ ttlSeconds }) => ttlSeconds);
   const overload = findOverload(warmUpCaches(design, seconds));
-  const duration = formatDesignSeconds(seconds);
+  const duration = formatSecondsAsDuration(seconds);
   return (
     overload && {
       headline: `After the caches start empty, their misses overload the design for more than ${duration}.`,

@@ -6,7 +6,12 @@
  *   queue.ts        Simulates the wait at that queue, and the route's delays.
  */
 
-import { capitalize, formatDesignSeconds, formatFractionAsPercent, getElementOrThrow } from '@quorum/util';
+import {
+  capitalize,
+  formatFractionAsPercent,
+  formatSecondsAsDuration,
+  getElementOrThrow,
+} from '@quorum/util';
 import { maxBy, median, orderBy } from 'es-toolkit';
 import { estimateDemand } from '../capacity/demand.ts';
 import { type Explanation, markCause, quoteSource, removeMark } from '../capacity/explanation.ts';
@@ -64,7 +69,7 @@ function* listTrials(
     // The demand doesn't simply multiply, because caches and batches absorb more at a higher rate.
     const traffic = { ...visit.traffic, perSecond: perSecond * spike.factor };
     const { routes, resources } = estimate(visits.map((one) => (one === visit ? { ...one, traffic } : one)));
-    const text = `${capitalize(name)} arrive at ${spike.factor} times their peak rate for ${formatDesignSeconds(spike.seconds)}.`;
+    const text = `${capitalize(name)} arrive at ${spike.factor} times their peak rate for ${formatSecondsAsDuration(spike.seconds)}.`;
     for (const route of routes) {
       const bottleneck = findOverload(route, traffic, resources, peak.resources);
       if (bottleneck) yield { route, bottleneck, spike: text };

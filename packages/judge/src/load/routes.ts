@@ -1,6 +1,6 @@
 /** Follows each request, and each piece of its background work, through the statements that it waits for. */
 import { parseDistribution } from '@quorum/sim';
-import { formatDesignDuration, formatDesignSeconds } from '@quorum/util';
+import { formatDuration, formatSecondsAsDuration } from '@quorum/util';
 import { canTrigger, type Demand, type FlowDemand, type StepDemand } from '../capacity/demand.ts';
 import { type Cause, quoteSource } from '../capacity/explanation.ts';
 import { describeStatement } from '../capacity/resources.ts';
@@ -85,7 +85,7 @@ function listStepDelays(
   if (call) {
     const { medianMs, p99Ms } = call;
     const sigma = Math.max(0, Math.log(p99Ms / medianMs) / NORMAL_P99);
-    const predicate = `takes ${formatDesignDuration(medianMs)}, and ${formatDesignDuration(p99Ms)} at p99`;
+    const predicate = `takes ${formatDuration(medianMs)}, and ${formatDuration(p99Ms)} at p99`;
     return [...extras, { ...common, time: parseTime(`lognormal:${Math.log(medianMs)}:${sigma}`), predicate }];
   }
   if (accesses.length === 0) return [...extras, takeExactly(latencyMs)];
@@ -117,7 +117,7 @@ function listStartDelays({ flow }: FlowDemand, catalog: Catalog): RouteDelay[] {
   const waitUpTo = (seconds: number, what: string) => ({
     ...common,
     time: parseTime(`uniform:0:${seconds * 1000}`),
-    predicate: `waits up to ${formatDesignSeconds(seconds)} for ${what}`,
+    predicate: `waits up to ${formatSecondsAsDuration(seconds)} for ${what}`,
     cause: blame(
       'long-interval',
       'Work that has just missed one interval sits idle for the whole of the next.',
@@ -128,7 +128,7 @@ function listStartDelays({ flow }: FlowDemand, catalog: Catalog): RouteDelay[] {
     {
       ...common,
       time: parseTime(`fixed:${startMs}`),
-      predicate: `takes ${formatDesignDuration(startMs)} to start`,
+      predicate: `takes ${formatDuration(startMs)} to start`,
       cause: blame('slow-step', 'No single statement is slow, but the round trips add up.'),
     },
     ...(flow.trigger.kind === 'timer' && !isMeantToWait(flow)
@@ -204,7 +204,7 @@ export function listRoutes({ operations }: Specification, { flows }: Demand, cat
         ...(p99Ms
           ? {
               targetMs: p99Ms,
-              requirement: `\`${operation}\` replies within ${formatDesignDuration(p99Ms)} at p99.`,
+              requirement: `\`${operation}\` replies within ${formatDuration(p99Ms)} at p99.`,
             }
           : {
               delays: [],

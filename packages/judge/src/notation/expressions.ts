@@ -1,4 +1,6 @@
 /** Parses values, durations and conditions. */
+
+import { pickTimeUnits } from '@quorum/util';
 import { FULL_HASH_LENGTH } from './ids.ts';
 import {
   acceptCasts,
@@ -24,11 +26,9 @@ import {
 } from './syntax.ts';
 import { findWord, isInCase, markAsSql, type TokenReader } from './tokens.ts';
 
-const SECONDS_PER_UNIT = { ms: 0.001, s: 1, min: 60, h: 3600, days: 86_400 };
+const SECONDS_PER_UNIT = pickTimeUnits('ms s min h days');
 const SECONDS_PER_SPELLED_UNIT = new Map(
-  Object.entries({ sec: 1, second: 1, min: 60, minute: 60, hour: 3600, d: 86_400, day: 86_400 }).concat(
-    Object.entries({ week: 604_800, month: 2_592_000, year: 31_536_000 }),
-  ),
+  Object.entries(pickTimeUnits('sec second min minute hour d day week month year')),
 );
 
 /** Returns the seconds in the unit that comes next, if one does. */

@@ -1,5 +1,6 @@
 /** Writes a syntax tree as text, which parses to the same tree. Comments and layout are not kept. */
 
+import { getUnitSeconds } from '@quorum/util';
 import { cloneDeepWith, uniq } from 'es-toolkit';
 import { SIZE_UNITS } from '../catalog/index.ts';
 import { FULL_HASH_LENGTH } from './ids.ts';
@@ -35,10 +36,8 @@ const joinClauses = (separator: string, ...clauses: Clause[]) => clauses.filter(
 const formatList = (items: readonly string[]) => `(${items.join(', ')})`;
 
 function formatSeconds(seconds: number): string {
-  const [unit, length] = Object.entries({ days: 86_400, h: 3600, min: 60, s: 1 }).find(
-    ([, one]) => seconds % one === 0,
-  ) ?? ['s', 1];
-  return `${seconds / length} ${unit}`;
+  const unit = ['days', 'h', 'min'].find((name) => seconds % getUnitSeconds(name) === 0) ?? 's';
+  return `${seconds / getUnitSeconds(unit)} ${unit}`;
 }
 
 export function formatExpression(expression: Expression): string {

@@ -3,11 +3,11 @@
 import {
   capitalize,
   formatCountWithNoun,
-  formatDesignDuration,
-  formatDesignSeconds,
   formatDollars,
+  formatDuration,
   formatPercent,
   formatRequestRate,
+  formatSecondsAsDuration,
   joinWithAnd,
   joinWithOr,
 } from '@quorum/util';
@@ -109,7 +109,7 @@ function describeTiming(specification: Specification): string[] {
   const { calls = {} } = specification;
   const holds = listRules(specification).map((rule) => rule.holds);
   if (holds.length === 0) return [];
-  const times = mapValues(TIMING, (seconds) => formatDesignSeconds(seconds));
+  const times = mapValues(TIMING, (seconds) => formatSecondsAsDuration(seconds));
   const canFail = holds.includes('always');
   const hasThirdParty = Object.values(calls).some(({ party }) => party);
   return [
@@ -157,10 +157,10 @@ function describeTraffic({
       ? [`The Region can send at most ${maxEgressGbps.toLocaleString('en-US')} Gbps for them.`]
       : []),
     ...(spike
-      ? [`The rate can be ${spike.factor} times that for ${formatDesignSeconds(spike.seconds)}.`]
+      ? [`The rate can be ${spike.factor} times that for ${formatSecondsAsDuration(spike.seconds)}.`]
       : []),
     ...(deadlineSeconds
-      ? [`Their background work must finish within ${formatDesignSeconds(deadlineSeconds)}.`]
+      ? [`Their background work must finish within ${formatSecondsAsDuration(deadlineSeconds)}.`]
       : []),
   ].join(' ');
 }
@@ -168,13 +168,13 @@ function describeTraffic({
 export function describeFault(fault: Fault): string {
   if (fault.kind === 'lose a server') return 'The design must recover from losing any one server.';
   if (fault.kind === 'cold cache')
-    return `The design must recover within ${formatDesignSeconds(fault.seconds ?? DEFAULT_WARM_UP_SECONDS)} when its caches start empty.`;
+    return `The design must recover within ${formatSecondsAsDuration(fault.seconds ?? DEFAULT_WARM_UP_SECONDS)} when its caches start empty.`;
   const operations = joinWithAnd(fault.operations.map((name) => `\`${name}\``));
-  return `${operations} must keep working while \`${fault.party}\` is down for ${formatDesignSeconds(fault.seconds)}.`;
+  return `${operations} must keep working while \`${fault.party}\` is down for ${formatSecondsAsDuration(fault.seconds)}.`;
 }
 
 export const describeDeadline = (trafficName: string, seconds: number): string =>
-  `The background work of ${trafficName} finishes within ${formatDesignSeconds(seconds)}.`;
+  `The background work of ${trafficName} finishes within ${formatSecondsAsDuration(seconds)}.`;
 
 export const describeRetention = (field: string, days: number): string =>
   `A durable store keeps \`:${field}\` for ${formatCountWithNoun(days, 'day')}.`;
@@ -199,7 +199,7 @@ function describeOperation([name, operation]: [string, OperationSpecification], 
   const replies = quoted.every((one) => description.includes(one))
     ? ''
     : ` ${isShort ? 'Refusal:' : 'It can refuse with'} ${joinWithOr(quoted)}.`;
-  const p99 = p99Ms && formatDesignDuration(p99Ms);
+  const p99 = p99Ms && formatDuration(p99Ms);
   const target = isShort ? ` (p99 ${p99})` : ` The p99 target is ${p99}.`;
   return `\`${name}(${formatNames(fields)})\`: ${description}${replies}${p99 ? target : ''}`;
 }
@@ -209,7 +209,7 @@ function describeCall([name, call]: [string, Brief['calls'][string]]): string {
     `\`call ${name}\` (${call.party ? `to \`${call.party}\`, ` : ''}needs \`${formatNames(call.fields)}\`${call.returns ? `, gives \`${formatNames(call.returns)}\`` : ''}):`,
     call.description,
     DEDUPLICATION[call.deduplicates],
-    `Its median time is ${formatDesignDuration(call.medianMs)} (${formatDesignDuration(call.p99Ms)} at p99)${call.limitPerSecond ? `, and it allows ${formatRequestRate(call.limitPerSecond)}` : ''}.`,
+    `Its median time is ${formatDuration(call.medianMs)} (${formatDuration(call.p99Ms)} at p99)${call.limitPerSecond ? `, and it allows ${formatRequestRate(call.limitPerSecond)}` : ''}.`,
   ].join(' ');
 }
 
@@ -221,7 +221,7 @@ function summarizeCall([name, call]: [string, Brief['calls'][string]], isCut: bo
     call.party && `\`${call.party}\``,
     call.returns && `gives \`${formatNames(call.returns)}\``,
     IDEMPOTENCE[call.deduplicates],
-    `p99 ${formatDesignDuration(call.p99Ms)}`,
+    `p99 ${formatDuration(call.p99Ms)}`,
     call.limitPerSecond && `up to ${formatRequestRate(call.limitPerSecond)}`,
   ];
   const description = isCut ? call.description.split(/(?<=\.) (?=[A-Z])/, 1)[0] : call.description;

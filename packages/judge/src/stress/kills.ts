@@ -1,6 +1,6 @@
 /** What a kill switch does to a design, by the rules of the Faults test, and how to explain that. */
 
-import { formatCountWithNoun, formatDesignSeconds } from '@quorum/util';
+import { formatCountWithNoun, formatSecondsAsDuration } from '@quorum/util';
 import { CONTRACTS, listWriteLosses } from '../catalog/contracts.ts';
 import { getSize } from '../catalog/index.ts';
 import { findStoppage, hasOneCopy, removeServer, warmUpCaches } from '../load/faults.ts';
@@ -57,7 +57,7 @@ function explainSurvival(specification: Specification, design: FlowDesign, compo
   const warmUpSeconds = findWarmUpSeconds(specification);
   return `It holds only caches, which start empty and fill again. ${
     warmUpSeconds
-      ? `This shows the load after the ${formatDesignSeconds(warmUpSeconds)} that the problem allows for that.`
+      ? `This shows the load after the ${formatSecondsAsDuration(warmUpSeconds)} that the problem allows for that.`
       : 'This shows the load once they are full, because the problem doesn’t test a cold cache.'
   }`;
 }

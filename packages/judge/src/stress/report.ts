@@ -1,11 +1,5 @@
 /** What a stress test is asked and what it answers, as data and in words. The field names appear in the JSON output. */
-import {
-  capitalize,
-  formatDesignDuration,
-  formatRequestRate,
-  InvalidInputError,
-  joinWithAnd,
-} from '@quorum/util';
+import { capitalize, formatDuration, formatRequestRate, InvalidInputError, joinWithAnd } from '@quorum/util';
 import { describeUtilization } from '../explain/report.ts';
 import { formatBill, formatUtilization } from '../units/rounding.ts';
 import { type ComponentUsage, MAX_TRAFFIC, type TestName } from '../verdict/index.ts';
@@ -114,11 +108,7 @@ export const describeOverloadedResource = ({ resource, utilization, backlogPerSe
     : `${capitalize(resource)} is at ${formatUtilization(utilization)}, so its backlog grows by ${formatRequestRate(backlogPerSecond)}.`;
 
 export const describeFlowStress = ({ latency, cause }: FlowStress): string =>
-  [
-    latency &&
-      `p99 ${formatDesignDuration(latency.p99Ms)}, target ${formatDesignDuration(latency.targetMs)}.`,
-    cause,
-  ]
+  [latency && `p99 ${formatDuration(latency.p99Ms)}, target ${formatDuration(latency.targetMs)}.`, cause]
     .filter(Boolean)
     .join(' ');
 

@@ -1,6 +1,6 @@
 /** Rounds the judge's estimates as people say them. One scan can make a figure astronomical. */
 
-import { DAY_MS, formatDesignDuration, formatDollars } from '@quorum/util';
+import { DAY_MS, formatDollars, formatDuration } from '@quorum/util';
 import { memoize } from 'es-toolkit';
 
 const SCALES = ['million', 'billion', 'trillion', 'quadrillion', 'quintillion'];
@@ -28,7 +28,7 @@ export const formatBill = (dollars: number): string =>
 /** Returns `40 ms`, `2.5 h`, `12 days` or `30 years`. */
 export function formatElapsed(ms: number): string {
   const days = Math.round(ms / DAY_MS);
-  if (days < 4 || !Number.isFinite(ms)) return formatDesignDuration(ms);
+  if (days < 4 || !Number.isFinite(ms)) return formatDuration(ms);
   return days < 730 ? `${days} days` : `${formatAmount(Math.round(days / 365))} years`;
 }
 

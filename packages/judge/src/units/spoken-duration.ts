@@ -1,13 +1,12 @@
-import { formatCountWithNoun } from '@quorum/util';
-
-const UNITS_MS = Object.entries({ day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1000 });
+import { formatCountWithNoun, getUnitSeconds } from '@quorum/util';
 
 /** Formats seconds in words, with the two largest units that aren't zero, such as `1 hour` or `2 days and 5 minutes`. */
 export function formatSpokenDuration(seconds: number): string {
   // A time near the start of a scenario is exact only to about a microsecond.
   let restMs = Math.round(seconds * 1e5) / 100;
   const parts: string[] = [];
-  for (const [unit, unitMs] of UNITS_MS) {
+  for (const unit of ['day', 'hour', 'minute', 'second']) {
+    const unitMs = getUnitSeconds(unit) * 1000;
     if (restMs >= unitMs) parts.push(formatCountWithNoun(Math.floor(restMs / unitMs), unit));
     restMs %= unitMs;
   }

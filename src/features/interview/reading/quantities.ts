@@ -3,6 +3,7 @@
  * together with the words around them that tell what they measure.
  */
 
+import { getUnitSeconds } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { findSentenceRanges, tokenizeWords } from '../../../content/questions/index.ts';
 import { parseLeadingNumber } from '../../../lib/numerals.ts';
@@ -38,24 +39,13 @@ export interface QuantityMention extends Measurement {
   readonly isGuess: boolean;
 }
 
-/** Each pattern matches a whole unit, and the number is its size in seconds. */
-const DURATIONS: readonly (readonly [string, number])[] = [
-  ['ms|millis(?:econds?)?', 0.001],
-  ['s|secs?|seconds?', 1],
-  ['mins?|minutes?', 60],
-  ['h|hrs?|hours?|hourly', 3600],
-  ['d|days?|daily', 86_400],
-  ['wk|weeks?|weekly', 604_800],
-  ['mo|months?|monthly', 2_592_000],
-  ['y|yrs?|years?|yearly|annually', 31_536_000],
-];
-const DURATION = `(${DURATIONS.map(([names]) => names).join('|')})\\b`;
-const DURATION_PATTERNS = DURATIONS.map(
-  ([names, size]) => [new RegExp(`^(?:${names})$`, 'i'), size] as const,
-);
-/** Returns the length of a unit of time, such as `min` or `daily`. */
+const DURATION =
+  '(ms|millis(?:econds?)?|s|secs?|seconds?|mins?|minutes?|h|hrs?|hours?|hourly|d|days?|daily|' +
+  'wk|weeks?|weekly|mo|months?|monthly|y|yrs?|years?|yearly|annually)\\b';
+const WHOLE_DURATION = new RegExp(`^${DURATION}$`, 'i');
+/** Returns the length of a unit of time, such as `min` or `daily`, or 1 for any other word. */
 export const toSeconds = (unit: string): number =>
-  DURATION_PATTERNS.find(([pattern]) => pattern.test(unit))?.[1] ?? 1;
+  WHOLE_DURATION.test(unit) ? getUnitSeconds(unit.toLowerCase()) : 1;
 
 const SIZE_NAMES = ['bytes', 'KB', 'MB', 'GB', 'TB', 'PB', 'EB'];
 

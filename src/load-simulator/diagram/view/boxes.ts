@@ -1,9 +1,4 @@
-import {
-  formatDesignDuration,
-  formatFractionAsPercent,
-  formatRequestRate,
-  formatRoundedCount,
-} from '@quorum/util';
+import { formatDuration, formatFractionAsPercent, formatRequestRate, formatRoundedCount } from '@quorum/util';
 import { sanitizeLabel } from '../../../infra/render/text-metrics.ts';
 import type { Design } from '../../model/design.ts';
 import { componentKinds } from '../../model/kinds/index.ts';
@@ -74,7 +69,7 @@ function describeDowntime(
   if (minInstances === maxInstances) return;
   if (minInstances > 0) return `${maxInstances - minInstances} of ${maxInstances} down`;
   const downIntervals = series.instances.filter((instances) => instances === 0).length;
-  return `down for ${formatDesignDuration(downIntervals * getSampleIntervalMs(sampleTimesMs))}`;
+  return `down for ${formatDuration(downIntervals * getSampleIntervalMs(sampleTimesMs))}`;
 }
 
 const formatClientMetric = ({ sent, succeeded }: DesignClientMetrics, seconds: number): string =>

@@ -1,6 +1,6 @@
 import type { DistributionSampler } from '@quorum/sim';
 import { intParam, numberParam } from '@quorum/sim';
-import { formatDesignDuration } from '@quorum/util';
+import { formatDuration } from '@quorum/util';
 import type { ComponentSetting, DerivedSetting } from '../kind.ts';
 import type { QueueingStationSpec } from '../mechanisms/station.ts';
 import { toCapacityCpuSpec } from './capacity-settings.ts';
@@ -73,7 +73,7 @@ export function describeCpuAssumptions(
   if (capacity > 0) return [];
   if (cores > 0 && cpuTime === 0)
     return [
-      `All of the processing time of \`${name}\` (${formatDesignDuration(processingTime.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
+      `All of the processing time of \`${name}\` (${formatDuration(processingTime.mean)}) is assumed to be CPU time. If part of it is waiting, add a setting such as \`1 ms of CPU\`.`,
     ];
   return cores === 0 && cpuTime > 0
     ? [`\`${name}\` is assumed to have ${defaultCores} vCPUs per instance.`]

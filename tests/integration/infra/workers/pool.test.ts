@@ -264,7 +264,7 @@ describe('fairness between users', () => {
     expect(notices).toEqual([{ budgetMs: 700, jobsAhead: 0 }]);
     expect(timeoutError).toBeInstanceOf(JobTimeoutError);
     expect(timeoutError.message).toMatch(
-      /0\.7 s compute limit for chat after simulating [\d,]+ m?s of 3,600 s\. Try `duration=\d+`/,
+      /0\.7 s compute limit for chat after simulating [\d.]+ (ms|s|min) of 60 min\. Try `duration=\d+`/,
     );
     expect(timeoutError.message).toContain(timeoutError.suggestedSetting);
   });

@@ -1,4 +1,6 @@
 /** SQL's spellings of values and conditions, each of which becomes one that the notation has. */
+
+import { pickTimeUnits } from '@quorum/util';
 import { zip } from 'es-toolkit';
 import type { ComparisonOperator, Condition, Expression } from '../syntax.ts';
 import { isNull } from '../syntax.ts';
@@ -11,9 +13,7 @@ export const EXCLUDED_PREFIX = 'excluded.';
 export const CURRENT_TIMESTAMP = 'current_timestamp';
 
 const SECONDS_PER_INTERVAL_UNIT = new Map(
-  Object.entries({ millisecond: 0.001, ms: 0.001, second: 1, sec: 1, s: 1, minute: 60, min: 60, m: 60 })
-    .concat(Object.entries({ hour: 3600, h: 3600, day: 86_400, d: 86_400, week: 604_800 }))
-    .concat(Object.entries({ month: 2_592_000, mon: 2_592_000, year: 31_536_000 })),
+  Object.entries(pickTimeUnits('millisecond ms second sec s minute min m hour h day d week month mon year')),
 );
 
 const findUnit = (word = '') =>

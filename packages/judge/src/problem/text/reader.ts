@@ -1,5 +1,5 @@
 /** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
-import { formatRoundedCount, formatTruncatedInlineCode } from '@quorum/util';
+import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits } from '@quorum/util';
 import { readDuration } from '../../notation/expressions.ts';
 import { type Slot, type Token, TokenReader } from '../../notation/tokens.ts';
 import type { Value } from '../history.ts';
@@ -23,7 +23,7 @@ const MAX_DEPTH = 12;
 const MAX_EXPANDED_TOKENS = 1000;
 
 const MULTIPLIERS = { thousand: 1e3, k: 1e3, million: 1e6, billion: 1e9, trillion: 1e12 };
-const SECONDS_PER_PERIOD = { s: 1, second: 1, min: 60, minute: 60, h: 3600, hour: 3600, day: 86_400 };
+const SECONDS_PER_PERIOD = pickTimeUnits('s second min minute h hour day');
 
 /** What each `let` so far stands for, and how many tokens that would be if it were written out. */
 type Formulas = Map<string, { readonly expression: Expression; readonly size: number }>;
