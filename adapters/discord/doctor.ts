@@ -2,6 +2,8 @@
  * Discord health checks. They use only REST, because a gateway connection would use up a session start and
  * take events from the running bot.
  */
+
+import { MINUTE_MS } from '@quorum/util';
 import {
   type APIApplication,
   type APIGatewayBotInfo,
@@ -76,7 +78,7 @@ async function* checkSessionLimit(
   yield limit.remaining >= total
     ? createHealthOkResult(summary)
     : createHealthProblemResult(
-        `${summary} Check for a restart loop. The limit resets in ${Math.ceil(limit.reset_after / 60_000)} minutes.`,
+        `${summary} Check for a restart loop. The limit resets in ${Math.ceil(limit.reset_after / MINUTE_MS)} minutes.`,
       );
 }
 

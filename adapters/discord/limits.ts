@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@quorum/util';
 import { PLATFORM_TRAITS } from '../../src/chat/platforms.ts';
 
 /**
@@ -68,7 +69,7 @@ export const DISCORD_LIMITS = {
    * How long an interaction token is valid, minus a 30-second margin. See
    * https://docs.discord.com/developers/interactions/receiving-and-responding#followup-messages.
    */
-  tokenMs: 15 * 60_000 - 30_000,
+  tokenMs: 15 * MINUTE_MS - 30_000,
   /**
    * An interaction must be acknowledged within three seconds, which allows three attempts of this length.
    * Further attempts, up to `acknowledgeMs` in total, only reveal whether one of those succeeded.

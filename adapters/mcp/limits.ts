@@ -1,3 +1,5 @@
+import { HOUR_MS } from '@quorum/util';
+
 /** The protocol itself has no limits, so these come from its clients. */
 export const MCP_LIMITS = {
   /**
@@ -25,7 +27,7 @@ export const MCP_LIMITS = {
   /** How many members' conversations a server keeps. The least recently used is dropped first. */
   conversations: 200,
   /** How long a server keeps an unused conversation, in milliseconds. */
-  idleConversationMs: 2 * 3_600_000,
+  idleConversationMs: 2 * HOUR_MS,
   /** How many recent messages have buttons and menus that can still be used. */
   messagesWithControls: 1000,
 };

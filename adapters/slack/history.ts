@@ -1,4 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
+import { HOUR_MS } from '@quorum/util';
 import type { webApi } from '@slack/bolt';
 import type { ChannelRef } from '../../src/chat/index.ts';
 import { getSlackErrorCode, type SlackWebClient } from './api.ts';
@@ -11,7 +12,7 @@ import type { SlackFileShareThread, SlackUpload } from './upload.ts';
 /** The type of the metadata that we attach to messages. Slack returns that metadata with the history. */
 export const SLACK_METADATA_EVENT_TYPE = 'quorum_marker';
 /** How far back to search for a deduplication key. */
-const SEARCH_WINDOW_MS = 72 * 60 * 60_000;
+const SEARCH_WINDOW_MS = 72 * HOUR_MS;
 const MAX_PAGES = 10;
 
 type MessageMetadataKey = 'marker' | 'nonce';

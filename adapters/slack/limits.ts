@@ -1,4 +1,4 @@
-import { trimLoneSurrogate } from '@quorum/util';
+import { MINUTE_MS, trimLoneSurrogate } from '@quorum/util';
 import { PLATFORM_TRAITS } from '../../src/chat/platforms.ts';
 
 /**
@@ -79,7 +79,7 @@ export const SLACK_LIMITS = {
    */
   responses: 5,
   /** How long a response_url is valid, in milliseconds. */
-  responseUrlLifetimeMs: 30 * 60_000,
+  responseUrlLifetimeMs: 30 * MINUTE_MS,
   /** How long a trigger_id is valid, in milliseconds. This is also the deadline for every acknowledgment. */
   triggerLifetimeMs: 3000,
   /**

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { HOUR_MS } from '@quorum/util';
 import type { webApi } from '@slack/bolt';
 import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../../src/chat/adapter.ts';
@@ -6,7 +7,7 @@ import type { ChatEvent, ChatUser } from '../../src/chat/index.ts';
 import type { SlackWebClient } from './api.ts';
 
 /** How long user and channel information from Slack is cached. */
-const CACHE_TTL_MS = 60 * 60_000;
+const CACHE_TTL_MS = HOUR_MS;
 /** How long a reply waits for a lookup before falling back to the payload's own data. */
 const LOOKUP_TIMEOUT_MS = 2000;
 /**

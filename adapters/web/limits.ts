@@ -1,4 +1,6 @@
 /** The web app's limits. A request that exceeds one gets an explanatory error. */
+
+import { HOUR_MS, SECONDS_PER_DAY } from '@quorum/util';
 import { PLATFORM_TRAITS } from '../../src/chat/platforms.ts';
 
 /** The maximum characters in a message or command. It matches Discord's limit for paying members. */
@@ -27,7 +29,7 @@ export const NETWORK_EVENT_RATE_LIMIT = { count: 300, windowMs: 5000 };
 /** How long the browser waits before resending an event that was rejected because of overload. */
 export const OVERLOAD_RETRY_SECONDS = 5;
 /** Limits how many names one network address can register, because each is stored. */
-export const NAME_REGISTRATION_RATE_LIMIT = { count: 300, windowMs: 3_600_000 };
+export const NAME_REGISTRATION_RATE_LIMIT = { count: 300, windowMs: HOUR_MS };
 /** A view makes a few calls when it opens, and an interview room polls and saves its draft several times a second. */
 export const ENDPOINT_RATE_LIMIT = { count: 100, windowMs: 5000 };
 /** The combined limit for all users at one network address. It leaves room for a study group that shares one. */
@@ -70,4 +72,4 @@ export const MIN_PROGRESS_EDIT_INTERVAL_MS = 500;
 /** How long shutdown waits for replies in progress. */
 export const SHUTDOWN_GRACE_MS = 5000;
 /** Browsers keep a cookie for at most 400 days (RFC 6265bis, 5.5). */
-export const SESSION_MAX_AGE_SECONDS = 400 * 24 * 3600;
+export const SESSION_MAX_AGE_SECONDS = 400 * SECONDS_PER_DAY;

@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@quorum/util';
 import { type Context, Hono } from 'hono';
 import { compress } from 'hono/compress';
 import { routePath } from 'hono/route';
@@ -166,7 +167,7 @@ export function createWebRoutes(
         400,
         `Choose a name that is 1 to ${limits.MAX_USER_NAME_LENGTH} characters long and includes a letter or number. It can't resemble “Quorum”, “you”, or “nobody”.`,
       );
-    const minutes = Math.ceil(limitJoins(getClientNetworkId(c, services)) / 60_000);
+    const minutes = Math.ceil(limitJoins(getClientNetworkId(c, services)) / MINUTE_MS);
     if (minutes > 0)
       throw new HttpRequestError(
         429,

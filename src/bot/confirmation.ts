@@ -7,6 +7,7 @@
  * nobody, and they are deleted with those keys.
  */
 import { hash, randomBytes } from 'node:crypto';
+import { MINUTE_MS } from '@quorum/util';
 import { type Button, getAccountKey } from '../chat/index.ts';
 import type { DeliveryRepository } from '../infra/db/index.ts';
 import { type RequestContext, UserError } from './command.ts';
@@ -35,7 +36,7 @@ export async function offerConfirmation(
   { action, label }: Pick<Button, 'action' | 'label'>,
   context: ConfirmationContext,
 ): Promise<Button> {
-  const expiresAt = Math.floor(context.now()) + CONFIRMATION_TTL_MINUTES * 60_000;
+  const expiresAt = Math.floor(context.now()) + CONFIRMATION_TTL_MINUTES * MINUTE_MS;
   const actionId = `${action}:${expiresAt.toString(36)}-${randomBytes(4).toString('hex')}`;
   await context.store.deliveries.markHandled(toRecordKey(context, 'offered', actionId), context.now());
   return { action: actionId, label, style: 'danger' };

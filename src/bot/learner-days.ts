@@ -1,4 +1,4 @@
-import { DAY_MS } from '@quorum/util';
+import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import type { Learner, StudyDaysOffSchedule } from '../infra/db/index.ts';
 import { formatIsoDate, getIsoWeekday, localTimeToEpochMs, toLocalTimeMs } from '../lib/time/index.ts';
 
@@ -10,7 +10,8 @@ export const getLocalDate = (timezone: string | undefined, at: number): string =
 export const getLearnerStudyDate = (
   { timezone, preferences }: Pick<Learner, 'timezone' | 'preferences'>,
   at: number,
-): string => formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at) - (preferences?.dayEndMinute ?? 0) * 60_000);
+): string =>
+  formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at) - (preferences?.dayEndMinute ?? 0) * MINUTE_MS);
 
 /** Whether a date is a rest day or holiday under the settings that were in effect on that date. */
 export function isRestDay(rests: readonly StudyDaysOffSchedule[] | undefined, day: string): boolean {
@@ -49,7 +50,7 @@ export function createStudyCalendar(
       getDayStartAfter: (at, days) => at + days * DAY_MS,
     };
   const getDayNumber = (at: number) =>
-    Math.floor((toLocalTimeMs(timezone, at) - rolloverMinute * 60_000) / DAY_MS);
+    Math.floor((toLocalTimeMs(timezone, at) - rolloverMinute * MINUTE_MS) / DAY_MS);
   /** Cached by day number, because replaying a review history asks for the same days many times. */
   const dayStarts = new Map<number, number>();
   return {

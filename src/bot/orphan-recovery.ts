@@ -3,6 +3,8 @@
  * their platform. A job only refers to an inbox row, and whoever changes the row's owner claims it, so
  * duplicate jobs are harmless.
  */
+
+import { HOUR_MS } from '@quorum/util';
 import type { AppLogger, UnansweredChatEvent } from '../chat/adapter.ts';
 import type { Platform } from '../chat/index.ts';
 import { runWithWorkClaim } from '../chat/request-context.ts';
@@ -17,7 +19,7 @@ import type { ChatEventClaims, ErrorReporter } from './claims.ts';
 /** Scans normally follow the death of a process. These periodic ones find work that an outage interrupted. */
 const SCAN_INTERVAL_MS = 5000;
 /** In a single process, scans only need to drop deliveries that are more than a day old. */
-const SINGLE_PROCESS_SCAN_INTERVAL_MS = 3_600_000;
+const SINGLE_PROCESS_SCAN_INTERVAL_MS = HOUR_MS;
 
 export interface OrphanedChatEvent {
   readonly key: string;

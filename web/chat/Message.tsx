@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@quorum/util';
 import { Lock, MessageSquare } from 'lucide-react';
 import { memo, useLayoutEffect, useRef } from 'react';
 import { Link } from 'wouter';
@@ -16,7 +17,7 @@ interface MessageProps {
 }
 
 /** Consecutive messages from one author share a header if they are this close in time. */
-const GROUPING_WINDOW_MS = 5 * 60_000;
+const GROUPING_WINDOW_MS = 5 * MINUTE_MS;
 const TIME_FORMAT = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
 const DAY_FORMAT = new Intl.DateTimeFormat(undefined, { weekday: 'long', month: 'long', day: 'numeric' });
 

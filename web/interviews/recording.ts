@@ -1,4 +1,6 @@
 /** Records the microphone and has the server transcribe it. The audio exists only in memory. */
+
+import { MINUTE_MS } from '@quorum/util';
 import { encodePcm, SAMPLE_RATE_HZ, splitAtPauses } from '../../src/lib/audio.ts';
 import { retry } from '../../src/lib/retry.ts';
 import { isTransientError, RETRY_DELAYS_MS } from '../lib/http.ts';
@@ -36,7 +38,7 @@ export async function startRecording(signal: AbortSignal): Promise<Recording> {
     const recorder = new MediaRecorder(stream);
     recorder.start();
     const stop = () => recorder.stop();
-    const timer = setTimeout(stop, MAX_RECORDING_MINUTES * 60_000);
+    const timer = setTimeout(stop, MAX_RECORDING_MINUTES * MINUTE_MS);
     signal.addEventListener('abort', stop);
     const finished = new Promise<Blob>((resolve) => {
       // Without a time slice, the recorder delivers all of its data at once, when it stops.

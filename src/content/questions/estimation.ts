@@ -2,7 +2,7 @@
 
 import type { GeneratedQuestion } from '@quorum/sim';
 import { createRandomStream, pickRandom } from '@quorum/sim';
-import { requireDefined } from '@quorum/util';
+import { requireDefined, SECONDS_PER_DAY } from '@quorum/util';
 import type { QuestionLevel } from './kind.ts';
 
 interface EstimationDrill {
@@ -35,7 +35,7 @@ export const ESTIMATION_DRILLS: readonly EstimationDrill[] = [
       const [users, requests, peak] = [pick(2, 5, 10, 30, 80, 200), pick(4, 10, 25, 60), pick(2, 3, 5)];
       return {
         prompt: `An app has ${users} million daily active users, who each make ${requests} requests per day. Peak traffic is ${peak} times the average. About how many requests per second arrive at peak?`,
-        value: (users * 1e6 * requests * peak) / 86_400,
+        value: (users * 1e6 * requests * peak) / SECONDS_PER_DAY,
         steps: `${users} million × ${requests} ÷ 86,400 seconds × ${peak}`,
         tip: 'A million requests per day is about 12 per second.',
       };

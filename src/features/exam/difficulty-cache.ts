@@ -3,14 +3,14 @@
  * nothing about an erased learner.
  */
 import { setImmediate } from 'node:timers/promises';
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, HOUR_MS } from '@quorum/util';
 import { calibrateExamItemDifficulties } from './calibration.ts';
 import { EXAM_RULES } from './item-selection.ts';
 import type { ItemDifficulties } from './items.ts';
 import { getScoredResponses } from './result.ts';
 import type { ExamStore } from './services.ts';
 
-const RECALIBRATION_INTERVAL_MS = 6 * 3_600_000;
+const RECALIBRATION_INTERVAL_MS = 6 * HOUR_MS;
 const MAX_PAGES = 20;
 const PAGE_SIZE = 100;
 

@@ -5,7 +5,7 @@
  */
 
 import { pickRandom } from '@quorum/sim';
-import { DAY_MS } from '@quorum/util';
+import { DAY_MS, HOUR_MS } from '@quorum/util';
 import { isGeneratedQuestionId } from '../../content/questions/index.ts';
 import type { AbilityEstimate } from './ability.ts';
 import type { ExamItem } from './items.ts';
@@ -13,7 +13,7 @@ import type { ExamItemKind, PresentedExamItem } from './records.ts';
 
 /** The exam's limits and thresholds. The pass mark is in logits. */
 export const EXAM_RULES = {
-  timeLimitMs: 60 * 60_000,
+  timeLimitMs: HOUR_MS,
   /** The minimum time between the starts of two attempts. */
   cooldownMs: 7 * DAY_MS,
   repeatWindowMs: 30 * DAY_MS,

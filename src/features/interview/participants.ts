@@ -3,7 +3,7 @@
  * what to ask, but it asks no questions and casts no vote.
  */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import { RUBRIC_DIMENSIONS, type RubricLevel } from './rubric.ts';
 
 export const INTERVIEW_FORMATS = ['solo', 'pair', 'panel'] as const;
@@ -100,7 +100,7 @@ export function assignInterviewRoles(
 }
 
 /** How long the other interviewers have to vote after the first one did. */
-const VOTING_PERIOD_MS = 15 * 60_000;
+const VOTING_PERIOD_MS = 15 * MINUTE_MS;
 
 /**
  * Returns the time from which the votes may be shown without the missing ones, in epoch milliseconds. It

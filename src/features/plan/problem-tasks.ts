@@ -1,6 +1,6 @@
 /** The tasks that belong to a problem: its design, its follow-up, its repeats from memory and its mock interviews. */
 
-import { getElementOrThrow } from '@quorum/util';
+import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
 import { uniqBy } from 'es-toolkit/array';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { FREQUENCY_SCORES } from '../../content/frequency.ts';
@@ -15,7 +15,7 @@ import type { StudyHistory, StudyTaskContext, TrackedTask } from './history.ts';
 import type { RankedProblem } from './priorities.ts';
 import { getTaskKey, type StudyTask } from './schedule.ts';
 
-export const MOCK_MINUTES = INTERVIEW_DURATION_MS / 60_000;
+export const MOCK_MINUTES = INTERVIEW_DURATION_MS / MINUTE_MS;
 const MINUTES = { puzzle: 3, tutorial: 4, design: 40, followUp: 25, repeat: 25, debrief: 10 };
 const PUZZLE_COUNT = 3;
 const VERSION_1_TUTORIAL_COUNT = 5;

@@ -1,6 +1,6 @@
 /** The job queue for Postgres, built on pg-boss (https://pgboss.io), which uses a schema of its own. */
 import { createHash } from 'node:crypto';
-import { getOrThrow } from '@quorum/util';
+import { getOrThrow, SECONDS_PER_DAY } from '@quorum/util';
 import { type JobResult, PgBoss } from 'pg-boss';
 import type { AppLogger } from '../../chat/adapter.ts';
 import { type JobQueue, type JobQueueDepth, MAX_JOB_RETRIES } from './queue.ts';
@@ -25,7 +25,6 @@ export interface PostgresJobQueue extends JobQueue {
 
 /** All queues share this dead-letter queue. */
 const DEAD_LETTER_QUEUE = 'failed';
-const DAY_SECONDS = 86_400;
 const QUEUE_OPTIONS = {
   policy: 'key_strict_fifo',
   notify: true,
@@ -35,7 +34,7 @@ const QUEUE_OPTIONS = {
   retryDelay: 1,
   retryBackoff: true,
   deadLetter: DEAD_LETTER_QUEUE,
-  retentionSeconds: DAY_SECONDS,
+  retentionSeconds: SECONDS_PER_DAY,
   deleteAfterSeconds: 3600,
 } as const;
 /**
@@ -81,7 +80,7 @@ export async function openPostgresQueue(
   const logError = (err: unknown) => log.debug({ err }, 'failed to read the queue');
   boss.on('error', logError);
   await boss.start();
-  await boss.createQueue(DEAD_LETTER_QUEUE, { retentionSeconds: DAY_SECONDS });
+  await boss.createQueue(DEAD_LETTER_QUEUE, { retentionSeconds: SECONDS_PER_DAY });
   const queryRows = async <Row>(text: string): Promise<Row[]> => (await boss.getDb().executeSql(text)).rows;
   /** Worker ids, keyed by queue name. */
   const workers = new Map<string, string[]>();

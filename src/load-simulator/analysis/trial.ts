@@ -1,5 +1,6 @@
 import { estimateMonthlyCost, HOURS_PER_MONTH, type MonthlyCostEstimate } from '@quorum/sim/aws/cost';
 import type { NonEmptyArray } from '@quorum/util';
+import { SECONDS_PER_HOUR } from '@quorum/util';
 import { clamp } from 'es-toolkit/math';
 import { BudgetExhaustedError } from '../../infra/workers/errors.ts';
 import { type Design, type DesignComponent, type DesignFault, getDesignComponent } from '../model/design.ts';
@@ -181,7 +182,7 @@ function extrapolateMonthlyCost(
   transfers: readonly DataTransferRate[],
   seconds: number,
 ): MonthlyCostEstimate {
-  const scale = (HOURS_PER_MONTH * 3600) / seconds;
+  const scale = (HOURS_PER_MONTH * SECONDS_PER_HOUR) / seconds;
   return estimateMonthlyCost(
     components.flatMap((measured) => {
       const component = getDesignComponent(design, measured.name);

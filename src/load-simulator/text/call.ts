@@ -1,13 +1,13 @@
 /** Parses and formats the settings on an arrow, such as `on a miss, timeout 200 ms, 2 retries`. */
 
 import { booleanParam, intParam, numberParam } from '@quorum/sim';
+import { HOUR_MS } from '@quorum/util';
 import type { DesignCall, DesignSettingValue } from '../model/design.ts';
 import type { ComponentSettingDefinitions } from '../model/kind.ts';
 import { type ParsedSettingPhrase, parseSettingPhrase, type SettingPhraseParseFailure } from './phrases.ts';
 
-const HOUR = 3_600_000;
 const time = (description: string, fallback: number) =>
-  numberParam({ description, unit: 'ms', default: fallback, min: 0.001, max: HOUR });
+  numberParam({ description, unit: 'ms', default: fallback, min: 0.001, max: HOUR_MS });
 const share = (description: string, fallback: number) =>
   numberParam({ description, unit: 'share', default: fallback, min: 0, max: 1 });
 const flag = (description: string) => booleanParam({ description, default: false });
@@ -98,7 +98,7 @@ export const DESIGN_CALL_SETTINGS = {
       unit: 'ms',
       default: 50,
       min: 0,
-      max: HOUR,
+      max: HOUR_MS,
     }),
     phrase: 'backoff #',
   },

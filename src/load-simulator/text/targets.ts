@@ -1,7 +1,7 @@
 /** Parses and formats targets (SLOs) such as `p99 < 300 ms`, `availability 99.9%` or `at most $2,000 per month`. */
 
 import { numberParam } from '@quorum/sim';
-import { computeEditDistance } from '@quorum/util';
+import { computeEditDistance, DAY_MS } from '@quorum/util';
 import type { DesignTarget } from '../model/design.ts';
 import {
   formatDesignSettingValue,
@@ -9,7 +9,7 @@ import {
   SettingValueParseError,
 } from '../model/values.ts';
 
-const YEAR_MS = 31_536_000_000;
+const YEAR_MS = 365 * DAY_MS;
 const time = numberParam({ description: 'time', unit: 'ms', default: 100, min: 0.001, max: YEAR_MS });
 const share = numberParam({ description: 'share', unit: 'share', default: 0.99, min: 0, max: 1 });
 const money = numberParam({ description: 'money', unit: 'dollars', default: 1000, min: 0, max: 1e12 });

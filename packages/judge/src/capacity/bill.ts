@@ -6,7 +6,7 @@ import {
   HOURS_PER_MONTH,
   type MonthlyCostEstimate,
 } from '@quorum/sim/aws/cost';
-import { joinWithAnd } from '@quorum/util';
+import { joinWithAnd, SECONDS_PER_HOUR } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import { getContract } from '../catalog/contracts.ts';
 import { type Catalog, getSize, VCPUS } from '../catalog/index.ts';
@@ -117,7 +117,7 @@ function listUsage(
   peakToAverage: number,
   sizedFor: Demand,
 ): Partial<Record<(typeof BILLED_PRICES)[ComponentType][number], number>> {
-  const secondsAtPeak = (HOURS_PER_MONTH * 3600) / peakToAverage;
+  const secondsAtPeak = (HOURS_PER_MONTH * SECONDS_PER_HOUR) / peakToAverage;
   const gigabytes = sumStoredGb(design, demand, component);
   const countUnits = (isWrite: boolean) =>
     secondsAtPeak * sumUnitsPerSecond(demand, component, catalog, isWrite);

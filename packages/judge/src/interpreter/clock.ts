@@ -7,7 +7,7 @@
  * on past further deadlines for as long as that work is all that is left, so a chain of sleeps is no safer than one.
  */
 
-import { getOrThrow } from '@quorum/util';
+import { getOrThrow, SECONDS_PER_HOUR } from '@quorum/util';
 import { sumBy } from 'es-toolkit';
 import { type Fields, START_TIME } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
@@ -22,7 +22,7 @@ import { toClockTime } from './timestamps.ts';
 import { type Contents, type Entry, getContents, type Part, type World, type WorldStore } from './world.ts';
 
 /** A pause is at most half of the three days that a scenario follows, which leaves the other half for the recovery. */
-export const MAX_PAUSE_SECONDS = 36 * 3600;
+export const MAX_PAUSE_SECONDS = 36 * SECONDS_PER_HOUR;
 
 /** After this many waits that are short beside the time that has passed, each wait doubles that time, so polling ends. */
 const MAX_SHORT_WAITS = 6;

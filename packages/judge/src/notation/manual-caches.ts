@@ -1,4 +1,6 @@
 /** Recognizes the tables that a flow uses as caches, and fills by hand. */
+
+import { SECONDS_PER_DAY } from '@quorum/util';
 import { uniq, uniqBy } from 'es-toolkit';
 import { findStore, getTable, listCounterColumns } from './names.ts';
 import {
@@ -37,7 +39,7 @@ export interface ManualCache extends ManualFill {
 }
 
 /** Without a TTL, only eviction removes an entry. The hit rate then hardly depends on this figure. */
-const UNLIMITED_TTL_SECONDS = 365 * 86_400;
+const UNLIMITED_TTL_SECONDS = 365 * SECONDS_PER_DAY;
 
 const listLookupNames = ({ where }: Read): string[] => listReferences('name', listOperands(where));
 

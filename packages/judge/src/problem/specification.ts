@@ -2,7 +2,7 @@
  * What a problem requires, as its `judge.problem` or `judge.ts` states it. A specification sees a design only from outside: through
  * replies, third-party calls and later requests. `docs/contributing/judged-problems.md` explains how to write one.
  */
-import { DAY_MS } from '@quorum/util';
+import { DAY_MS, SECONDS_PER_DAY, SECONDS_PER_HOUR } from '@quorum/util';
 import { omit } from 'es-toolkit';
 import type { TestName } from '../verdict/index.ts';
 import type { Client, Fields, History, Sender, ThirdPartyCall, Value } from './history.ts';
@@ -13,7 +13,7 @@ export type { Client, Fields, Value };
  * The clock at the start of every scenario, in seconds. Any number near it is taken to be a time. It is one second before a
  * minute, an hour, a day, a week and 30 days all end, so that work can cross the end of a design's time bucket.
  */
-export const START_TIME = 55 * 210 * 86_400 - 1;
+export const START_TIME = 55 * 210 * SECONDS_PER_DAY - 1;
 
 /** The distance between two values of a sequence in a scenario. Those in between went to other requests, or were rolled back. */
 export const SEQUENCE_STEP = 10;
@@ -398,7 +398,7 @@ export function getGrowthDays(
 }
 
 /** A request can carry a time that is a few hours old, and a design may count a row's age from that. */
-const PROMISE_MARGIN_SECONDS = 6 * 3600;
+const PROMISE_MARGIN_SECONDS = 6 * SECONDS_PER_HOUR;
 
 /** Returns the latest time, in seconds, at which the judge looks for something that must last for this many days. */
 export const getLastCheckTime = (days: number): number =>

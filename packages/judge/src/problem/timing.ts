@@ -1,3 +1,5 @@
+import { SECONDS_PER_DAY } from '@quorum/util';
+
 /**
  * How long things can take in the Races test, in seconds. These are part of every problem, like its faults: they are our
  * assumptions about a healthy system in one Region, and a design may rely on them. The brief and the catalog page state them.
@@ -18,4 +20,4 @@ export const TIMING = {
 } as const;
 
 /** How long background work may go on in a scenario that has no deadline. */
-export const DEFAULT_HORIZON_SECONDS = 3 * 24 * 60 * 60;
+export const DEFAULT_HORIZON_SECONDS = 3 * SECONDS_PER_DAY;

@@ -2,6 +2,8 @@
  * Draws a workload from a seed. It knows no shapes of scenario. Each seed turns features on or off and sets their rates,
  * which finds more than one fixed mix does (Groce et al., "Swarm Testing", 2012).
  */
+
+import { SECONDS_PER_DAY } from '@quorum/util';
 import { difference, intersection, isSubset, memoize, pick } from 'es-toolkit';
 import {
   type Fields,
@@ -85,7 +87,7 @@ const RETRY_SECONDS = TIMING.retryWindowSeconds / 2 - 30;
 export const getRetrySeconds = ({ retrySeconds }: Operation): number =>
   retrySeconds === undefined ? RETRY_SECONDS : Math.max(retrySeconds / 2, retrySeconds - RETRY_SECONDS);
 
-const MAX_SECONDS = 3650 * 86_400;
+const MAX_SECONDS = 3650 * SECONDS_PER_DAY;
 
 /** The most requests that are retried together, or that an operation gets at one time in the rules. */
 const MAX_PROBES = 3;

@@ -1,5 +1,6 @@
 /** Lets administrators reset an attempt or grant extra time. Neither reveals a result. */
 
+import { MINUTE_MS } from '@quorum/util';
 import type { ActionHandler } from '../../../bot/command.ts';
 import { PermissionError, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
@@ -102,7 +103,7 @@ export const resetAttemptHandler: ActionHandler<ExamServices, ExamAttemptArgs> =
 export async function setExtraTime(input: string, minutes: number, context: ExamContext): Promise<Reply> {
   const { store, channelRef, now } = context;
   const member = await findMember(input, context);
-  const extraMs = minutes * 60_000;
+  const extraMs = minutes * MINUTE_MS;
   const running = (await store.exams.listByLearner(member.id)).find(({ endedAt }) => endedAt === null);
   const managed = running && (await canManageAttempt(running, context)) ? running : undefined;
   const attempt = await store.transaction(async () => {

@@ -4,7 +4,7 @@
  */
 
 import { createHash } from 'node:crypto';
-import { formatApproximateDuration, getElementOrThrow, InvalidInputError } from '@quorum/util';
+import { formatApproximateDuration, getElementOrThrow, InvalidInputError, MINUTE_MS } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import type { ActionHandler } from '../../../bot/command.ts';
@@ -78,7 +78,7 @@ const PASS_SCORE = toScaledScore(EXAM_RULES.passMark);
 
 export const EXAM_RULES_TEXT = [
   `- **${EXAM_RULES.minAnswers} to ${EXAM_RULES.usualMaxAnswers} questions** that adapt to your level, or up to ${EXAM_RULES.maxAnswers} if your result is too close to call. Expect them to feel hard.`,
-  `- **${EXAM_RULES.timeLimitMs / 60_000} minutes**, with no pausing or going back. There is no penalty for guessing.`,
+  `- **${EXAM_RULES.timeLimitMs / MINUTE_MS} minutes**, with no pausing or going back. There is no penalty for guessing.`,
   `- **${PASS_SCORE} points** to pass, on a scale that centers on ${toScaledScore(0)}. You can retake it after ${formatApproximateDuration(EXAM_RULES.cooldownMs)}.`,
 ].join('\n');
 export const EXAM_FLAGS_NOTICE =
@@ -92,7 +92,7 @@ export async function showExamIntroOrProgress(context: ExamContext): Promise<Rep
     text(EXAM_RULES_TEXT),
     text(describeVerifiers(context.issuer)),
     footnote(
-      `If you leave, use \`/assess\` to return. You’ll get a direct message about ${EXAM_CLOCK_RULES.warningMs / 60_000} minutes before the end. ${EXAM_FLAGS_NOTICE}`,
+      `If you leave, use \`/assess\` to return. You’ll get a direct message about ${EXAM_CLOCK_RULES.warningMs / MINUTE_MS} minutes before the end. ${EXAM_FLAGS_NOTICE}`,
     ),
     buttons({ action: examActions.begin.id(), label: 'Start exam', style: 'primary' }, examStatusButton),
   );

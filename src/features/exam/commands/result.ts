@@ -1,6 +1,6 @@
 /** Describes an attempt's result and deadline, in replies and in direct messages. */
 
-import { formatCountWithNoun } from '@quorum/util';
+import { formatCountWithNoun, MINUTE_MS } from '@quorum/util';
 import { crossFeatureActions } from '../../../bot/links.ts';
 import { buildRatingPrompt } from '../../../bot/rating.ts';
 import { buttons, formatTimeTag, heading, type MessageBlock, text } from '../../../chat/index.ts';
@@ -17,10 +17,10 @@ import type { ExamServices, ExamStore } from '../services.ts';
 export const examStatusButton = { action: examActions.status.id(), label: 'View progress' };
 
 export const formatMinutes = (durationMs: number): string =>
-  formatCountWithNoun(Math.round(durationMs / 60_000), 'minute');
+  formatCountWithNoun(Math.round(durationMs / MINUTE_MS), 'minute');
 
 export function formatTimeLeft(attempt: ExamAttempt, now: number): string {
-  const minutes = Math.floor((getExamDeadline(attempt) - now) / 60_000);
+  const minutes = Math.floor((getExamDeadline(attempt) - now) / MINUTE_MS);
   return minutes > 0 ? formatCountWithNoun(minutes, 'minute') : 'less than a minute';
 }
 

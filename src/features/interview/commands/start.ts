@@ -1,3 +1,4 @@
+import { MINUTE_MS } from '@quorum/util';
 import { UserError } from '../../../bot/command.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
@@ -204,7 +205,7 @@ function buildOpeningBlocks(
     text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     footnote(
-      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / 60_000} minutes.${record.state.interviewer.kind === 'quorum' ? ' After each question, you’ll compare your answer with a strong one.' : ''}${privacyNote}`,
+      `This ${LEVEL_NAMES[record.state.level]} interview takes ${INTERVIEW_DURATION_MS / MINUTE_MS} minutes.${record.state.interviewer.kind === 'quorum' ? ' After each question, you’ll compare your answer with a strong one.' : ''}${privacyNote}`,
     ),
     ...(interviewerModel && record.state.interviewer.kind === 'model' ? [text(interviewerModel.notice)] : []),
     markChatOnly(footnote(formatInterviewTimeLeft(record.state, now()))),

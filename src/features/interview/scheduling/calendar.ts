@@ -5,6 +5,8 @@
  *
  * Times are in UTC, which calendars convert to their owner's time zone.
  */
+
+import { HOUR_MS, MINUTE_MS } from '@quorum/util';
 import ical, {
   ICalAlarmType,
   ICalAttendeeStatus,
@@ -16,7 +18,7 @@ import type { ChatUser, MessageBlock } from '../../../chat/index.ts';
 import type { Meeting, MeetingAttendee } from '../store/meetings.ts';
 
 /** A pair holds two interviews. A team holds one and then discusses it. */
-const DURATION_MS = { pair: 90 * 60_000, team: 60 * 60_000 } as const;
+const DURATION_MS = { pair: 90 * MINUTE_MS, team: HOUR_MS } as const;
 const ALARM_LEAD_SECONDS = 15 * 60;
 /**
  * The organizer and attendees need addresses, but the bot knows nobody's email. This domain is reserved (RFC 2606),

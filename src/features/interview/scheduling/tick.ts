@@ -1,5 +1,6 @@
 /** Runs once a minute to match waiting partners, advance meetings and send notices. */
 
+import { DAY_MS } from '@quorum/util';
 import { isInterviewOver } from '../interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Meeting, MeetingAttendee } from '../store/meetings.ts';
@@ -8,7 +9,7 @@ import { cancelMeetingFor, getDueMeetingChange } from './index.ts';
 import { matchWaitingPartners } from './matchmaking.ts';
 
 /** Finished meetings are deleted after this long. */
-const RETENTION_MS = 90 * 24 * 3_600_000;
+const RETENTION_MS = 90 * DAY_MS;
 
 export async function matchPartnersAndAdvanceMeetings(services: InterviewServices): Promise<void> {
   const { store, now, outbox } = services;

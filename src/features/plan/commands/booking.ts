@@ -1,4 +1,6 @@
 /** Starts or books the plan's interviews. Meetings with other people belong to `/mock`. */
+
+import { MINUTE_MS } from '@quorum/util';
 import ical, { ICalAlarmType, ICalCalendarMethod } from 'ical-generator';
 import { type ActionInteraction, getFormFieldValue, UserError, unwrapOrThrow } from '../../../bot/command.ts';
 import { getLocalDate } from '../../../bot/learner-days.ts';
@@ -168,7 +170,7 @@ function createCalendarFile(id: string, at: number, now: number): MessageBlock {
       id,
       stamp: new Date(now),
       start: new Date(at),
-      end: new Date(at + MOCK_MINUTES * 60_000),
+      end: new Date(at + MOCK_MINUTES * MINUTE_MS),
       summary,
       description: 'Open your study plan in Quorum and start the interview.',
       organizer: { name: 'Quorum', email: 'organizer@quorum.invalid' },

@@ -4,6 +4,7 @@ import {
   formatCountWithNoun,
   formatMinutesAndSeconds,
   getElementOrThrow,
+  HOUR_MS,
   MINUTE_MS,
   requireDefined,
   truncateAtWord,
@@ -231,7 +232,7 @@ async function buildStandingsBlocks(
       : [];
   if (!includeImage) return [summary, ...ownResultButtons];
   const truncationNote = ranked.length > rows.length ? ` · top ${rows.length} of ${ranked.length}` : '';
-  const subtitle = `Rounds in this channel in the last ${ROUND_STANDINGS_WINDOW_MS / 3_600_000} hours${truncationNote}`;
+  const subtitle = `Rounds in this channel in the last ${ROUND_STANDINGS_WINDOW_MS / HOUR_MS} hours${truncationNote}`;
   const chart = await workers.run(chartRenderJob, {
     name: 'ranking',
     view: { title: 'Standings', subtitle, rows },

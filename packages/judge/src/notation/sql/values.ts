@@ -1,6 +1,6 @@
 /** SQL's spellings of values and conditions, each of which becomes one that the notation has. */
 
-import { pickTimeUnits } from '@quorum/util';
+import { pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
 import { zip } from 'es-toolkit';
 import type { ComparisonOperator, Condition, Expression } from '../syntax.ts';
 import { isNull } from '../syntax.ts';
@@ -96,7 +96,8 @@ export function acceptCasts(reader: TokenReader, value: Expression): Expression 
 /** Reads what follows `date_trunc(`. Months and years are left out, because their lengths vary. */
 function readTruncation(reader: TokenReader, readValue: () => Expression): Expression {
   const seconds = findUnit(reader.acceptToken('string', "a 'string'")?.toLowerCase()) ?? Infinity;
-  if (seconds > 86_400) reader.fail("`date_trunc` takes `'second'`, `'minute'`, `'hour'` or `'day'`.");
+  if (seconds > SECONDS_PER_DAY)
+    reader.fail("`date_trunc` takes `'second'`, `'minute'`, `'hour'` or `'day'`.");
   reader.expect(',');
   const time = readValue();
   reader.expect(')');

@@ -1,5 +1,5 @@
 /** Splits a problem's text into declarations, and reads the names, sentences and figures that they are made of. */
-import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits } from '@quorum/util';
+import { formatRoundedCount, formatTruncatedInlineCode, pickTimeUnits, SECONDS_PER_DAY } from '@quorum/util';
 import { readDuration } from '../../notation/expressions.ts';
 import { type Slot, type Token, TokenReader } from '../../notation/tokens.ts';
 import type { Value } from '../history.ts';
@@ -180,7 +180,7 @@ export class ProblemReader extends TokenReader {
   readSeconds(): number {
     const { at } = this;
     const seconds = readDuration(this);
-    if (seconds <= MAX_YEARS * 365 * 86_400) return seconds;
+    if (seconds <= MAX_YEARS * 365 * SECONDS_PER_DAY) return seconds;
     throw new ProblemTextError(`A duration can be at most ${MAX_YEARS} years.`, at);
   }
 
@@ -193,7 +193,7 @@ export class ProblemReader extends TokenReader {
   }
 
   readDays(): number {
-    const days = this.readSeconds() / 86_400;
+    const days = this.readSeconds() / SECONDS_PER_DAY;
     return Number.isInteger(days) ? days : this.fail('This must be a whole number of days.');
   }
 

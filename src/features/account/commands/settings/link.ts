@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { MINUTE_MS } from '@quorum/util';
 import { assertFullAccountAccess } from '../../../../bot/access.ts';
 import { UserError } from '../../../../bot/command.ts';
 import { offerConfirmation } from '../../../../bot/confirmation.ts';
@@ -14,7 +15,7 @@ import type { LinkCodeRejection } from '../../store/account-links.ts';
 
 /** Account linking: a short-lived code merges a learner's accounts on two platforms. */
 
-const LINK_CODE_TTL_MS = 10 * 60_000;
+const LINK_CODE_TTL_MS = 10 * MINUTE_MS;
 /** Crockford's base32, which avoids characters that are easily confused when copied by hand. */
 const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 const CODE_LENGTH = 8;
