@@ -32,14 +32,6 @@ export default defineScenario({
     'Abadi, Consistency tradeoffs in modern distributed database system design: PACELC (IEEE Computer 2012)',
     'DeCandia et al., Dynamo: Amazon’s highly available key-value store (SOSP 2007)',
   ],
-  aliases: {
-    mutants: {
-      'half-is-enough': 'half-counts-as-majority',
-      'asks-a-majority': 'ap-requires-quorum',
-      'tells-once': 'no-anti-entropy',
-    },
-    params: { patience: 'clientTimeout' },
-  },
   params: capParams,
   presets: {
     'cp-partition': {

@@ -24,14 +24,6 @@ export default defineScenario({
     'resilience4j, CircuitBreakerConfig (read 2026): window 100, minimum 100, 50%, 60 s open, 10 calls half-open',
     'Netflix Hystrix, HystrixCommandProperties: 10 s window, 20 requests, 50%, 5 s, one probe',
   ],
-  aliases: {
-    params: {
-      sickFrom: 'degradedFrom',
-      sickUntil: 'degradedUntil',
-      sickFailures: 'degradedErrorRate',
-      sickService: 'degradedService',
-    },
-  },
   params: circuitBreakerParams,
   validateParams(params) {
     const calls = params.arrivals.rate * params.simSeconds;

@@ -28,17 +28,6 @@ export default defineScenario({
     'Mills et al., Network Time Protocol version 4, RFC 5905 (2010)',
     'Corbett et al., Spanner: Google’s globally-distributed database (OSDI 2012)',
   ],
-  aliases: {
-    mutants: {
-      'hybrid-believes-anything': 'hybrid-no-max-offset',
-      'commits-at-once': 'no-commit-wait',
-      'stamps-earliest': 'uses-earliest-timestamp',
-      'counts-from-the-answer': 'times-lease-from-grant',
-      'never-looks-again': 'no-expiry-check',
-      'measures-by-the-time-of-day': 'times-with-wall-clock',
-      'ignores-the-way': 'ntp-ignores-latency',
-    },
-  },
   params: clocksParams,
   validateParams: validateClocksParams,
   presets: clocksPresets,

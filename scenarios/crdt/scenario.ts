@@ -26,9 +26,6 @@ export default defineScenario({
     'Almeida, Shoker & Baquero, Delta state replicated data types (JPDC 2018)',
     'Bailis et al., Coordination avoidance in database systems (VLDB 2014)',
   ],
-  aliases: {
-    mutants: { 'one-slot': 'shared-counter-entry', 'tells-once': 'gossips-once' },
-  },
   params: crdtParams,
   validateParams: validateCrdtParams,
   presets: crdtPresets,

@@ -99,10 +99,6 @@ export default defineScenario({
   sources: [
     'AWS post-event summary, DynamoDB in us-east-1, October 2025, https://aws.amazon.com/message/101925/',
   ],
-  aliases: {
-    presets: { 'careful-clean-up': 'careful-cleanup' },
-    mutants: { 'checks-only-before': 'no-conditional-write' },
-  },
   params: dnsRaceParams,
   presets: {
     'empty-record': {

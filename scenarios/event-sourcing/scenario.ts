@@ -27,17 +27,6 @@ export default defineScenario({
     'Kurrent (EventStoreDB) docs: appending events, expected revision, catch-up subscriptions, https://docs.kurrent.io',
     'AWS Prescriptive Guidance: Event sourcing pattern, https://docs.aws.amazon.com/prescriptive-guidance/latest/cloud-design-patterns/event-sourcing.html',
   ],
-  aliases: {
-    mutants: {
-      insists: 'retries-without-revalidating',
-      'answers-early': 'responds-before-append',
-      'forgets-commands': 'no-command-deduplication',
-      'asks-once': 'never-resubscribes',
-      'replay-mails-again': 'replay-resends-emails',
-      'new-key-each-try': 'new-key-per-retry',
-    },
-    params: { remember: 'idempotencyKeyTtl', ask: 'resubscribeEvery' },
-  },
   params: eventSourcingParams,
   validateParams(params) {
     if (params.idempotencyKeyTtl < 1_000_000 && !params.mailer)

@@ -50,14 +50,6 @@ export default mergeVariantsIntoScenario(
       'A. Das, I. Gupta, A. Motivala: SWIM, DSN 2002',
       'A. Dadgar, J. Phillips, J. Currey: Lifeguard, DSN workshops 2018, arXiv 1707.00788',
     ],
-    aliases: {
-      mutants: {
-        'last-told-wins': 'no-version-check',
-        'keeps-it': 'never-forwards',
-        'number-before-value': 'version-before-value',
-      },
-      values: { mode: { rumour: 'rumor' } },
-    },
     faultModel: NON_BYZANTINE_FAULTS,
     describeNode,
   },

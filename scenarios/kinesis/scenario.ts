@@ -22,15 +22,6 @@ export default mergeVariantsIntoScenario(
     ],
     rejectFault: rejectWipedDisks(/^(stream|leases)$/, 'AWS'),
     faultModel: NON_BYZANTINE_FAULTS,
-    aliases: {
-      mutants: {
-        'free-reads': 'no-read-limit',
-        'all-or-nothing': 'ignores-partial-failures',
-        'age-of-the-call': 'age-from-last-poll',
-        impatient: 'steals-live-leases',
-        'forgets-children': 'never-leases-children',
-      },
-    },
     describeNode,
   },
   [kinesisLoadVariant, kclWorkersVariant],

@@ -28,23 +28,6 @@ export default mergeVariantsIntoScenario(
     ],
     rejectFault: rejectWipedDisks(/^(queue|dlq|shard)/, 'AWS'),
     faultModel: ['crash', 'restart', 'pause', 'resume', 'duplicate', 'reorder'],
-    aliases: {
-      presets: {
-        'noisy-neighbour': 'noisy-neighbor',
-      },
-      mutants: {
-        'forgets-the-429': 'drops-throttled-requests',
-        'scales-at-once': 'ignores-scaling-rate',
-        'takes-the-reserve': 'ignores-reserved-concurrency',
-        'gives-up-provisioned': 'reclaims-provisioned',
-        'one-try': 'no-retries',
-        'drops-the-dead': 'skips-dead-letter-queue',
-        'one-line': 'shards-share-one-queue',
-      },
-      params: {
-        neighbour: 'neighborRate',
-      },
-    },
     describeNode,
   },
   [syncInvocationVariant, asyncInvocationVariant, eventSourceMappingVariant],

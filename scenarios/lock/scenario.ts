@@ -68,13 +68,6 @@ export default defineScenario({
     'C. Gray, D. Cheriton: Leases, SOSP 1989',
     'Amazon Builders’ Library: Leader election in distributed systems',
   ],
-  aliases: {
-    mutants: {
-      'no-waiting-out': 'ignores-old-lease',
-      'counts-from-answer': 'times-lease-from-grant',
-      'never-looks': 'no-expiry-check',
-    },
-  },
   params,
   validateParams(params) {
     if (params.guard >= params.lease * (1 - params.margin))

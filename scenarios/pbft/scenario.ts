@@ -41,15 +41,6 @@ export default defineScenario({
     'Castro & Liskov, Practical Byzantine Fault Tolerance and Proactive Recovery (ACM TOCS 20(4), 2002)',
     'Lamport, Shostak & Pease, The Byzantine Generals Problem (ACM TOPLAS 4(3), 1982)',
   ],
-  aliases: {
-    presets: { 'too-many-traitors': 'too-few-replicas' },
-    mutants: {
-      'begins-alone': 'no-view-change-quorum',
-      'any-view': 'accepts-old-views',
-      'says-it-once': 'no-retransmission',
-      'believes-one': 'trusts-first-reply',
-    },
-  },
   params,
   validateParams: validatePbftParams,
   presets,

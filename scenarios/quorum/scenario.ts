@@ -63,17 +63,6 @@ export default defineScenario({
     'Attiya, Bar-Noy & Dolev, Sharing memory robustly in message-passing systems (J. ACM 1995)',
     'Gifford, Weighted voting for replicated data (SOSP 1979)',
   ],
-  aliases: {
-    presets: { 'power-cut': 'power-outage', 'ask-first': 'read-version-first' },
-    mutants: {
-      hasty: 'acks-before-quorum',
-      'oldest-answer': 'returns-oldest-response',
-      'first-answer': 'returns-first-response',
-      'last-to-arrive': 'last-to-arrive-wins',
-      'repairs-with-the-old': 'repairs-with-old-version',
-      'asks-one': 'version-from-one-replica',
-    },
-  },
   params: quorumParams,
   validateParams: validateQuorumParams,
   presets: quorumPresets,

@@ -48,21 +48,6 @@ export default defineScenario({
     'Ongaro, Consensus: Bridging Theory and Practice (dissertation, Stanford, 2014)',
     'Ongaro & Ousterhout, In Search of an Understandable Consensus Algorithm (USENIX ATC 2014)',
   ],
-  aliases: {
-    presets: { 'power-cut': 'power-outage' },
-    mutants: {
-      'counts-messages': 'counts-duplicate-votes',
-      'equal-waits': 'fixed-election-timeout',
-      'any-log-may-lead': 'no-election-restriction',
-      'counts-old-terms': 'commits-old-term-entries',
-      'answers-before-writing': 'responds-before-fsync',
-      'cuts-too-much': 'truncates-too-much',
-      'obeys-old-leaders': 'accepts-stale-leaders',
-      'commits-what-it-has-not-compared': 'commits-unmatched-entries',
-      'votes-under-a-lease': 'votes-during-lease',
-    },
-    params: { patience: 'clientTimeout' },
-  },
   params,
   validateParams(params) {
     if (params.heartbeat >= params.electionTimeout.mean)

@@ -92,16 +92,6 @@ export default defineScenario({
   },
   rejectFault: rejectWipedDisks(/^(db\d|s\d|rds|dns)/, 'RDS'),
   faultModel: NON_BYZANTINE_FAULTS,
-  aliases: {
-    mutants: {
-      'any-reader': 'promotes-any-reader',
-      'half-of-six': 'write-quorum-of-three',
-      'opens-early': 'skips-log-replay',
-      'never-resolves': 'caches-dns-forever',
-      'forgets-dns': 'skips-dns-update',
-      'fails-over-never': 'never-fails-over',
-    },
-  },
   isIgnorableChange: canRdsChecksSkipChange,
   properties: rdsProperties,
   mutants,

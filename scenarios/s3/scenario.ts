@@ -25,22 +25,6 @@ export default mergeVariantsIntoScenario(
       'Amazon S3 User Guide: Best practices design patterns: optimizing Amazon S3 performance, https://docs.aws.amazon.com/AmazonS3/latest/userguide/optimizing-performance.html',
       'Amazon S3 User Guide: Amazon S3 multipart upload limits, https://docs.aws.amazon.com/AmazonS3/latest/userguide/qfacts.html',
     ],
-    aliases: {
-      mutants: {
-        'trusts-its-cache': 'skips-witness-check',
-        'witness-nods': 'witness-ignores-versions',
-        'tells-the-witness-late': 'notifies-witness-late',
-        'guesses-404': 'cache-miss-returns-404',
-        'hears-nothing': 'no-cache-propagation',
-        'forces-its-version': 'retries-stale-content',
-        'sends-copies-once': 'no-replication-retries',
-        'gives-up-silently': 'drops-failed-requests',
-        'never-sweeps': 'ignores-lifecycle-rule',
-      },
-      params: {
-        patience: 'clientTimeout',
-      },
-    },
     rejectFault: rejectWipedDisks(/^(index|witness|bucket|\w+-\w+-\d)$/, 'S3'),
     faultModel: [
       'crash',

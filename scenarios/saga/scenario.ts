@@ -33,13 +33,6 @@ export default defineScenario({
     'AWS Prescriptive Guidance: Saga patterns, https://docs.aws.amazon.com/prescriptive-guidance/latest/cloud-design-patterns/saga.html',
     'M. Featonby: Making retries safe with idempotent APIs, Amazon Builders’ Library',
   ],
-  aliases: {
-    mutants: {
-      forgetful: 'no-durable-log',
-      'all-is-well': 'hides-stuck-saga',
-      'first-in-first-out': 'compensates-in-forward-order',
-    },
-  },
   params,
   validateParams(params) {
     if (params.style === 'choreographed' && params.operator > 0)

@@ -48,14 +48,6 @@ export default defineScenario({
   },
   rejectFault: rejectWipedDisks(/^(queue|table)$/, 'AWS'),
   faultModel: [...NON_BYZANTINE_FAULTS, 'delay'],
-  aliases: {
-    mutants: {
-      'hides-nothing': 'no-visibility-timeout',
-      'never-again': 'never-redelivers',
-      'one-receive-more': 'receive-count-off-by-one',
-      'forgets-receives': 'resets-receive-count',
-    },
-  },
   properties: sqsProperties,
   mutants,
   metrics: sqsMetrics,

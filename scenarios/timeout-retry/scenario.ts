@@ -32,9 +32,6 @@ export default defineScenario({
     'M. Brooker: Timeouts, retries, and backoff with jitter, Amazon Builders’ Library',
     'N. Bronson, A. Aghayev, A. Charapko, T. Zhu: Metastable Failures in Distributed Systems, HotOS 2021',
   ],
-  aliases: {
-    mutants: { 'retries-for-ever': 'retries-forever', 'counts-late-answers': 'counts-late-responses' },
-  },
   params: timeoutRetryParams,
   validateParams(params) {
     const requests = params.arrivals.rate * params.simSeconds;

@@ -41,17 +41,6 @@ export default defineScenario({
     'C. Mohan, B. Lindsay, R. Obermarck: Transaction Management in the R* Distributed Database Management System, TODS 1986',
     'D. Skeen: Nonblocking Commit Protocols, SIGMOD 1981',
   ],
-  aliases: {
-    mutants: {
-      impatient: 'aborts-on-timeout',
-      hopeful: 'commits-on-timeout',
-      silent: 'never-asks-for-decision',
-      'silence-is-consent': 'missing-vote-counts-as-yes',
-      'majority-rules': 'commits-on-majority',
-      'answers-too-soon': 'responds-too-soon',
-    },
-    params: { patience: 'clientTimeout', refuse: 'noVoter' },
-  },
   params,
   validateParams(params) {
     if (params.noVoter > params.participants)

@@ -101,9 +101,6 @@ export function createIntegerOption<Flags extends string>(
   return option.argParser((text) => parseInteger(text, `--${option.name()}`, min, max));
 }
 
-/** Creates an option for a former name, which still works but is hidden from the help. */
-export const createDeprecatedAlias = <Flags extends string>(flags: Flags) => new Option(flags).hideHelp();
-
 /** @example command.addOption(createChoiceOption('--format <format>', 'output format', ['text', 'json'])) */
 export function createChoiceOption<Flags extends string, const T extends string>(
   flags: Flags,

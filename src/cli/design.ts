@@ -3,15 +3,12 @@
 import type { Command } from '@commander-js/extra-typings';
 import { createBrief, createStarter, formatJudgeNotationHelp } from '@quorum/judge/notation';
 import { PROBLEM_TEMPLATE } from '@quorum/judge/problem-text';
-import { getProblemCatalog } from '../content/problems/index.ts';
 import { DESIGN_FAULT_TYPES } from '../load-simulator/analysis/fault-types.ts';
 import {
   createChoiceOption,
-  createDeprecatedAlias,
   createIntegerOption,
   enterCallerDirectory,
   parseChoice,
-  UsageError,
   writeOutput,
 } from './command-line.ts';
 import { formatBrief, formatProblemList, requireProblemText } from './design-brief.ts';
@@ -22,15 +19,6 @@ const DETAILS = `
 Exit status: 2 for bad input. judge and check-problem exit with 1 if the design is not accepted, or if
 one in a folder does not get its expected verdict. run exits with 1 if an SLO is missed. Otherwise, it is 0.`;
 
-const STRESS_ADVICE = 'Use `quorum design stress PROBLEM FILE --traffic 10x --kill NAME`.';
-const ADVICE_BY_REMOVED_SUBCOMMAND = {
-  break: STRESS_ADVICE,
-  limit: STRESS_ADVICE,
-  compare: STRESS_ADVICE,
-  check: 'Use `quorum design judge PROBLEM FILE`, or `quorum design check-problem FILE.problem`.',
-  show: 'Use `quorum design judge PROBLEM FILE`.',
-};
-
 const FORMATS = ['text', 'json', 'svg', 'png'] as const;
 
 const PROBLEM_DESCRIPTION = 'a problem or tutorial, such as payments, or a .problem file';
@@ -39,9 +27,6 @@ const FOLLOW_UP_DESCRIPTION = 'use the first follow-up; for another, write PROBL
 const FOLDER_HELP = `
 With only a folder, each .design file in it is judged against the nearest .problem file, beside it or above it.
 If there are several, the design's name must start with its problem's. Designs under rejected/ must be rejected.`;
-
-const createTimeLimitOption = () =>
-  createIntegerOption('--time-limit <seconds>', 'how long the audit may take', 1, 86_400).default(60);
 
 const loadJudgeCommands = () => import('./design-judge.ts');
 
@@ -66,8 +51,7 @@ function defineOptions(command: Command) {
     )
     .addOption(createChoiceOption('--format <format>', 'output format', FORMATS).default('text' as const))
     .option('--out <file>', 'write to a file instead of stdout')
-    .option('--light', 'use the light theme for images')
-    .addOption(createDeprecatedAlias('--list'));
+    .option('--light', 'use the light theme for images');
 }
 
 export function configureCliCommand(command: Command): void {
@@ -86,7 +70,7 @@ export function configureCliCommand(command: Command): void {
     )
     .action(async (file, { fault }) => {
       const { runAndReport } = await import('./design-run.ts');
-      await runAndReport(readSource(file), fault, design.opts());
+      await runAndReport(readInputFile(file), fault, design.opts());
     });
   design
     .command('import')
@@ -97,34 +81,21 @@ export function configureCliCommand(command: Command): void {
     .action(async (file, { page, problem }) => {
       const { convertDrawing } = await import('./design-import.ts');
       writeOutput(
-        await convertDrawing(readSource(file), page - 1, problem, design.opts()),
+        await convertDrawing(readInputFile(file), page - 1, problem, design.opts()),
         design.opts().out,
       );
     });
   design
     .command('help')
     .description('Explain the design notation')
-    // Earlier versions needed the topic `judge` here.
-    .allowExcessArguments()
     .action(() => writeOutput(formatJudgeNotationHelp(), design.opts().out));
 
-  for (const [name, advice] of Object.entries(ADVICE_BY_REMOVED_SUBCOMMAND))
-    design
-      .command(name, { hidden: true })
-      .helpOption(false)
-      .allowUnknownOption()
-      .allowExcessArguments()
-      .action(() => {
-        throw new UsageError(`design ${name} was removed. ${advice}`);
-      });
-
   // This action runs only when no subcommand matched.
-  design.allowExcessArguments().action(({ list }) => {
-    if (list) throw new UsageError('--list was removed. Use `quorum design brief` to list the problems.');
+  design.allowExcessArguments().action(() => {
     parseChoice(
       design.args[0] ?? '',
       'The subcommand',
-      design.commands.map((verb) => verb.name()).filter((name) => !(name in ADVICE_BY_REMOVED_SUBCOMMAND)),
+      design.commands.map((verb) => verb.name()),
     );
   });
 }
@@ -139,8 +110,6 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('[file]', 'the design, a folder of designs, or - for standard input')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
     .option('--deep', 'simulate ten times as many random runs')
-    // A verdict has no time limit, but older scripts pass one with `--deep`.
-    .addOption(createTimeLimitOption().hideHelp())
     .option('--watch', 'judge again whenever a file changes')
     .addHelpText('after', FOLDER_HELP)
     .action(async (name, file, flags) =>
@@ -159,7 +128,9 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
     .argument('<problem>', PROBLEM_DESCRIPTION)
     .argument('[file]', 'a design that should be accepted, or - for standard input')
     .option('--follow-up', FOLLOW_UP_DESCRIPTION)
-    .addOption(createTimeLimitOption())
+    .addOption(
+      createIntegerOption('--time-limit <seconds>', 'how long the audit may take', 1, 86_400).default(60),
+    )
     .action(async (name, file, flags) =>
       (await loadJudgeCommands()).reportProblem(name, file, { ...getOptions(), ...flags }),
     );
@@ -229,18 +200,4 @@ function addJudgeCommands(design: Pick<Command, 'command'>, getOptions: () => Ou
       const { specification } = await requireTarget(name, { ...getOptions(), followUp });
       (await loadJudgeCommands()).reportHint(specification, numberText, file, getOptions());
     });
-}
-
-/** @throws UsageError if the file cannot be read. */
-function readSource(name: string): string {
-  try {
-    return readInputFile(name);
-  } catch (error) {
-    // Earlier versions had example designs, which were named after their problems.
-    const problem = getProblemCatalog().find(name.replace(/:(?:first|working|holds)$/, ''));
-    if (!problem) throw error;
-    throw new UsageError(
-      `The example designs were removed. Use \`quorum design starter ${problem.id}\`, and then \`quorum design judge\` or \`quorum design stress\`.`,
-    );
-  }
 }

@@ -19,7 +19,6 @@ import { encodeLocalGradeToken, hasAllRuns } from '../grader/submission-code.ts'
 import { configureFonts } from '../infra/render/fonts.ts';
 import {
   createChoiceOption,
-  createDeprecatedAlias,
   createIntegerOption,
   EXIT_FAILURE,
   enterCallerDirectory,
@@ -85,7 +84,6 @@ function defineOptions(command: Command) {
     )
     .addOption(new Option('--json', 'same as --format json').implies({ format: 'json' }))
     .option('--diagram <file>', 'where to save a diagram of the first failing run (default: <exercise>.png)')
-    .addOption(createDeprecatedAlias('--picture <file>'))
     .option('--out <file>', 'write to a file instead of stdout')
     .option('--list', 'list the exercises, their stages and the Maelstrom workloads')
     .option('--starter', 'print the starter code; add `java` for the Java version')
@@ -163,8 +161,7 @@ async function gradeSubmission(
       onProgress: createProgressReporter(),
     });
     const image = grade.failure?.picture;
-    const imageFile =
-      image && (options.diagram ?? options.picture ?? (format === 'text' ? `${id}.png` : undefined));
+    const imageFile = image && (options.diagram ?? (format === 'text' ? `${id}.png` : undefined));
     if (imageFile) writeFileSync(imageFile, image);
     const isCopy = grade.verdict === 'pass' && isPublishedSolution(exercise, code);
     if (isCopy) process.stderr.write(`${PUBLISHED_SOLUTION_NOTICE}\n`);

@@ -17,7 +17,6 @@ import {
 import type { MaelstromWorkload } from '../grader/maelstrom/workload.ts';
 import {
   createChoiceOption,
-  createDeprecatedAlias,
   createIntegerOption,
   parseChoice,
   parseInteger,
@@ -153,7 +152,6 @@ export function defineMaelstromOptions(command: Command) {
       '--diagram <file>',
       'where to save a diagram of the last run (default for text output: maelstrom-<workload>.png)',
     )
-    .addOption(createDeprecatedAlias('--picture <file>'))
     .option('--logs <folder>', "save each node's stderr from the last run")
     .option('--log-stderr', "print each node's stderr during the run")
     .option('--log-net-send', 'print each message when it is sent')

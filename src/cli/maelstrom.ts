@@ -54,7 +54,7 @@ export function configureCliCommand(command: Command, args: readonly string[]): 
           `Put the program last, after two dashes: ${formatPracticeCommand('grade', `maelstrom/${name} -- ${unexpectedArgument ?? './node'}`)}`,
         );
       // The runs take real time, so a bad output path should be reported before them.
-      for (const option of ['diagram', 'picture', 'out'] as const)
+      for (const option of ['diagram', 'out'] as const)
         if (!existsSync(dirname(options[option] ?? '.')))
           throw new UsageError(`--${option} must be a file in an existing folder; got ${options[option]}.`);
       await gradeWorkload(name, nodeCommand, options);
@@ -104,8 +104,7 @@ async function gradeWorkload(
     const result = checkMaelstromRun(recording);
     const hasPassed = result.verdict === 'pass';
     if (hasPassed && runs < (options.seeds ?? options.testCount ?? 1)) continue;
-    const requestedImage =
-      options.diagram ?? options.picture ?? (format === 'text' ? `maelstrom-${name}.png` : undefined);
+    const requestedImage = options.diagram ?? (format === 'text' ? `maelstrom-${name}.png` : undefined);
     const imageFile = result.verdict === 'error' ? undefined : requestedImage;
     if (imageFile) {
       const { renderMaelstromDiagram } = await import('../grader/maelstrom/diagram.ts');

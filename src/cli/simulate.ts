@@ -13,7 +13,6 @@ import { loadScenarios } from '../infra/content-loader.ts';
 import { readTextFile } from '../lib/text-file.ts';
 import {
   createChoiceOption,
-  createDeprecatedAlias,
   createIntegerOption,
   describeReadError,
   EXIT_FAILURE,
@@ -60,7 +59,6 @@ function defineOptions(command: Command) {
       (setting, previous: string[] | undefined) => [...(previous ?? []), setting],
     )
     .option('--variant <name>', 'run a buggy variant of the protocol; see --describe')
-    .addOption(createDeprecatedAlias('--twin <name>'))
     .option(
       '--against <other>',
       'compare with another preset, a buggy variant, or a parameter such as preVote=on',
@@ -123,12 +121,11 @@ export function configureCliCommand(command: Command): void {
         throw new UsageError(`Specify a scenario: ${simulations.ids.join(', ')}. Use --help for details.`);
       const scenario = simulations.get(id);
       if (options.describe) return writeOutput(describeScenario(scenario, options.format), options.out);
-      const variant = options.variant ?? options.twin;
       const config = createComparisonBaseConfig(scenario, options.preset, options.against, {
         seed: options.seed,
         settings: parseRunSettingPairs([
           ...(options.set ?? []),
-          ...(variant === undefined ? [] : [`variant=${variant}`]),
+          ...(options.variant === undefined ? [] : [`variant=${options.variant}`]),
         ]),
       });
       if (options.explore) await runExploration(scenario, config, options);

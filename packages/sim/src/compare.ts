@@ -5,14 +5,7 @@
 
 import { findClosestMatch, formatCountWithNoun, InvalidInputError, requireDefined } from '@quorum/util';
 import { type SimulationOptions, simulate } from './run.ts';
-import {
-  createRunConfig,
-  getPreset,
-  isMutantName,
-  NO_MUTANT,
-  parseRunSettingPairs,
-  resolveAlias,
-} from './run-config.ts';
+import { createRunConfig, getPreset, isMutantName, NO_MUTANT, parseRunSettingPairs } from './run-config.ts';
 import type { PropertyResult, RunConfig, Scenario, SimulationRun } from './scenario.ts';
 import { describeFaultEvent, formatVirtualTime } from './summary.ts';
 import type { TraceEventOfKind } from './trace.ts';
@@ -44,13 +37,12 @@ export function chooseRunsToCompare(
       against: createRunConfig(scenario, runConfig.preset, { mutant: NO_MUTANT, ...runConfig, settings }),
     };
   }
-  if (Object.hasOwn(scenario.presets, resolveAlias(scenario, 'presets', target)))
+  if (Object.hasOwn(scenario.presets, target))
     return {
       runConfig,
       against: createRunConfig(scenario, target, { seed: runConfig.seed, settings: runConfig.settings }),
     };
-  if (isMutantName(scenario, target))
-    return findRunPairExposingMutant(scenario, runConfig, resolveAlias(scenario, 'mutants', target), options);
+  if (isMutantName(scenario, target)) return findRunPairExposingMutant(scenario, runConfig, target, options);
   const names = [...Object.keys(scenario.presets), ...Object.keys(scenario.mutants)];
   const hint = findClosestMatch(target, names);
   throw new InvalidInputError(

@@ -169,7 +169,6 @@ export {
   getMutant,
   listEffectiveSettings,
   parseRunSettingPairs,
-  resolveConfigAliases,
   stringifyRunSettings,
   validateAndResolveRunConfig,
 } from './run-config.ts';

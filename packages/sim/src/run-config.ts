@@ -11,7 +11,6 @@ import type {
   Actor,
   InjectedFault,
   PlannedFault,
-  RenamableKind,
   RunConfig,
   Scenario,
   ScenarioPreset,
@@ -52,59 +51,31 @@ export function createComparisonBaseConfig(
 }
 
 export const isMutantName = (scenario: Scenario, name: string): boolean =>
-  Object.hasOwn(scenario.mutants, resolveAlias(scenario, 'mutants', name));
-
-/** Returns the current name of a preset, mutant or parameter. Any name that is not an alias is returned as is. */
-export function resolveAlias(scenario: Scenario, kind: RenamableKind, name: string): string {
-  return getOwnValue(scenario.aliases?.[kind], name) ?? name;
-}
-
-function resolveSettingAliases(scenario: Scenario, name: string, value: string): [string, string] {
-  const param = resolveAlias(scenario, 'params', name);
-  return [param, getOwnValue(getOwnValue(scenario.aliases?.values, param), value) ?? value];
-}
-
-/** The key comes from user input, so inherited properties such as `constructor` must not match. */
-const getOwnValue = <T>(record: Readonly<Record<string, T>> | undefined, key: string): T | undefined =>
-  record && Object.hasOwn(record, key) ? record[key] : undefined;
-
-/** Replaces the former names in a config, which may have been saved before a rename. */
-export function resolveConfigAliases(scenario: Scenario, runConfig: RunConfig): RunConfig {
-  const { preset, mutant, settings } = runConfig;
-  return {
-    ...runConfig,
-    preset: resolveAlias(scenario, 'presets', preset),
-    settings: Object.fromEntries(
-      Object.entries(settings).map(([name, value]) => resolveSettingAliases(scenario, name, value)),
-    ),
-    ...(mutant !== undefined && { mutant: resolveAlias(scenario, 'mutants', mutant) }),
-  };
-}
+  Object.hasOwn(scenario.mutants, name);
 
 /**
  * Builds the run config for a preset. A mutant named without a preset runs in the configuration known to
  * expose it.
  *
- * Two settings are special: `variant` (formerly `twin`) names a mutant, or is `none` to select the correct
- * protocol when the preset runs a mutant. `inject` lists extra faults, each applied after all other events of
- * its instant.
+ * Two settings are special: `variant` names a mutant, or is `none` to select the correct protocol when the preset
+ * runs a mutant. `inject` lists extra faults, each applied after all other events of its instant.
  * @throws InvalidInputError if the preset is unknown. The message suggests the closest name.
  * @example
- * const runConfig = createRunConfig(raft, 'leader-crash', { seed: 7, set: { nodes: '3' } });
+ * const runConfig = createRunConfig(raft, 'leader-crash', { seed: 7, settings: { nodes: '3' } });
  */
 export function createRunConfig(
   scenario: Scenario,
   preset?: string,
   overrides: Partial<Omit<RunConfig, 'scenario' | 'preset'>> = {},
 ): RunConfig {
-  const { variant, twin, inject, faults, ...settings } = overrides.settings ?? {};
-  const requestedMutant = variant ?? twin ?? overrides.mutant;
+  const { variant, inject, faults, ...settings } = overrides.settings ?? {};
+  const requestedMutant = variant ?? overrides.mutant;
   const mutantDefaults =
     preset === undefined && requestedMutant !== NO_MUTANT ? getMutant(scenario, requestedMutant) : undefined;
   const name = preset ?? mutantDefaults?.preset ?? getElementOrThrow(Object.keys(scenario.presets), 0);
   const found = getPreset(scenario, name);
   const mutant = requestedMutant ?? found.mutant;
-  const config = resolveConfigAliases(scenario, {
+  const config: RunConfig = {
     scenario: scenario.id,
     preset: name,
     seed: overrides.seed ?? mutantDefaults?.seed ?? found.seed ?? 1,
@@ -115,7 +86,7 @@ export function createRunConfig(
     },
     interventions: overrides.interventions ?? [],
     ...(mutant !== undefined && mutant !== NO_MUTANT && { mutant }),
-  });
+  };
   if (inject === undefined) return config;
   const { actors } = validateAndResolveRunConfig(scenario, config);
   const injectedFaults = parseFaults(inject, scenario, actors).map(({ at, ...fault }) => ({
@@ -178,7 +149,7 @@ export function validateAndResolveRunConfig(
   if (!Number.isSafeInteger(runConfig.seed) || runConfig.seed < 0)
     throw createInvalidSeedError(String(runConfig.seed));
   getMutant(scenario, runConfig.mutant);
-  const { faults: faultText, ...set } = resolveConfigAliases(scenario, runConfig).settings;
+  const { faults: faultText, ...set } = runConfig.settings;
   const isLengthDerived = !LENGTH_PARAMS.some((name) => Object.hasOwn(scenario.params, name));
   const minDurationMs = isLengthDerived ? MIN_DURATION.parse(set.duration ?? '0', 'duration') : 0;
   for (const name of Object.keys(set))
@@ -257,8 +228,7 @@ export function assertFaultIsMeaningful(
 }
 
 export function getPreset(scenario: Scenario, name: string): ScenarioPreset<AnyParamDefinitions> {
-  const currentName = resolveAlias(scenario, 'presets', name);
-  const found = Object.hasOwn(scenario.presets, currentName) ? scenario.presets[currentName] : undefined;
+  const found = Object.hasOwn(scenario.presets, name) ? scenario.presets[name] : undefined;
   if (found) return found;
   const names = Object.keys(scenario.presets);
   const hint = findClosestMatch(name, names);
@@ -269,7 +239,7 @@ export function getPreset(scenario: Scenario, name: string): ScenarioPreset<AnyP
 
 export function getMutant(scenario: Scenario, name: string | undefined) {
   if (name === undefined) return undefined;
-  if (isMutantName(scenario, name)) return scenario.mutants[resolveAlias(scenario, 'mutants', name)];
+  if (isMutantName(scenario, name)) return scenario.mutants[name];
   const names = Object.keys(scenario.mutants);
   throw new InvalidInputError(
     `${scenario.id} has no buggy variant \`${name.slice(0, 40)}\`. Available variants: ${names.join(', ') || 'none'}.`,

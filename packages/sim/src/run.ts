@@ -13,7 +13,6 @@ import {
   getMutant,
   getPreset,
   type RunFileReaderOptions,
-  resolveConfigAliases,
   validateAndResolveRunConfig,
 } from './run-config.ts';
 import { createUnknownScenarioError } from './run-path.ts';
@@ -73,10 +72,9 @@ export function simulate<M>(
  */
 export function* simulateIncrementally(
   scenario: Scenario,
-  requestedConfig: RunConfig,
+  runConfig: RunConfig,
   options: SimulationOptions & { readonly eventsPerYield?: number },
 ): Generator<undefined, RunWithMetrics> {
-  const runConfig = resolveConfigAliases(scenario, requestedConfig);
   const { params, actors, faults, endUs } = validateAndResolveRunConfig(scenario, runConfig, options);
   const properties = createPropertyMonitors(scenario, params);
   const collector: MetricsCollector | undefined = scenario.createMetricsCollector?.(params);

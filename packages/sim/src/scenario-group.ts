@@ -51,7 +51,6 @@ type GroupInfo = Pick<
   | 'sources'
   | 'faultModel'
   | 'exemptions'
-  | 'aliases'
   | 'warnings'
   | 'describeNode'
   | 'countdowns'

@@ -326,10 +326,6 @@ export interface NumericQuestionGenerator<P, M = NoMetrics>
   generate(run: SimulationRun<P, M>, random: () => number): CalculatedVsMeasuredResult | undefined;
 }
 
-export type RenamableKind = 'presets' | 'mutants' | 'params';
-
-type CurrentNameByFormerName = Readonly<Record<string, string>>;
-
 export interface Scenario<
   P extends AnyParamDefinitions = AnyParamDefinitions,
   S = UnknownStates,
@@ -388,11 +384,6 @@ export interface Scenario<
   isIgnorableChange?(change: StateChange<S>): boolean;
   readonly properties: Readonly<Record<string, CorrectnessProperty<ParamValues<P>, S>>>;
   readonly mutants: Readonly<Record<string, Mutant<P>>>;
-  /** Maps former names to current ones, so that saved runs and shared commands keep working after a rename. */
-  readonly aliases?: Readonly<Partial<Record<RenamableKind, CurrentNameByFormerName>>> & {
-    /** The renamed values of each parameter, under the parameter's current name. */
-    readonly values?: Readonly<Record<string, CurrentNameByFormerName>>;
-  };
   readonly metrics: MetricDefinitions;
   /** Returns the names of the metrics that a run with these values can have. By default, it can have all of them. */
   listActiveMetrics?(params: ParamValues<P>): readonly string[];

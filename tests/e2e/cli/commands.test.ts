@@ -41,10 +41,6 @@ describe('quorum', () => {
     ['certificate', /Specify one of these commands: verify, issuer, rotate, revoke/],
     ['design rnu ticket-sale', /Did you mean run\?/],
     ['design run ticket-sale --how kill:shop', /Unknown option '--how'.*Available options: .*--seed/],
-    ['design break shop.design --how kill:shop', /design break was removed\. Use `quorum design stress /],
-    ['design check shop.design', /design check was removed\. Use `quorum design judge /],
-    ['design --list', /--list was removed\. Use `quorum design brief`/],
-    ['design run uber:working', /example designs were removed\. Use `quorum design starter ride-hailing`/],
     ['design starter paymnts', /Did you mean `payments`\?/],
     ['design judge payments missing.txt', /Cannot read missing.txt: no such file/],
     ['restore', /Missing required argument 'folder'\. Usage: quorum restore/],
@@ -349,7 +345,7 @@ describe('simulate', () => {
       '60000',
     ];
     expect((await runSimulateCommand(...args)).status).toBe(0);
-    const found = await runSimulateCommand(...args, '--twin', 'votes-twice');
+    const found = await runSimulateCommand(...args, '--variant', 'votes-twice');
     expect(found.status).toBe(1);
     expect(found.text).toMatch(/were both elected in term 1/);
     expect(found.text).toMatch(/Shortest counterexample/);

@@ -82,7 +82,7 @@ describe('a printed command', () => {
     [
       'a mutant preset compared with the correct protocol',
       createRunConfig(scenarios.get('crdt'), 'wrong-merge'),
-      'twin=none',
+      'variant=none',
     ],
     ['a mutant compared under another preset', createRunConfig(raft, 'election'), 'responds-before-fsync'],
     ['a mutant in a run with faults', configWithFaults, 'half-is-enough'],
@@ -136,7 +136,7 @@ describe('a printed command', () => {
     const cli = `${process.execPath} ${QUORUM_MAIN} simulate`;
     for (const command of [
       `${cli} raft --preset leader-crash --against responds-before-fsync`,
-      `${cli} raft --preset election --set 'inject=partition:n1.n2|n3.n4.n5:430.5' --twin half-is-enough`,
+      `${cli} raft --preset election --set 'inject=partition:n1.n2|n3.n4.n5:430.5' --variant half-is-enough`,
     ]) {
       const reproduced = /^To reproduce: npm run -s simulate -- (.+)$/m.exec(runShell(command))?.[1];
       expect(runShell(`${cli} ${reproduced} --format svg`)).toBe(runShell(`${command} --format svg`));

@@ -405,7 +405,7 @@ describe('real processes', () => {
     ['maelstrom/kafak -- x', 'Did you mean kafka?'],
     ['maelstrom/echo ./mine', 'maelstrom/echo -- ./mine'],
     ['maelstrom/echo --nemesis fire -- x', 'none, partition'],
-    ['maelstrom/echo --picture no/such/a.png -- x', 'an existing folder'],
+    ['maelstrom/echo --diagram no/such/a.png -- x', 'an existing folder'],
   ])('%s is rejected before any process starts', { tags: 'slow' }, (line, expected) =>
     expect(runCliCommand('grade', ...line.split(' '))).toMatchObject({
       status: 2,

@@ -4,7 +4,6 @@ import {
   createComparisonBaseConfig,
   formatVirtualTime,
   parseRunSettingPairs,
-  resolveConfigAliases,
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { withInjectedFault } from '@quorum/sim/exploration';
@@ -96,9 +95,9 @@ const simulateCommand: Command<SimulateCommandServices> = defineCommand({
         ? await context.store.runs.get(id)
         : undefined;
     const scenario = context.scenarios.get(savedConfig?.scenario ?? id);
-    const runConfig = savedConfig
-      ? resolveConfigAliases(scenario, savedConfig)
-      : createComparisonBaseConfig(scenario, preset, against, { seed, settings: parseRunSettingPairs(set) });
+    const runConfig =
+      savedConfig ??
+      createComparisonBaseConfig(scenario, preset, against, { seed, settings: parseRunSettingPairs(set) });
     if (animate && against !== undefined)
       throw new UserError("A comparison can't be animated. Remove either `animate` or `against`.");
     if (animate) return showAnimatedRun(runConfig, context);
@@ -320,12 +319,9 @@ const compareRuns = async (
 ): Promise<Reply> =>
   showRunComparison(await context.workers.run(chooseRunsToCompareJob, { runConfig, against }), context);
 
-async function loadRunConfig(
-  runId: string,
-  { store, scenarios }: SimulateCommandServices,
-): Promise<RunConfig> {
+async function loadRunConfig(runId: string, { store }: SimulateCommandServices): Promise<RunConfig> {
   const runConfig = await store.runs.get(runId);
-  if (runConfig) return resolveConfigAliases(scenarios.get(runConfig.scenario), runConfig);
+  if (runConfig) return runConfig;
   throw new UserError('That run is no longer available. Use `/simulate` to start a new one.');
 }
 
