@@ -162,5 +162,5 @@ const formatFollowUpCall = ({
     ...(fields ? [`fields: ${JSON.stringify(fields)}`] : []),
   ].join('\n  ');
 
-export const formatSelectOptionLine = ({ value, label, description }: SelectOption): string =>
+const formatSelectOptionLine = ({ value, label, description }: SelectOption): string =>
   [`- "${value}"`, label !== value && label, description].filter(Boolean).join(' · ');

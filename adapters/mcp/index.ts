@@ -11,22 +11,14 @@ import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/s
 import { mapValues } from 'es-toolkit/object';
 import * as z from 'zod';
 import type { AppLogger, AssistantEndpointSpec, Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
-import { text } from '../../src/chat/index.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
-import { UserError } from '../../src/chat/user-error.ts';
-import { McpConversation, type McpSender, type ToolCallSignalAndProgress } from './answer.ts';
+import { McpConversation, type ToolCallSignalAndProgress } from './answer.ts';
 import { OfferedControls } from './controls.ts';
 import { createMcpEventBase, decodeMcpCommandCall, decodeMcpCommandLine } from './decode.ts';
-import { encodeToolResult, formatSelectOptionLine, type McpMessage } from './encode.ts';
+import { encodeToolResult, type McpMessage } from './encode.ts';
 import { MCP_LIMITS } from './limits.ts';
-import { createMcpMessageId } from './outbox.ts';
-import {
-  createMcpCommandTools,
-  MCP_INTERACTION_TOOLS,
-  MCP_SERVER_INSTRUCTIONS,
-  type McpCommandTool,
-} from './register.ts';
-import { COMMANDS_BY_REMOVED_TOOL, createToolAdder, type McpToolConfig } from './tool-list.ts';
+import { createMcpCommandTools, MCP_INTERACTION_TOOLS, MCP_SERVER_INSTRUCTIONS } from './register.ts';
+import { createToolAdder, type McpToolConfig } from './tool-list.ts';
 import { attachPlayable, linkToView, registerView } from './view.ts';
 
 export interface McpAdapterOptions {
@@ -95,8 +87,7 @@ export function createServer(
       return encodeToolResult([]);
     });
 
-  const tools = createMcpCommandTools(bot.commands);
-  for (const commandTool of tools) {
+  for (const commandTool of createMcpCommandTools(bot.commands)) {
     const { tool, description, inputSchema, isReadOnly } = commandTool;
     const annotations = { destructiveHint: !isReadOnly, openWorldHint: false };
     registerTool(tool, { description, inputSchema, annotations }, (args, call) =>
@@ -110,10 +101,7 @@ export function createServer(
     );
     if (prompt) registerPrompt(server, prompt);
   }
-  const useControl = async (
-    { fields, ...control }: z.infer<typeof MCP_INTERACTION_TOOLS.press.inputSchema>,
-    call: ToolCallSignalAndProgress,
-  ) => {
+  registerTool('press', MCP_INTERACTION_TOOLS.press, async ({ fields, ...control }, call) => {
     const { action, values = controls.isMenu(control) ? [] : undefined } = control;
     if (fields || conversation.isOpenForm(action, control.message))
       return conversation.submit(action, fields ?? {}, call);
@@ -122,14 +110,7 @@ export function createServer(
       values ? { ...event, kind: 'choose', values } : { ...event, kind: 'press' },
       call,
     );
-  };
-  registerTool('press', MCP_INTERACTION_TOOLS.press, useControl);
-  registerTool('choose', MCP_INTERACTION_TOOLS.choose, useControl);
-  registerTool('submit', MCP_INTERACTION_TOOLS.submit, useControl);
-  for (const [name, line] of COMMANDS_BY_REMOVED_TOOL)
-    registerTool(name, { inputSchema: z.object({}) }, (_args, call) =>
-      conversation.answer(decodeMcpCommandLine({ line }), call),
-    );
+  });
   registerTool('say', MCP_INTERACTION_TOOLS.say, (args, call) =>
     conversation.answer({ ...createMcpEventBase(), kind: 'message', ...args }, call),
   );
@@ -137,9 +118,6 @@ export function createServer(
     conversation.answer(decodeMcpCommandLine(args), call),
   );
   registerTool('wait', MCP_INTERACTION_TOOLS.wait, () => conversation.wait());
-  registerTool('suggest', MCP_INTERACTION_TOOLS.suggest, (args) =>
-    suggest(args, tools, bot, conversation.sender),
-  );
   registerView(server, addTool, bot, conversation.sender);
   return server;
 }
@@ -174,35 +152,4 @@ function createCallContext({ mcpReq: { signal, notify, _meta } }: ServerContext)
       await notify({ method: 'notifications/progress', params }).catch(() => {});
     }, MCP_LIMITS.progressIntervalMs),
   };
-}
-
-/** Provides autocomplete as a tool, because MCP's own completion covers only prompts and resources. */
-async function suggest(
-  { tool, ...request }: z.infer<typeof MCP_INTERACTION_TOOLS.suggest.inputSchema>,
-  tools: readonly McpCommandTool[],
-  bot: Bot,
-  { user, channelRef }: McpSender,
-): Promise<McpMessage[]> {
-  const found = tools.find((commandTool) => commandTool.tool === tool);
-  if (!found)
-    throw new UserError(
-      `Unknown tool \`${tool.slice(0, 40)}\`. These tools have options: ${tools.map((commandTool) => commandTool.tool).join(', ')}.`,
-    );
-  const names = Object.keys(found.inputSchema.shape);
-  if (!names.includes(request.option))
-    throw new UserError(`Options for ${tool}: ${names.join(', ') || 'none'}.`);
-  const options = await bot.complete({
-    ...found.command,
-    option: request.option,
-    partialValue: request.typed,
-    enteredOptions: request.given,
-    user,
-    channelRef,
-  });
-  return [
-    {
-      id: createMcpMessageId(),
-      blocks: [text(options.map(formatSelectOptionLine).join('\n') || 'No suggestions.')],
-    },
-  ];
 }

@@ -7,7 +7,6 @@ import type { CommandOptionSpec, CommandSpec } from '../../src/chat/adapter.ts';
 import type { Form, FormField } from '../../src/chat/index.ts';
 import { formatFieldHint } from '../../src/chat/platforms.ts';
 import { MCP_LIMITS } from './limits.ts';
-import { UNLISTED_TOOLS } from './tool-list.ts';
 
 export const MCP_SERVER_INSTRUCTIONS = `Quorum helps one user prepare for distributed systems interviews. It runs real protocols, designs, and code in a deterministic simulator. Run them instead of guessing, and report check results, numbers, and seeds exactly as returned.
 To have a design judged that the user described or drew, call design_brief and then design_translate. Never submit a design that you wrote or edited in any other way. Show Quorum's readback, and wait for the user to agree before you press Confirm.
@@ -34,7 +33,7 @@ const uploadSchema = strictObject({
 export type McpUpload = z.infer<typeof uploadSchema>;
 
 export interface McpCommandTool {
-  /** The tool's name, such as `simulate` or `design_submit`. */
+  /** The tool's name, such as `check_history` or `design_submit`. */
   readonly tool: string;
   readonly command: { readonly name: string; readonly subcommand?: string };
   readonly description: string;
@@ -42,20 +41,19 @@ export interface McpCommandTool {
   readonly inputSchema: z.ZodObject;
 }
 
-/** Creates a tool for each command and subcommand that asks for one or used to have one, the most useful first. */
+/** Creates a tool for each command and subcommand that asks for one, the most useful first. */
 export const createMcpCommandTools = (commands: readonly CommandSpec[]): McpCommandTool[] =>
   commands
     .flatMap((command) =>
       (command.subcommands ?? [undefined]).flatMap((subcommand) => {
         const { summary, options, assistantTool } = subcommand ?? command;
-        const tool = (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_');
-        if (!assistantTool && !UNLISTED_TOOLS.has(tool)) return [];
+        if (!assistantTool) return [];
         return {
-          rank: assistantTool?.listOrder ?? 0,
-          tool,
+          rank: assistantTool.listOrder,
+          tool: (subcommand ? `${command.name}_${subcommand.name}` : command.name).replaceAll('-', '_'),
           command: { name: command.name, subcommand: subcommand?.name },
-          description: `${summary.replace(/\.$/, '')}. ${assistantTool?.usageGuide ?? ''}`,
-          isReadOnly: command.readOnly === true && !assistantTool?.writesData,
+          description: `${summary.replace(/\.$/, '')}. ${assistantTool.usageGuide}`,
+          isReadOnly: command.readOnly === true && !assistantTool.writesData,
           inputSchema: createInputSchema(options),
         };
       }),
@@ -128,7 +126,6 @@ const messageIdSchema = z
   .describe('The message ID that appeared with the action');
 const valuesSchema = z.array(z.string().max(100)).max(25);
 const fieldsSchema = z.record(z.string(), z.union([z.string(), z.array(z.string()), uploadSchema]));
-const READ_ONLY_ANNOTATIONS = { readOnlyHint: true, openWorldHint: false };
 
 /** The tools for everything else, such as clicking buttons and submitting forms. */
 export const MCP_INTERACTION_TOOLS = {
@@ -162,12 +159,6 @@ export const MCP_INTERACTION_TOOLS = {
         .describe('For a form, its fields as a JSON object, such as {"note":"…"}'),
     }),
   },
-  choose: {
-    inputSchema: strictObject({ action: actionSchema, message: messageIdSchema, values: valuesSchema }),
-  },
-  submit: {
-    inputSchema: strictObject({ action: actionSchema, message: messageIdSchema, fields: fieldsSchema }),
-  },
   say: {
     description:
       'Send the user’s own words: a question for Quorum’s lessons, such as "What is a fencing token?", or their turn in an interview that /mock start began.',
@@ -176,15 +167,6 @@ export const MCP_INTERACTION_TOOLS = {
   wait: {
     description: 'Get the result of a call that was still running, and any new messages from Quorum.',
     inputSchema: strictObject({}),
-    annotations: READ_ONLY_ANNOTATIONS,
-  },
-  suggest: {
-    inputSchema: strictObject({
-      tool: z.string(),
-      option: z.string(),
-      typed: z.string().default('').describe('Part of the value, to filter the list'),
-      given: z.record(z.string(), z.string()).optional().describe('Other options, such as the scenario'),
-    }),
-    annotations: READ_ONLY_ANNOTATIONS,
+    annotations: { readOnlyHint: true, openWorldHint: false },
   },
 };

@@ -52,11 +52,11 @@ describe('MCP tool calls', () => {
       'unknown argument lod; accepted: words, loud',
     );
     const emptySubmission = { action: 'echo:form', fields: {} };
-    expect(getResultText(await call('submit', emptySubmission))).toContain("isn't open");
+    expect(getResultText(await call('press', emptySubmission))).toContain("isn't open");
     await call('command', { line: '/show' });
     bot.received.length = 0;
     await call('press', { action: 'echo:form' });
-    expect(getResultText(await call('submit', emptySubmission))).toMatch(/still open.*words/s);
+    expect(getResultText(await call('press', emptySubmission))).toMatch(/still open.*words/s);
     expect(bot.received).toEqual([]);
   });
 
@@ -88,14 +88,8 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     rmSync(cwd, { recursive: true });
   });
 
-  it('suggests values, and keeps its data separate from the chat bot', async () => {
+  it('keeps its data separate from the chat bot', () => {
     expect(readdirSync(join(cwd, 'data'))).toEqual(['assistant']);
-    const presets = await call('suggest', {
-      tool: 'simulate',
-      option: 'preset',
-      given: { scenario: 'raft' },
-    });
-    expect(getResultText(presets)).toContain('leader-crash');
   });
 
   it('reads the problem format, saves a problem and judges against it', {
@@ -118,12 +112,12 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   it('simulates a protocol with an image and verdicts, and reports invalid input as an error', {
     tags: 'slow',
   }, async () => {
-    const run = await call('simulate', { scenario: 'raft', preset: 'leader-crash', seed: '7', set: null });
+    const run = await call('command', { line: '/simulate raft preset=leader-crash seed=7' });
     expect(run.isError).toBe(false);
     expect(getResultText(run)).toMatch(/seed\W+7\b/i);
     expect(getResultImages(run)[0]?.subarray(1, 4).toString()).toBe('PNG');
     expect(getResultText(run)).toContain('election safety: passed');
-    const misspelled = await call('simulate', { scenario: 'raftt' });
+    const misspelled = await call('command', { line: '/simulate raftt' });
     expect([misspelled.isError, getResultText(misspelled)]).toEqual([
       true,
       expect.stringMatching(/did you mean\W+raft/i),
@@ -154,16 +148,6 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
     expect(getResultText(await call('say', { text: 'What is a fencing token?' }))).toMatch(/fencing/i);
   });
 
-  it.each(['design_run', 'design_break'])(
-    'answers the removed tool %s with its replacement',
-    async (tool) => {
-      expect((await client.listTools()).tools.map(({ name }) => name)).not.toContain(tool);
-      expect(getResultText(await call(tool, { design: 'ticket-sales' }))).toMatch(
-        /That command was removed\. Use `\/design stress <problem>`/,
-      );
-    },
-  );
-
   it('erases data only through the confirmation that it offered', async () => {
     const forged = await call('press', { action: 'privacy:erased' });
     expect([forged.isError, getResultText(forged)]).toEqual([
@@ -185,7 +169,7 @@ describe('the MCP server over stdio', { timeout: 120_000 }, () => {
   });
 
   it('conducts an interview through messages, buttons and forms', { tags: 'slow' }, async () => {
-    await call('mock_start', { problem: 'ticket-sales' });
+    await call('command', { line: '/mock start ticket-sales' });
     const [first, second] = [getRequirement('ticket-sales'), getRequirement('ticket-sales', 1)];
     const reply = await call('say', { text: first.question });
     expect(getResultText(reply)).toContain(first.answer);

@@ -123,16 +123,8 @@ it('reads null as absent', async () => {
   expect(await read('design_submit', { problem: 'payments', design: null, file: null })).toContain('Status:');
 });
 
-it('still knows every tool of version 1.0', async () => {
-  const names =
-    'ask learn quiz review progress_me mock_start exercise_show exercise_submit design_stress choose submit suggest';
-  for (const name of names.split(' '))
-    expect(getResultText(await mcp.call(name, { sed: 7 })), name).toContain('unknown argument sed');
-  expect(getResultText(await mcp.call('design_run', { design: 'a' }))).toContain('was removed');
-});
-
 it('gives a translator the rules and the notation during a scored interview, but not the brief', async () => {
-  await read('mock_start', { problem: 'payments' });
+  await read('command', { line: '/mock start payments' });
   expect(await read('design_brief')).toMatch(/^## Translation rules.*# The design notation/s);
   expect((await mcp.call('design_brief', { problem: 'payments' })).isError).toBe(true);
 });

@@ -401,7 +401,7 @@ describe('an interview that an MCP assistant conducts', () => {
 
   it('is closed to other platforms and to interviews that Quorum conducts', async () => {
     const { site, client, act } = await connect();
-    await client.callTool({ name: 'mock_start', arguments: { problem: problem.id } });
+    await client.callTool({ name: 'command', arguments: { line: `/mock start ${problem.id}` } });
     expect(await act('resume')).toContain('Use start');
     const user = { platform: 'page', workspaceId: 'web', id: 'ana', name: 'Ana' } as const;
     expect(
