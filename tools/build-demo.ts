@@ -200,7 +200,7 @@ async function writeModelAnswer(problem: string): Promise<void> {
 
 /** Writes the tutorials, the problems and their answers, and returns the routes that show them. */
 async function writeProblems(): Promise<string[]> {
-  const routes = new Set(['/problems/', '/problems/edit/', '/problems/own/', '/problems/shared/']);
+  const routes = new Set(['/problems/edit/', '/problems/own/', '/problems/shared/']);
   await publish('design/templates', {});
   for (const { id } of (await publish('design/problems', {})).problems) {
     const { followUps = [] } = await writeProblemContent(id, 0);
@@ -221,7 +221,7 @@ async function writeProblems(): Promise<string[]> {
 async function writePuzzles(): Promise<string[]> {
   await publish('design/puzzles', {});
   for (const puzzle of listPuzzles()) writeData('design/puzzle-content', { id: puzzle.id }, puzzle);
-  return ['/puzzles/', ...listPuzzles().map(({ id }) => `/puzzles/${id}/`)];
+  return listPuzzles().map(({ id }) => `/puzzles/${id}/`);
 }
 
 function measureSiteMegabytes(): number {

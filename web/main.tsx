@@ -12,9 +12,6 @@ import { mountApp } from './shell/mount.tsx';
 import { SessionGate } from './shell/SessionGate.tsx';
 import { SignInPage } from './shell/SignInPage.tsx';
 
-// Links to a conversation used to look like `/#/general`, and some of them are in calendar invitations.
-if (location.hash.startsWith('#/')) history.replaceState(null, '', `chat${location.hash.slice(1)}`);
-
 mountApp(
   location.pathname === new URL(SIGN_IN_PAGE, document.baseURI).pathname ? <SignInPage /> : <SessionGate />,
 );

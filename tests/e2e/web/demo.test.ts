@@ -191,7 +191,7 @@ describe('the static demo', () => {
     const { id, title, design, kind } = readPuzzle('shelter-adoption');
     const { page, problems } = await openBrowserPage();
     const click = (name: string) => page.getByRole('button', { name }).click();
-    await page.goto('puzzles');
+    await page.goto('practice?kind=puzzle');
     const saved = { status: 'started', revision: 2, play: { call: 0, moves: [99], fixes: [] } };
     await page.evaluate(`localStorage.setItem('progress/puzzles/${id}', '${JSON.stringify(saved)}')`);
     await page.getByRole('link', { name: title, exact: true }).click();
@@ -217,7 +217,7 @@ describe('the static demo', () => {
 
   it('keeps and judges a visitor’s own problem in the browser', async () => {
     const { page, problems } = await openBrowserPage();
-    await page.goto('problems');
+    await page.goto('practice?kind=problem');
     await writeAndProveProblem(page, { isAudited: false });
     await reviseProblem(page);
     expect(problems).toEqual([]);
@@ -226,7 +226,7 @@ describe('the static demo', () => {
 
   it('judges a solution from an earlier judge again, and keeps the result', async () => {
     const { page, problems } = await openBrowserPage();
-    await page.goto('problems');
+    await page.goto('practice?kind=problem');
     const key = 'progress/submissions/payments';
     const stored = JSON.stringify([{ ...createVersion1Solution(), id: 1, isDisputed: false }]);
     await page.evaluate(`localStorage.setItem('${key}', ${JSON.stringify(stored)})`);
@@ -236,7 +236,7 @@ describe('the static demo', () => {
     expect(await page.evaluate(`localStorage.getItem('${key}')`)).toContain(
       '"recheck":{"verdict":"rejected"',
     );
-    await page.goto('problems');
+    await page.goto('practice?kind=problem');
     await page.getByText('No longer passes').waitFor();
     expect(problems).toEqual([]);
     await page.context().close();
@@ -246,7 +246,7 @@ describe('the static demo', () => {
     const { page, problems } = await openBrowserPage();
     const waitForText = (text: string | RegExp) =>
       page.getByText(text).filter({ visible: true }).first().waitFor();
-    await page.goto('problems');
+    await page.goto('practice?kind=problem');
     await page.getByRole('link', { name: /^2\. Conditional writes/ }).click();
     await page.getByRole('button', { name: 'Text', exact: true }).click();
 

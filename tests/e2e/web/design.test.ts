@@ -106,7 +106,7 @@ it('saves, submits once and leaves the editor with the keyboard', async () => {
   for (const key of ['ControlOrMeta+a', 'Escape', 'Tab']) await keyboard.press(key);
   expect([await page.locator('.cm-content:focus').count(), await readText(page)]).toEqual([0, text]);
 
-  await page.goto(new URL('/problems', page.url()).href);
+  await page.goto(new URL('/practice?kind=problem', page.url()).href);
   await page.getByRole('link', { name: 'New problem' }).click();
   await page.getByRole('textbox', { name: 'Problem text' }).press('ControlOrMeta+s');
   await page.getByText('Unproven', { exact: true }).waitFor();
@@ -115,7 +115,7 @@ it('saves, submits once and leaves the editor with the keyboard', async () => {
 });
 
 it('takes a user’s own problem from an empty editor to its audit', async () => {
-  const page = await workspace.openPage('Uma', '/problems');
+  const page = await workspace.openPage('Uma', '/practice?kind=problem');
   await writeAndProveProblem(page, { isAudited: true });
   await reviseProblem(page);
   await page.context().close();
@@ -289,7 +289,7 @@ it('answers an old link with its replacement, and shows markup as text in what w
 });
 
 it('shows how a solution from an earlier judge fails, until another design passes', async () => {
-  const page = await workspace.openPage('Vi', '/problems');
+  const page = await workspace.openPage('Vi', '/practice?kind=problem');
   const { me } = await (await page.request.get('/api/start')).json();
   await page.getByRole('heading', { name: 'Practice' }).waitFor();
   const store = await openStore(DATABASE_URL);

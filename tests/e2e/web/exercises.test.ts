@@ -28,7 +28,7 @@ beforeAll(async () => {
     clientDirectory: WEB_CLIENT_FOLDER,
   });
   workspace = await startWorkspaceBrowser(new URL(server.url).origin);
-  page = await workspace.openPage('Ana', '/exercises');
+  page = await workspace.openPage('Ana', '/practice?kind=exercise');
   // Grading runs at a low priority, so on a busy machine it takes minutes.
   page.context().setDefaultTimeout(300_000);
 });

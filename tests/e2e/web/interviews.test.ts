@@ -80,7 +80,7 @@ const readListedDesign = (name: string) =>
   readFileSync(`content/problems/${PROBLEM_ID}/${name}.design`, 'utf8').replace(/^#.*\n/gm, '');
 
 it('solves a problem from its starter through two rejections, and keeps the text after bad input', async () => {
-  const page = await workspace.openPage('Eva', '/problems');
+  const page = await workspace.openPage('Eva', '/practice?kind=problem');
   await waitForText(page, 'Write a design, and the judge');
   expect(await auditView(page, 'problems')).toEqual([]);
   await page.getByRole('link', { name: /^1\. / }).click();
@@ -185,7 +185,7 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await getButton(page, 'Submit').click();
   await page.getByRole('link', { name: /^Next: / }).waitFor();
   expect(await auditView(page, 'problem-follow-up-accepted')).toEqual([]);
-  await page.goto('/problems?status=solved');
+  await page.goto('/practice?kind=problem&status=solved');
   await page.getByRole('listitem').locator('a[href$="/problems/payments"]').waitFor();
   await page.context().close();
 }, 240_000);

@@ -35,7 +35,7 @@ async function pressWithKeyboard(page: Page, control: Locator): Promise<void> {
 }
 
 it('plays a puzzle on a phone with the keyboard alone, and resumes it after a reload', async () => {
-  const page = await workspace.openPage('Pia', '/puzzles', { viewport: VIEWPORTS.phone });
+  const page = await workspace.openPage('Pia', '/practice?kind=puzzle', { viewport: VIEWPORTS.phone });
   const press = (name: string) => pressWithKeyboard(page, page.getByRole('button', { name }));
   const link = page.getByRole('link', { name: puzzle.title, exact: true });
   await link.waitFor();

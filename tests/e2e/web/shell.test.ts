@@ -66,8 +66,6 @@ it('opens a shared link for a new visitor behind a proxy, and keeps the address 
   expect(page.url()).toBe(`${proxy.url}/practice`);
   expect(await page.locator('html').getAttribute('data-theme')).toBe('dark');
 
-  await page.goto(`${proxy.url}/#/general`);
-  await page.waitForURL(`${proxy.url}/chat/general`);
   for (const address of ['/no/such/page', '/learn/a/b/c']) {
     await page.goto(proxy.url + address);
     await page.getByRole('heading', { name: 'Page not found' }).waitFor();

@@ -74,7 +74,7 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     await page.close();
   });
 
-  it('lists every kind of practice, and redirects the old lists with their filters', async () => {
+  it('lists every kind of practice, and filters the list', async () => {
     const page = await workspace.openPage('Pat', '/icon.svg');
     const verdict = { verdict: 'accepted' } as never;
     const solution = {
@@ -93,11 +93,9 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     expect(await auditView(page, 'practice')).toEqual([]);
     await page.getByRole('searchbox').fill('no such thing xyz');
     await page.getByText('Nothing matches.').waitFor();
-    for (const [old, kind] of Object.entries({ puzzles: 'puzzle', quiz: 'quiz', exercises: 'exercise' })) {
-      await page.goto(`/${old}`);
-      await page.waitForURL(`/practice?kind=${kind}`);
-    }
-    await page.goto('/problems?status=solved');
+    await page.goto('/quiz');
+    await page.waitForURL('/practice?kind=quiz');
+    await page.goto('/practice?kind=problem&status=solved');
     await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^Payment/)]);
     await page.close();
   });

@@ -103,7 +103,7 @@ it('a calendar file follows RFC 5546, and a cancellation refers to the same even
   const details = {
     title: 'Mock interview: Zoë 🙂, José; and others',
     description: `${'Ñandú '.repeat(40)}\nend`,
-    channelUrl: 'https://example.org/#/general',
+    channelUrl: 'https://example.org/chat/general',
   };
   const parseCalendar = (overrides: Partial<Meeting>, recipient: MeetingAttendee) => {
     const source = new TextDecoder().decode(
