@@ -1,11 +1,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { requireDefined } from '@quorum/util';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import { resolveSubcommand } from '../tools/checkout.ts';
 
 /** Runs the bot the way `npm start` does, with a temporary database. */
 export class BenchmarkBotProcess {
@@ -35,8 +34,7 @@ export class BenchmarkBotProcess {
       LOG_LEVEL: 'silent',
       ...settings,
     };
-    const binary = join(root, 'bin/quorum.mjs');
-    const start = existsSync(binary) ? [binary, 'start'] : resolveSubcommand(root, 'start');
+    const start = [join(root, 'bin/quorum.mjs'), 'start'];
     const bot = new BenchmarkBotProcess(
       `http://127.0.0.1:${port}`,
       spawn(process.execPath, start, { env, cwd: root, stdio: 'ignore' }),

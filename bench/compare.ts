@@ -1,22 +1,11 @@
 /** Compares this checkout with an earlier commit. It uses only the command line, so the two can differ in any internal way. */
 import { execFile } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { promisify } from 'node:util';
+import { isDeepStrictEqual, promisify } from 'node:util';
 import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
 import type { Batch, BatchResult } from './run-batch.ts';
-
-/** Labels that were renamed on purpose, as `{ scenario: { oldLabel: newLabel } }`. */
-const RENAMED_LABELS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  raft: {
-    Vote: 'RequestVoteResponse',
-    PreVoteAnswer: 'PreVoteResponse',
-    Appended: 'AppendEntriesResponse',
-  },
-};
-
-const RENAMED_NAMES = readRenamedNames();
 
 /** Arguments of `simulate`. Each workload takes about a second. */
 const SPEED_WORKLOADS: Readonly<Record<string, string>> = {
@@ -63,15 +52,12 @@ async function listDescribeCommands(root: string): Promise<string[]> {
 /** The JSON has a run's trace, verdicts and metrics, the text has its summary, and the SVG is its diagram. */
 async function comparePresets(baseline: string): Promise<BenchmarkResult[]> {
   const commands = (await listDescribeCommands(baseline)).map((command) => `${command} --format json`);
-  // Older commits list their mutants as `twins`.
-  const scenarios: ({ id: string; presets: string[] } & Partial<
-    Record<'mutants' | 'twins', { name: string }[]>
-  >)[] = (await runBatch(baseline, 'simulate', commands)).map(({ output }) => JSON.parse(output));
+  const scenarios: { id: string; presets: string[]; mutants: { name: string }[] }[] = (
+    await runBatch(baseline, 'simulate', commands)
+  ).map(({ output }) => JSON.parse(output));
   const cases = {
     presets: scenarios.flatMap(({ id, presets }) => presets.map((name) => `${id} --preset ${name}`)),
-    mutants: scenarios.flatMap(({ id, twins = [], mutants = twins }) =>
-      mutants.map(({ name }) => `${id} --against ${name}`),
-    ),
+    mutants: scenarios.flatMap(({ id, mutants }) => mutants.map(({ name }) => `${id} --against ${name}`)),
   };
   const rows: BenchmarkResult[] = [];
   for (const [subject, args] of Object.entries(cases))
@@ -112,49 +98,10 @@ async function compareOutputs(
 
 function isSameResult(command: string, before?: BatchResult, after?: BatchResult): boolean {
   if (!before || !after || before.exitCode === EXIT_BAD_INPUT) return false;
-  const [scenario = ''] = command.split(' ');
-  // The baseline may be older or newer than a rename, so both outputs are converted.
-  const restoreOldLabels = (output: string) =>
-    Object.entries(RENAMED_LABELS[scenario] ?? {}).reduce(
-      (text, [oldLabel, newLabel]) => text.replaceAll(newLabel, oldLabel),
-      output,
-    );
   if (before.exitCode !== after.exitCode) return false;
-  const [oldOutput, newOutput] = [restoreOldLabels(before.output), restoreOldLabels(after.output)];
   return command.endsWith('--format json')
-    ? isSameJson(JSON.parse(oldOutput), JSON.parse(newOutput))
-    : oldOutput === newOutput;
-}
-
-/** Compares JSON values, allowing for the renamed fields and event types that the changelog lists. */
-function isSameJson(before: unknown, after: unknown, field?: string): boolean {
-  if (!isObject(before) || !isObject(after))
-    return before === after || (field === 'eventType' && RENAMED_NAMES.has(`${before} → ${after}`));
-  const newKeys = Object.keys(after);
-  return (
-    Object.keys(before).length === newKeys.length &&
-    Object.entries(before).every(([oldKey, value]) => {
-      const key =
-        oldKey in after ? oldKey : newKeys.find((newKey) => RENAMED_NAMES.has(`${oldKey} → ${newKey}`));
-      return key !== undefined && isSameJson(value, after[key], key);
-    })
-  );
-}
-
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null;
-
-/** Reads the changelog's table of renamed JSON fields as `old → new`. A row may list several names in each column. */
-function readRenamedNames(): Set<string> {
-  const changelog = readFileSync(join(PROJECT_ROOT, 'CHANGELOG.md'), 'utf8');
-  const table = changelog.split('### Renamed JSON fields')[1]?.split('\n#')[0] ?? '';
-  const listNames = (cell = '') => [...cell.matchAll(/`([^`]+)`/g)].map(([, name]) => name);
-  return new Set(
-    table.split('\n').flatMap((row) => {
-      const [, oldNames, newNames] = row.split('|');
-      return listNames(oldNames).map((name, index) => `${name} → ${listNames(newNames)[index]}`);
-    }),
-  );
+    ? isDeepStrictEqual(JSON.parse(before.output), JSON.parse(after.output))
+    : before.output === after.output;
 }
 
 async function compareSpeed(baseline: string): Promise<BenchmarkResult[]> {

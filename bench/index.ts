@@ -80,7 +80,7 @@ program
   .description(
     "Compares the simulator's output and speed, and the load simulator's output, with an earlier commit.",
   )
-  .argument('[baseline]', 'a commit, or the folder of a built checkout', '1566209')
+  .argument('[baseline]', 'a commit, or the folder of a built checkout', '93c149558')
   .option('--presets', 'compare only the output of presets and mutants')
   .action(async (baseline, { presets }) => {
     const { compareWithBaseline } = await import('./compare.ts');
@@ -122,13 +122,9 @@ program
     'Judges the mutants of the right designs of each problem, and lists those that are not rejected.',
   )
   .argument('[problems...]', 'the problems, such as payments (default: all)')
-  .option('--against <folder>', 'compare the text problems with a checkout that has them in TypeScript')
-  .action(async (ids, { against }) => {
-    const { benchmarkMutants, compareMutants } = await import('./judge-mutants.ts');
-    reportAndExit(
-      await (against ? compareMutants(against, ids) : benchmarkMutants(ids)),
-      program.opts().json,
-    );
+  .action(async (ids) => {
+    const { benchmarkMutants } = await import('./judge-mutants.ts');
+    reportAndExit(await benchmarkMutants(ids), program.opts().json);
   });
 
 program

@@ -3,22 +3,20 @@ import { judgeDesign } from '@quorum/judge';
 import { listMutants } from '@quorum/judge/mutants';
 import { createBrief } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
-import { pick, sumBy } from 'es-toolkit';
+import { sumBy } from 'es-toolkit';
 import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { importJudge, loadJudgeableProblems } from './judge.ts';
+import { loadJudgeableProblems } from './judge.ts';
 
-function judgeMutants({ id, specification, designs }: JudgedProblem) {
+function judgeMutants({ specification, designs }: JudgedProblem) {
   return designs
     .filter(({ isRejected }) => !isRejected)
     .flatMap(({ folder, name, followUp, text }) => {
       const judged = getFollowUp(specification, followUp) ?? specification;
       return listMutants(createBrief(judged), text).map((mutant) => ({
         description: `${folder}/${name}:${mutant.line} [${mutant.kind}] ${mutant.change}`,
-        path: `${id}/${folder}/${name}`,
-        text: mutant.text,
-        ...pick(judgeDesign(judged, mutant.text), ['verdict', 'headline']),
+        verdict: judgeDesign(judged, mutant.text).verdict,
       }));
     });
 }
@@ -48,33 +46,4 @@ export async function benchmarkMutants(ids: readonly string[]): Promise<Benchmar
     value: sumBy(counts, (count) => count[name].length),
     unit: 'designs',
   }));
-}
-
-/**
- * Judges the mutants of each text problem here and in a checkout where its scenarios are handwritten, and prints those
- * on which the two differ.
- */
-export async function compareMutants(baseline: string, ids: readonly string[]): Promise<BenchmarkResult[]> {
-  const old = await importJudge(baseline);
-  const counts = { mutants: 0, 'rejected by the baseline': 0, 'rejected only here': 0 };
-  let missed = 0;
-  for (const problem of await loadJudgeableProblems()) {
-    const isCompared = problem.text && (ids.length === 0 || ids.includes(problem.id));
-    if (!isCompared || !old.cases.some(({ path }) => path.startsWith(`${problem.id}/`))) continue;
-    for (const { path, text, description, verdict, headline } of judgeMutants(problem)) {
-      const oldCase = old.cases.find((one) => one.path === path);
-      if (!oldCase) continue;
-      const wasRejected = old.judge(oldCase.specification, text).verdict === 'rejected';
-      counts.mutants++;
-      counts['rejected by the baseline'] += Number(wasRejected);
-      if (wasRejected === (verdict === 'rejected')) continue;
-      if (wasRejected) missed++;
-      else counts['rejected only here']++;
-      process.stderr.write(`${problem.id}/${description} is now ${verdict}. ${headline}\n`);
-    }
-  }
-  return [
-    ...Object.entries(counts).map(([name, value]) => ({ name, value, unit: 'designs' })),
-    { name: 'rejected only by the baseline', value: missed, unit: 'designs', target: '0', ok: missed === 0 },
-  ];
 }

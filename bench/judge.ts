@@ -1,6 +1,5 @@
 /** Measures the judge: whether its reductions change a verdict, and how fast it is. */
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { judgeDesign, stressDesign } from '@quorum/judge';
 import { listMutants } from '@quorum/judge/mutants';
@@ -70,20 +69,20 @@ function measureCpuMs(run: () => unknown): number {
   return (user + system) / 1000;
 }
 
-/** Pairs each listed design with the problem or follow-up that it answers. Version 1.0 doesn't number its one follow-up. */
+/** Pairs each listed design with the problem or follow-up that it answers. */
 const listCases = (problems: readonly JudgedProblem[], applyFollowUp = getFollowUp) =>
   problems.flatMap(({ id, specification, designs }) =>
-    designs.map(({ folder, name, followUp = Number(folder === 'follow-up'), text }) => ({
+    designs.map(({ folder, name, followUp, text }) => ({
       path: `${id}/${folder}/${name}`,
       specification: (followUp > 0 && applyFollowUp(specification, followUp)) || specification,
       text,
     })),
   );
 
-/** Loads the judge and the listed designs of a checkout. Version 1.0 has no packages. */
-export async function importJudge(root: string) {
+/** Loads the judge and the listed designs of a checkout. */
+async function importJudge(root: string) {
   const load = (path: string) => import(pathToFileURL(resolve(root, path)).href);
-  const folder = existsSync(join(root, 'packages')) ? 'packages/judge/src' : 'src/design/judge';
+  const folder = 'packages/judge/src';
   const api: typeof import('@quorum/judge') = await load(`${folder}/judge.ts`);
   return {
     judge: api.judgeDesign,
@@ -102,7 +101,7 @@ export async function importJudge(root: string) {
  */
 export async function compareJudgeSpeed(baseline: string): Promise<BenchmarkResult[]> {
   const old = await importJudge(baseline);
-  const times: { wasText: boolean; before: number; after: number }[] = [];
+  const times: { before: number; after: number }[] = [];
   let [compared, changed] = [0, 0];
   for (const { path, specification, text } of listCases(await loadAllJudgedProblems())) {
     const oldCase = old.cases.find((one) => one.path === path);
@@ -121,18 +120,17 @@ export async function compareJudgeSpeed(baseline: string): Promise<BenchmarkResu
       after: measureCpuMs(judgeAfter),
     }));
     times.push({
-      wasText: oldCase.specification.requirements !== undefined,
       before: computeUpperMedian(rounds.map((round) => round.before)),
       after: computeUpperMedian(rounds.map((round) => round.after)),
     });
   }
   const afterMs = times.map(({ after }) => after);
-  const baselineMs = computeUpperMedian(times.filter(({ wasText }) => wasText).map(({ before }) => before));
+  const baselineMs = computeUpperMedian(times.map(({ before }) => before));
   const ratio = computeUpperMedian(afterMs) / baselineMs;
   return [
     { name: 'listed designs compared', value: compared, unit: 'designs' },
     { name: 'verdicts that differ', value: changed, unit: 'designs', target: '0', ok: changed === 0 },
-    { name: 'median accepted verdict on a text problem in the baseline', value: baselineMs, unit: 'ms' },
+    { name: 'median accepted verdict in the baseline', value: baselineMs, unit: 'ms' },
     {
       name: 'median accepted verdict, relative to that',
       value: ratio,

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -31,8 +31,5 @@ export async function withCheckout<T>(ref: string, use: (root: string) => Promis
 
 /** Returns the script that runs a subcommand in a built checkout, followed by the arguments that select the subcommand. */
 export function resolveSubcommand(root: string, subcommand: string): [script: string, ...args: string[]] {
-  const main = join(root, 'dist/bundle/src/main.js');
-  if (existsSync(join(root, 'bin/quorum.mjs'))) return [main, subcommand];
-  // Commits from before the `quorum` binary have one script per subcommand.
-  return [subcommand === 'start' ? main : join(root, `dist/bundle/src/cli/${subcommand}.js`)];
+  return [join(root, 'dist/bundle/src/main.js'), subcommand];
 }
