@@ -62,11 +62,6 @@ export interface Command<in Services = unknown> {
    * as text, and each needs a button (see `command-buttons.ts`).
    */
   readonly pickerSubcommands?: readonly string[];
-  /**
-   * The subcommands and actions that no longer exist, each with the one line that points to its replacement. They are
-   * never listed, but old messages and cached registrations still send them.
-   */
-  readonly removed?: Readonly<Record<'subcommands' | 'actions', ReadonlyMap<string, string>>>;
   /** Handlers for the buttons, selects and forms whose action id starts with `<command>:<action>`. */
   readonly actions?: Readonly<Record<string, BoundAction<Services>>>;
   /** The JSON endpoints of the command's views in the web app. Create these with `defineEndpoints`. */
@@ -353,7 +348,6 @@ export function defineCommandGroup<Services>(definition: {
   subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
   defaultSubcommand?: string;
   pickerSubcommands?: readonly string[];
-  removed?: Command['removed'];
   actions?: Record<string, BoundAction<NoInfer<Services>>>;
   endpoints?: Command<NoInfer<Services>>['endpoints'];
   onThreadMessage?: Command<NoInfer<Services>>['onThreadMessage'];

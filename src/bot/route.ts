@@ -180,9 +180,6 @@ export function isCommandInThread(message: string, commands: CommandRegistry): b
   }
 }
 
-/** Keeps the lesson buttons in old messages working. */
-const upgradeLegacyActionId = (action: string) => action.replace(/^simulate:(?:lesson|page):/, 'learn:open:');
-
 type InteractionEvent = Extract<ChatEvent, { readonly kind: 'press' | 'choose' | 'submit' }>;
 
 /** Routes the button of a subcommand, or the form that it opened. It returns `undefined` for any other action. */
@@ -202,14 +199,12 @@ function routeSubcommandAction(event: InteractionEvent, commands: CommandRegistr
 function routeInteraction(event: InteractionEvent, commands: CommandRegistry): RouteMatch {
   const subcommandMatch = routeSubcommandAction(event, commands);
   if (subcommandMatch) return subcommandMatch;
-  const id = splitActionId(upgradeLegacyActionId(event.action));
+  const id = splitActionId(event.action);
   const command =
     id.command === savedReplyCommand.name ? (savedReplyCommand as Command) : commands.get(id.command);
   const action = command?.actions?.[id.name];
   if (!command || !action?.policy)
-    return rejectWith(
-      command?.removed?.actions.get(id.name) ?? 'This button has expired. Please run the command again.',
-    );
+    return rejectWith('This button has expired. Please run the command again.');
   const submitted = event.kind === 'submit';
   const { definition } = action;
   const args = (submitted ? definition : (definition.opener ?? definition)).parse(id.segments);
@@ -280,15 +275,13 @@ interface SubcommandSelection {
  * rejected.
  */
 function selectSubcommand(
-  { name, defaultSubcommand: fallback, removed, subcommands }: Command,
+  { name, defaultSubcommand: fallback, subcommands }: Command,
   subcommandName: string | undefined,
   line: string,
 ): SubcommandSelection | { readonly errorBlocks: readonly MessageBlock[] } {
   if (!subcommands) return { remainingText: line };
-  const firstToken = readFirstToken(line);
-  const replacement = removed?.subcommands.get(subcommandName ?? firstToken);
-  if (replacement !== undefined) return rejectWith(replacement);
   if (subcommandName !== undefined) return { subcommand: subcommandName, remainingText: line };
+  const firstToken = readFirstToken(line);
   if (Object.hasOwn(subcommands, firstToken))
     return { subcommand: firstToken, remainingText: line.trimStart().slice(firstToken.length) };
   const names = Object.keys(subcommands);

@@ -35,7 +35,6 @@ export const settingsActions = {
 
 export const privacyActions = defineActions('privacy', {
   export: noArgs,
-  erase: noArgs,
   erased: noArgs,
   keep: z.object({ confirmationToken: z.string().default('') }),
 });

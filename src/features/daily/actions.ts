@@ -2,8 +2,7 @@ import * as z from 'zod';
 import { type ActionArgs, defineAction, defineActions, integerArg, noArgs } from '../../bot/action-id.ts';
 import type { Button } from '../../chat/index.ts';
 
-/** `slotRef` is the post's id. In older messages, a hyphen and a token follow it, and they are ignored. */
-const dailyPostArgs = z.object({ slotRef: z.coerce.string<number | string>().regex(/^\d+(?:-|$)/) });
+const dailyPostArgs = z.object({ postId: integerArg });
 export type DailyPostArgs = z.output<typeof dailyPostArgs>;
 
 /** An empty id means the current channel, which may not have a schedule yet. */
@@ -16,7 +15,6 @@ export const dailyActions = {
     write: dailyPostArgs.extend({ questionId: z.string().default('') }),
     written: dailyPostArgs,
     order: dailyPostArgs.extend({ listKey: z.string().optional(), letters: z.string().optional() }),
-    show: dailyPostArgs,
     mine: dailyPostArgs,
     play: dailyPostArgs,
     start: noArgs,
@@ -26,7 +24,6 @@ export const dailyActions = {
     stop: z.object({ scheduleId: integerArg }),
     stopped: z.object({ scheduleId: integerArg }),
     later: noArgs,
-    messages: z.object({ state: z.enum(['on', 'off']) }),
     quiet: z.object({ kind: z.enum(['personal', 'reminder']) }),
   }),
   // A form must open before anything can be looked up, so its opener carries the schedule's current settings.

@@ -53,7 +53,7 @@ const buildReportButton = (post: DailyPost, { id }: Question): Button => ({
 });
 
 export const buildOwnAnswerButton = ({ id, puzzle }: DailyPost): Button => ({
-  action: dailyActions.mine.id({ slotRef: id }),
+  action: dailyActions.mine.id({ postId: id }),
   label: puzzle ? 'My attempt' : 'My answer',
 });
 
@@ -118,7 +118,7 @@ function buildAnswerControls(
     return [
       buttons(
         {
-          action: dailyActions.write.id({ slotRef: post.id, questionId: question.id }),
+          action: dailyActions.write.id({ postId: post.id, questionId: question.id }),
           label: 'Answer',
           style: 'primary',
         },
@@ -130,7 +130,7 @@ function buildAnswerControls(
       ? buttons(
           ...displayOrder.map((optionIndex, i) => ({
             action: dailyActions.answer.id({
-              slotRef: post.id,
+              postId: post.id,
               optionKey: getElementOrThrow(getOptionKeys(question), optionIndex),
             }),
             label: OPTION_LETTERS.charAt(i),
@@ -138,7 +138,7 @@ function buildAnswerControls(
         )
       : {
           kind: 'select',
-          action: dailyActions.choose.id({ slotRef: post.id }),
+          action: dailyActions.choose.id({ postId: post.id }),
           placeholder: 'Select all that apply',
           options: buildAnswerSelectOptions(question, displayOrder),
           max: displayOrder.length,

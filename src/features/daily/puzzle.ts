@@ -58,7 +58,7 @@ const buildHeadline = ({ level }: Puzzle, suffix: string) =>
   footnote(`Puzzle of the day · ${level} · ${suffix}`);
 
 const buildPlayButton = ({ id }: DailyPost, label: string) =>
-  buttons({ action: dailyActions.play.id({ slotRef: id }), label, style: 'primary' });
+  buttons({ action: dailyActions.play.id({ postId: id }), label, style: 'primary' });
 
 export const buildOpenPuzzleBlocks = (
   post: DailyPost,

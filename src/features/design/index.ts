@@ -4,7 +4,7 @@
  *
  * Reading order:
  * 1. `commands/index.ts` defines the subcommands and buttons. `commands/submit.ts` and `commands/judge-replies.ts` answer
- *    those of the judge, and `commands/removed.ts` those that no longer exist.
+ *    those of the judge.
  * 2. `judge/submissions.ts` handles submissions by the rules in `judge/rules.ts`, and `judge/verdicts.ts` runs the judge.
  *    `judge/rechecks.ts` runs it again on the solutions that an earlier version accepted. `judge/scoring.ts` awards points.
  * 3. `jobs.ts` declares the work that leaves the main thread. `worker.ts` draws, and `text-handlers.ts` parses and judges.

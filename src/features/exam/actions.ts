@@ -24,9 +24,6 @@ export const examActions = defineActions('assess', {
   'begin-design': noArgs,
   /** `taskId` keeps a form from being graded against a later task. `draftHash` comes from `getFormDraft`. */
   solve: z.object({ taskId: integerArg, draftHash: z.string().optional() }),
-  /** These two are on messages from before the judge graded the design exam. */
-  rehearse: z.object({ learnerId: integerArg, designId: z.string() }),
-  hand: z.object({ designId: z.string() }),
   certificate: noArgs,
   name: noArgs,
   revoke: z.object({ code: z.string() }),

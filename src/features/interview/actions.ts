@@ -47,8 +47,6 @@ const ownActions = defineActions('mock', {
     designId: z.string().optional(),
     problemId: z.string().optional(),
   }),
-  /** No new message has this button, but those that were already posted must keep working. */
-  drawing: interviewArgs,
   /** `draftHash` identifies the draft that the form opened with, if any. */
   drawn: interviewArgs.extend({ draftHash: z.string().optional() }),
   /** `adopt` submits a translation that was read back, `correct` objects to it, and `readback` shows all of it. */
@@ -94,7 +92,7 @@ const ownActions = defineActions('mock', {
   /** Posts the votes without those that are missing. */
   debrief: interviewArgs,
   rate: interviewArgs.extend({ stars: starRatingArg }),
-  /** Works like `solo`. It is for buttons that are already in a public thread, and for those in old messages. */
+  /** Works like `solo`. It is for buttons that are already in a public thread. */
   again: z.object({ problemId: z.string().optional() }),
 
   /** After the time zone is set, the flow continues with `next`, or else with pairing. */

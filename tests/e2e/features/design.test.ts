@@ -187,16 +187,6 @@ it.each(['Discord', 'Slack', 'the web app'])(
   },
 );
 
-it.each(['the web app', 'Slack'])(
-  'points from a removed command to its replacement on %s',
-  async (platform) => {
-    const ana = userFactories[platform]!();
-    await ana.command('/design limit url-shortener');
-    const isPointer = ({ text }: VisibleMessage) => /That command was removed.*design stress/.test(text);
-    expect((await ana.waitForMessages((all) => all.some(isPointer))).filter(isPointer)).toHaveLength(1);
-  },
-);
-
 it.each(['Slack', 'Discord'])('reads a submission back on %s, as a file if it is long', async (platform) => {
   const user = (platform === 'Discord' ? discord : slack).person('Rae');
   const readReply = createReplyReader(user);

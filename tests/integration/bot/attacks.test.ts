@@ -180,7 +180,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['design', 'turn', '<victim>:shelter-adoption:notation:0'],
     ['design', 'own compose download audit delete deleted', '<ownProblem>'],
     ['exercise', 'trace', '<attempt>'],
-    ['mock', 'answer said draw drawing drawn hint next pause resume extend forgive end', '1'],
+    ['mock', 'answer said draw drawn hint next pause resume extend forgive end', '1'],
     ['mock', 'begin kit guide advance ballot levels leveled vote voted debrief', '1'],
     ['mock', 'card quiz review transcript cannot off here swap again-with', '1'],
     ['mock', 'card star-summary', '=1'],
@@ -202,7 +202,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['week', 'design', '1=<victim>'],
   ],
   channel: [
-    ['daily', 'answer choose write written order show mine play', '1'],
+    ['daily', 'answer choose write written order mine play', '1'],
     ['mock', 'brief more verdict reference design star-join', '1'],
     ['mock', 'comes', '1:yes'],
     ['mock', 'join', '1:observer'],
@@ -220,10 +220,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['ask', 'show', 'caching/trade-offs'],
     ['assess', 'status start begin design begin-design certificate name verify', ''],
     ['assess', 'solve', '<examTask>'],
-    ['assess', 'hand', '<sandbox>'],
-    ['assess', 'rehearse', '<victim>:<sandbox>'],
     ['daily', 'later', ''],
-    ['daily', 'messages', 'off'],
     ['daily', 'quiet', 'reminder'],
     ['design', 'open', '<sandbox>'],
     ['design', 'rerun', '<sandbox>:2'],
@@ -253,7 +250,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['plan', 'edit', '2027-03-01:4:5'],
     ['plan', 'quiz', 'raft'],
     ['plan', 'slot', '2027-01-04:2027-01-08:2027-01-05'],
-    ['privacy', 'export erase erased keep', ''],
+    ['privacy', 'export erased keep', ''],
     ['quiz', 'start drill flag flagged', 'one-vote'],
     ['review', 'start beyond', ''],
     ['round', 'start', 'none'],
@@ -274,7 +271,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
 /** These actions for `anyone` need arguments that differ for each user, so attackers also use the control that they get. */
 const NEXT_CONTROLS: Record<string, string> = {
   'exercise:break': 'exercise:move',
-  'privacy:erase': 'privacy:erased',
+  'run:/privacy erase': 'privacy:erased',
 };
 
 /** The targets for `anyone` that refuse every attacker, with the reason. */
@@ -641,11 +638,7 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   // The attackers are about to start exams, during which stress tests and descriptions are refused.
   await expectNoBreach('anyone', ['design/stress', 'design/describe', 'design:describe:payments']);
   // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
-  // Erasure comes last, because it would cut the former member's ties to the victim.
-  await expectNoBreach(
-    'anyone',
-    listAttacks('anyone').filter((name) => name !== 'privacy:erase:'),
-  );
+  await expectNoBreach('anyone');
   // Ballots, reviews and debriefs open only after the interview.
   await group.perform(ana, 'mock:end');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
@@ -654,7 +647,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   for (const id of new Set(await Promise.all(attackers.map(([, user]) => group.getLearnerId(user)))))
     await qualifyForCertificate(group.site.store, id, 'slack:T2');
   await expectNoBreach('anyone', ['assess:certificate:', 'assess:name:', 'assess/issue-certificate']);
-  await expectNoBreach('anyone', ['privacy:erase:']);
+  // Erasure comes last, because it would cut the former member's ties to the victim.
+  await expectNoBreach('anyone', ['run:/privacy erase']);
 
   const targets = new Set(listAttacks('anyone').map(getTargetName));
   expect([...targets].filter((name) => !succeededTargets.has(name))).toEqual(Object.keys(ALWAYS_REFUSED));

@@ -42,8 +42,8 @@ const intruders = [bystander, otherChannelManager, directMessageUser, impostor, 
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|messages|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|zone|hours|wait|unpair|plan|planned)$))/;
-const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|show|mine|play)$/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|round:(?!start)|assess:(tap|none|writ|rate|reset|revoke)|week:|design:(play|turn|result)$|exercise:trace|mock:(?!(again|solo|behavioral|pair|schedule|section|run|zone|hours|wait|unpair|plan|planned)$))/;
+const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|mine|play)$/;
 const CHANNEL_ACTIONS =
   /^(quiz:(read|judged?)|mock:(join|more|star-join|comes|design|reference)|round:(vote|ask|mine|leave)|week:\w+)$/;
 function isAllowed(user: GroupMember, name: string): boolean {
@@ -317,7 +317,7 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
       [ben, 'daily:answer'],
     ],
     ben,
-    ['daily:show:1', 'daily:mine:1'],
+    ['daily:mine:1'],
   ],
 ])(
   'takes away the buttons of %s who has left the channel [AUTH-3]',
@@ -476,17 +476,15 @@ it('accepts the answer to a question that was moved to a direct message, but onl
   });
   await group.perform(ana, '/daily post at=23:00 runs=100');
   await group.perform(ana, '/daily now');
-  group.controls.push({ kind: 'press', action: 'daily:show:1' });
-  await group.perform(ben, 'daily:show');
+  group.controls.push({ kind: 'press', action: 'daily:mine:1' });
+  await group.perform(ben, 'daily:mine');
   const control = group.controls.findLast((one) => DAILY_ACTIONS.test(getControlName(one)))!;
   group.nonMembers.add(directMessageUser.user.id);
   for (const user of [directMessageUser, outsider])
     expect(await group.attempt(user, control)).toMatchObject({ isRejection: true });
-  // Buttons in older messages have a token after the post's id.
-  group.controls.push({ ...control, action: control.action.replace(':1', ':1-0123456789ab') });
-  expect(
-    await group.perform({ ...ben, channelRef: directMessageUser.channelRef }, group.controls.at(-1)!.action),
-  ).toContain('streak is 1 day');
+  expect(await group.perform({ ...ben, channelRef: directMessageUser.channelRef }, control.action)).toContain(
+    'streak is 1 day',
+  );
 });
 
 it('reopens a rejected form only for its author [AUTH-11]', async () => {

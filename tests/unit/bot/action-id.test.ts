@@ -91,11 +91,7 @@ it.each([
     },
   ],
   ['learn:read:raft:elections', learnActions.read, { lessonId: 'raft', pageId: 'elections' }],
-  [
-    'daily:answer:17-0a1b2c3d4e5f:Zm9vYg',
-    dailyActions.answer,
-    { slotRef: '17-0a1b2c3d4e5f', optionKey: 'Zm9vYg' },
-  ],
+  ['daily:answer:17:Zm9vYg', dailyActions.answer, { postId: 17, optionKey: 'Zm9vYg' }],
   [
     'daily:setup:0900:UTC:12345:2-4::',
     dailyActions.setup.opener,

@@ -71,14 +71,11 @@ const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<Dai
 
 const isOpen = ({ closesAt = 0 }: DailyPost, { now }: DailyContext): boolean => closesAt > now();
 
-const parseDailyPostId = (slotRef: string): number => Number.parseInt(slotRef, 10);
-
 async function loadPost(
   { args }: ActionInteraction<DailyPostArgs>,
   { store }: DailyContext,
 ): Promise<DailyPost> {
-  const id = parseDailyPostId(args.slotRef);
-  const post = Number.isSafeInteger(id) ? await store.dailyPosts.get(id) : undefined;
+  const post = await store.dailyPosts.get(args.postId);
   // Only a channel's posts close. A personal question has the buttons of a quiz.
   if (post?.closesAt === undefined) throw createPostNotFoundError();
   return post;
@@ -102,12 +99,12 @@ export const dailyAnswerHandlers = {
   write: {
     policy: canSeePostPolicy,
     ackMode: 'form',
-    form({ args: { slotRef, questionId } }, { learning }) {
+    form({ args: { postId, questionId } }, { learning }) {
       return buildAnswerFormById(
         questionId,
         learning.bank,
-        getPostShuffleSeed(parseDailyPostId(slotRef)),
-        dailyActions.written.id({ slotRef }),
+        getPostShuffleSeed(postId),
+        dailyActions.written.id({ postId }),
       );
     },
     // An ordering question is answered in a private message, because the post is shared by everyone.
@@ -143,7 +140,6 @@ export const dailyAnswerHandlers = {
       ? saveAnswer(post, question, response, context)
       : privateReply(...buildOptionsChangedNotice(post, question));
   }),
-  show: createViewHandler(showPostOrVerdict),
   mine: createViewHandler((post, context) => showPostOrVerdict(post, context, { isDetailed: true })),
   play: createViewHandler(playPostedPuzzle),
 } satisfies Partial<ActionHandlers<typeof dailyActions, DailyServices>>;
@@ -173,7 +169,7 @@ const buildOrderingPrompt = (
   ...buildOrderingQuestionBlocks(
     { question, displayOrder: getShuffledOptionOrder(question, getPostShuffleSeed(id)) },
     order,
-    (args) => dailyActions.order.id({ slotRef: id, ...args }),
+    (args) => dailyActions.order.id({ postId: id, ...args }),
   ),
 ];
 
@@ -239,7 +235,7 @@ async function saveAnswer(
       ...(manualGrading && lateAnswer
         ? [text(`You wrote:\n${formatBlockquote(manualGrading.getText(lateAnswer))}`)]
         : []),
-      buttons({ action: dailyActions.mine.id({ slotRef: post.id }), label: 'See the answer' }),
+      buttons({ action: dailyActions.mine.id({ postId: post.id }), label: 'See the answer' }),
     );
   }
   // A request that runs again after a crash finds its own answer.

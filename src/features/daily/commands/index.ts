@@ -255,17 +255,6 @@ const dailyCommand: Command<DailyServices> = defineCommandGroup({
         );
       },
     },
-    /** Only messages from version 1.1 have this button. */
-    messages: {
-      policy: allowAll,
-      ackMode: 'private',
-      run: () =>
-        privateReply(
-          text(
-            'This button has expired. You now get your result as soon as you answer, so I no longer send it later.',
-          ),
-        ),
-    },
     early: {
       policy: scheduleManagerPolicy,
       ackMode: 'private',

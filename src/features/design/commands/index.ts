@@ -31,7 +31,6 @@ import { ownProblemEndpoints } from './own-problem-endpoints.ts';
 import { ownProblemActionHandlers, problemSubcommand } from './own-problems.ts';
 import { offerToUsePastedDesign } from './pasted-design.ts';
 import { readbackActionHandlers } from './readback.ts';
-import { removedDesignInputs } from './removed.ts';
 import { buildRunReply } from './run-reply.ts';
 import { buildSavedDesignReply, savedSubcommand } from './saved.ts';
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
@@ -67,8 +66,7 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           .meta({ hasAutocomplete: true, takesRemainingTokens: true }),
       }),
       run({ topic = '' }) {
-        // `judge` used to select this help, and still opens its overview.
-        const [title] = listHelpTitles(topic.toLowerCase() === 'judge' ? '' : topic);
+        const [title] = listHelpTitles(topic);
         if (title === undefined)
           throw new UserError(
             `There is no such topic. Choose one of these: ${listHelpTitles('').join(', ')}.`,
@@ -78,7 +76,6 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
     }),
     saved: savedSubcommand,
   },
-  removed: removedDesignInputs,
   endpoints: {
     'design/brief': assistantBriefEndpoint,
     ...designEndpoints,

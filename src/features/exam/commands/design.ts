@@ -18,12 +18,7 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../lib/drafts.ts';
 import { buildBriefBlocks, buildVerdictBlocks } from '../../design/index.ts';
 import { examActions } from '../actions.ts';
 import type { DesignExam } from '../api.ts';
-import {
-  beginDesignExam,
-  DESIGN_EXAM_CHANGED_NOTICE,
-  loadDesignExam,
-  submitExamDesign,
-} from '../design/attempt.ts';
+import { beginDesignExam, loadDesignExam, submitExamDesign } from '../design/attempt.ts';
 import type { ExamContext, ExamServices } from '../services.ts';
 import { examStatusButton } from './result.ts';
 
@@ -84,16 +79,6 @@ async function createWriteButton(
   return { action, label, style: 'primary' };
 }
 
-const retiredButtonHandler = {
-  policy: allowAll,
-  ackMode: 'private',
-  run: () =>
-    privateReply(
-      text(DESIGN_EXAM_CHANGED_NOTICE),
-      buttons({ action: examActions.design.id(), label: 'Design exam' }),
-    ),
-} as const;
-
 export const designTaskHandlers = {
   design: {
     policy: allowAll,
@@ -142,6 +127,4 @@ export const designTaskHandlers = {
       return buildDesignExamReply(await submitExamDesign(taskId, design, context), context);
     },
   },
-  rehearse: retiredButtonHandler,
-  hand: retiredButtonHandler,
 } satisfies Partial<ActionHandlers<typeof examActions, ExamServices>>;

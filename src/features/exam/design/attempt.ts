@@ -37,7 +37,7 @@ const INTRODUCTION = [
   '- Once you start, the practice problems’ stress test and other design aids are off until your design is graded, or for a day at most.',
 ].join('\n');
 
-export const DESIGN_EXAM_CHANGED_NOTICE =
+const DESIGN_EXAM_CHANGED_NOTICE =
   'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
 
 /** Returns the learner's current attempt, or an introduction if they have none. It changes nothing. */

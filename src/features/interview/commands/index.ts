@@ -261,7 +261,6 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       form: buildInterviewDesignForm,
       run: showAndCacheInterviewDesign,
     },
-    drawing: { policy: interviewCandidatePolicy, ackMode: 'private', run: showAndCacheInterviewDesign },
     drawn: {
       maxFieldLength: MAX_DESIGN_LENGTH,
       policy: interviewAnswerPolicy,

@@ -112,7 +112,7 @@ describe('course commands', () => {
     expect(await cleo.press('Related')).toMatch(/Read next:.*DynamoDB/);
     await cleo.choose('Open a related lesson', 'dynamodb');
     expect(await cleo.press('Related')).toMatch(/Mentioned in:.*Raft/);
-    expect(await cleo.sendEvent({ kind: 'press', action: 'simulate:lesson:saga:0' })).toMatch(/^Saga/);
+    expect(await cleo.sendEvent({ kind: 'press', action: 'learn:open:saga:0' })).toMatch(/^Saga/);
     expect(await cleo.runCommand('/learn concensus')).toContain('Did you mean `/learn consensus`');
     expect(await cleo.runCommand('/learn fencing tokens')).toMatch(/^Fencing/);
   });

@@ -219,7 +219,7 @@ describe('/daily', () => {
     const edited = lines.join('\n').replace('One for each candidate', 'One for every candidate');
     activeBank = createQuestionBank([parseQuestion(edited, 'q.md')]);
     await restart();
-    expect(await ana.press('daily:show:1')).toBe(confirmation);
+    expect(await ana.runCommand('/daily')).toBe(confirmation);
     expect(await cy.press(right)).toMatch(/^\*\*Correct.*\(your answer\) One/s);
     expect(await ben.press(reworded)).toMatch(inOrder('changed', 'One for every candidate'));
     expect(await ben.press(right)).toContain('**Correct.**');

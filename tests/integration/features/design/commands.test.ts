@@ -36,44 +36,22 @@ it('opens a problem when no subcommand is named', async () => {
 it('explains each topic of the notation, and lists the topics for anything else', async () => {
   for (const { title } of NOTATION_HELP)
     expect(await ana.runCommand(`/design help ${title}`)).toContain(`Design notation: ${title}`);
-  expect(await ana.runCommand('/design help judge')).toContain('Design notation: Summary');
+  expect(await ana.runCommand('/design help')).toContain('Design notation: Summary');
   expect(await ana.runCommand('/design help slos')).toMatch(/no such topic.*Components, Tables, Caches/);
 });
 
-describe('what was removed', () => {
-  function expectPointer(): void {
+it.each([{ kind: 'press' }, { kind: 'choose', values: ['x'] }, { kind: 'submit', fields: {} }])(
+  'says in private that an unknown action has expired ($kind)',
+  async (event) => {
+    expect(await ana.sendEvent({ ...event, action: 'design:limit:abc1234' })).toContain('has expired');
     expect(ana.reply).toMatchObject({ private: true });
-    expect(ana.reply?.blocks.filter(({ kind }) => kind !== 'buttons')).toHaveLength(1);
-    expect(ana.replyText).toMatch(
-      /^That \w+ was removed\. Use `\/design (?:stress <problem>|submit|saved|help)`/,
-    );
-  }
+  },
+);
 
-  it.each(['run', 'check', 'break', 'limit', 'compare', 'library'])(
-    'answers /design %s with its replacement, however it arrives, and lists it nowhere',
-    async (subcommand) => {
-      await ana.runCommand(`/design ${subcommand} ${OVERLOADED_DESIGN}`);
-      expectPointer();
-      await ana.sendEvent({ kind: 'command', name: 'design', subcommand, options: { design: 'uber' } });
-      expectPointer();
-      await ana.sendEvent({ kind: 'press', action: `type:/design ${subcommand} ticket-sales` });
-      expectPointer();
-      expect(site.bot.commands[0]?.subcommands?.map(({ name }) => name)).not.toContain(subcommand);
-    },
+it('points to the help if a platform sends an unknown subcommand', async () => {
+  expect(await ana.sendEvent({ kind: 'command', name: 'design', subcommand: 'limit' })).toContain(
+    '/help design',
   );
-
-  it('answers every old button, menu and form with its replacement', async () => {
-    const names = 'beside limit text cost assumed break check correct change help against try problem';
-    for (const name of names.split(' '))
-      for (const event of [
-        { kind: 'press' },
-        { kind: 'choose', values: ['x'] },
-        { kind: 'submit', fields: {} },
-      ]) {
-        await ana.sendEvent({ ...event, action: `design:${name}:abc1234` });
-        expectPointer();
-      }
-  });
 });
 
 describe('a run behind a button', () => {

@@ -135,13 +135,7 @@ it.each([
       values (${id}, ${clock.now}, 'buyers -> shop', 123456, ${passed})`),
     );
     await earlier.close();
-    for (const event of [
-      { kind: 'press', action: 'assess:hand:abc' },
-      { kind: 'press', action: `assess:rehearse:${id}:abc` },
-      { kind: 'submit', action: `assess:rehearse:${id}:abc`, fields: { design: 'buyers -> shop' } },
-    ])
-      expect(await ana.sendEvent(event)).toContain('The design exam has changed');
-    expect(await ana.press('Design exam')).toMatch(expected);
+    expect(await ana.runCommand('/assess design')).toMatch(expected);
     expect((await ana.runCommand('/assess')).includes('✓ Pass the design exam')).toBe(passed === 1);
   },
 );

@@ -53,11 +53,6 @@ const privacyCommand: Command<AccountServices> = defineCommandGroup({
       ackMode: 'private',
       run: (_interaction, context) => exportPersonalData(context),
     },
-    erase: {
-      policy: allowAll,
-      ackMode: 'private',
-      run: (_interaction, context) => askToConfirmErasure(context),
-    },
     erased: {
       policy: allowAll,
       ackMode: 'update',
