@@ -46,17 +46,17 @@ describe('MCP tool calls', () => {
 
   it('are rejected before they reach the bot if an option is misspelled or a form is invalid', async () => {
     const bot = createEchoBot();
-    const { adapter, call } = await connectMcpClient(bot);
+    const { adapter, call, follow } = await connectMcpClient(bot);
     onTestFinished(adapter.close);
     expect(getResultText(await call('echo', { words: 'a', lod: true }))).toContain(
       'unknown argument lod; accepted: words, loud',
     );
-    const emptySubmission = { action: 'echo:form', fields: {} };
-    expect(getResultText(await call('press', emptySubmission))).toContain("isn't open");
+    const submission = { action: 'echo:form', fields: { words: 'a' } };
+    expect(getResultText(await call('press', submission))).toContain("isn't open");
     await call('command', { line: '/show' });
     bot.received.length = 0;
-    await call('press', { action: 'echo:form' });
-    expect(getResultText(await call('press', emptySubmission))).toMatch(/still open.*words/s);
+    const form = getResultMessages(await call('press', { action: 'echo:form' }));
+    expect(getResultText(await follow(form, 'submit', { fields: {} }))).toMatch(/still open.*words/s);
     expect(bot.received).toEqual([]);
   });
 
