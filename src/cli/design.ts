@@ -88,6 +88,8 @@ export function configureCliCommand(command: Command): void {
   design
     .command('help')
     .description('Explain the design notation')
+    // In chat, this takes a topic. Here it prints them all.
+    .allowExcessArguments()
     .action(() => writeOutput(formatJudgeNotationHelp(), design.opts().out));
 
   // This action runs only when no subcommand matched.
