@@ -8,6 +8,7 @@ import { once } from 'es-toolkit';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { borrowBrowser, launchBrowser } from './browser.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from './process.ts';
+import { IS_FULL_SWEEP } from './sweep.ts';
 import { createErrorList } from './unexpected-errors.ts';
 
 export const VIEWPORTS = {
@@ -156,11 +157,13 @@ async function auditScreens(
 ): Promise<string[]> {
   const problems: string[] = [];
   const original = page.viewportSize();
-  for (const [device, colorScheme] of screens) {
+  // A scan takes seconds, so a quick sweep scans each view on one of the screens, which its name chooses.
+  const isScanned = (index: number) => IS_FULL_SWEEP || index === name.length % screens.length;
+  for (const [index, [device, colorScheme]] of screens.entries()) {
     await page.setViewportSize(VIEWPORTS[device]);
     await page.emulateMedia({ colorScheme });
     await waitForRedraw(page);
-    const found = await findAccessibilityViolations(page);
+    const found = isScanned(index) ? await findAccessibilityViolations(page) : [];
     if (
       await page.evaluate(
         `[document.body, document.querySelector('main')].some((e) => e.scrollWidth > e.clientWidth + 1)`,
