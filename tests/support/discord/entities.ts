@@ -43,6 +43,8 @@ export interface FakeDiscordChannel {
   denied: bigint;
   /** The ids of the members to whom the channel denies View Channel. */
   hiddenFrom?: readonly string[];
+  /** The ids of the roles that may view the channel, if it is private. */
+  allowedRoles?: readonly string[];
   /** The ids of the users who were added, if this is a private thread. */
   readonly threadMembers?: Set<string>;
   locked?: boolean;

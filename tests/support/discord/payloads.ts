@@ -25,6 +25,9 @@ export function buildChannelPayload(world: FakeDiscordState, channel: FakeDiscor
           position: 0,
           parent_id: null,
           permission_overwrites: [
+            ...(channel.allowedRoles
+              ? buildPrivateChannelOverwrites(channel.guild!, channel.allowedRoles)
+              : []),
             ...(channel.denied ? [buildDenial(world.bot.id, channel.denied)] : []),
             ...(channel.hiddenFrom ?? []).map((id) => buildDenial(id, PermissionFlagsBits.ViewChannel)),
           ],
@@ -124,6 +127,15 @@ export function buildGuildCreatePayload(
     guild_scheduled_events: [],
     soundboard_sounds: [],
   };
+}
+
+/** A private channel denies View Channel to @everyone, whose id is the guild's, and allows it to some roles. */
+function buildPrivateChannelOverwrites(guildId: string, roleIds: readonly string[]) {
+  const view = String(PermissionFlagsBits.ViewChannel);
+  return [
+    { id: guildId, type: OverwriteType.Role, allow: '0', deny: view },
+    ...roleIds.map((id) => ({ id, type: OverwriteType.Role, allow: view, deny: '0' })),
+  ];
 }
 
 const buildDenial = (id: string, bits: bigint) => ({

@@ -13,6 +13,7 @@ import {
   buildMessageChangedEvent,
   buildMessageEvent,
   buildSlashCommandPayload,
+  buildThreadBroadcastEvent,
   buildViewSubmissionPayload,
   type SlackDeliveryKind,
 } from './payloads.ts';
@@ -31,6 +32,8 @@ export interface SlackTestUser extends TestChatUser {
   command(line: string, location?: { channel?: string; thread?: string }): Promise<void>;
   /** Sends the bot a direct message, or writes in the given thread of the main channel. */
   writeInThread(content: string, thread?: string, file?: TestUpload): Promise<void>;
+  /** Writes in a thread of the main channel with "Also send to channel" checked. */
+  broadcastFromThread(content: string, thread: string): Promise<void>;
   /** Edits the user's latest message. Without a text, Slack adds a link preview to it instead. */
   updateLastMessage(content?: string): Promise<void>;
   openHome(): Promise<void>;
@@ -267,6 +270,11 @@ export function createSlackTestUser(
           ? buildFileShareEvent(message, server.files.upload(world, user, file), origin)
           : buildMessageEvent(message, thread ? 'channel' : 'im', origin),
       );
+    },
+    async broadcastFromThread(content, thread) {
+      const text = escapeUserText(content);
+      const message = world.add({ channel: main, user: user.id, byBot: false, text, blocks: [], thread });
+      await deliver('events_api', buildThreadBroadcastEvent(message, origin));
     },
     async updateLastMessage(content) {
       const message = world.messages.findLast((m) => m.user === user.id)!;

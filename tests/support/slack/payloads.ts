@@ -153,6 +153,19 @@ export const buildFileShareEvent = (
     event_ts: message.ts,
   });
 
+/**
+ * Builds the event for a thread reply with "Also send to channel". The contract has no recording of one, so it is
+ * limited to the fields that it has in common with a file share.
+ */
+export const buildThreadBroadcastEvent = (message: FakeSlackMessage, origin: EventOrigin): SlackJson =>
+  buildEventPayload('message.file_share', origin, {
+    ...buildMessageFields(message),
+    subtype: 'thread_broadcast',
+    channel: message.channel,
+    channel_type: 'channel',
+    event_ts: message.ts,
+  });
+
 /** Builds the event for a change made at the timestamp `ts`. Only a change of the text counts as an edit. */
 export const buildMessageChangedEvent = (
   previous: FakeSlackMessage,

@@ -115,6 +115,20 @@ describe('Discord permissions and settings', () => {
       .toEqual(pattern === undefined ? undefined : expect.stringMatching(pattern));
   });
 
+  it('grants access to a private channel by role, except to a member who is barred from it [AUTH-4]', async () => {
+    const { adapter, server, ana } = await setUpDiscordTest();
+    const manager = server.person('Mia', { manager: true });
+    const barredManager = server.person('Max', { manager: true });
+    const { main, home, bot } = server.world;
+    main.allowedRoles = [bot, manager].flatMap(({ id }) => home.members.get(id)!);
+    main.hiddenFrom = [barredManager.id];
+    const channelRef = getMainDiscordChannel(server);
+    const getAccess = (id: string) => adapter.getChannelAccess?.({ ...channelRef, id, name: id }, channelRef);
+    expect(await getAccess(ana.id)).toBe('denied');
+    expect(await getAccess(manager.id)).toBe('granted');
+    expect(await getAccess(barredManager.id)).toBe('denied');
+  });
+
   it('posts in the channel when it is not allowed to create a thread', async () => {
     const { ana, server, lines } = await setUpDiscordTest({
       handle: () => ({

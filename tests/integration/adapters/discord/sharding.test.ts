@@ -1,10 +1,11 @@
 import { OverwriteType } from 'discord.js';
 import fc from 'fast-check';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { assignShardsToProcesses } from '../../../../adapters/discord/gateway/assignment.ts';
 import { type DiscordAdapterOptions, startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { applyPermissionOverwrites } from '../../../../adapters/discord/permissions.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../../src/chat/cluster.ts';
+import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { privateReply, reply, text } from '../../../../src/chat/index.ts';
 import { joinCluster } from '../../../../src/infra/cluster/membership.ts';
 import { getShardId } from '../../../support/discord/gateway.ts';
@@ -198,6 +199,33 @@ describe.skipIf(isPostgresUnavailable)(
       expect(await waitForAnswers('nobody')).toHaveLength(12);
       expect([gateway.counts.identified, gateway.violations]).toEqual([identified, []]);
       expect(server.requests.filter(({ method }) => method === 'PUT')).toHaveLength(1);
+    });
+
+    it('answers the messages that a shard’s previous holder had received but not stored', {
+      tags: 'slow',
+    }, async () => {
+      const [a, b] = await joinTwoProcesses();
+      const { start, ana } = await setUpShardedServer({ guildsInShard: 100 });
+      const stalledWrite = Promise.withResolvers<void>();
+      const accept = vi.fn(() => ({
+        persisted: stalledWrite.promise.then(() => true),
+        done: stalledWrite.promise,
+      }));
+      const { adapter } = await start({ cluster: a, inbox: { ...createNonDurableInbox(silentLog), accept } });
+      for (const words of ['first', 'second']) await ana.mention(words);
+      await expect.poll(() => accept, POLL_OPTIONS).toHaveBeenCalledTimes(2);
+      const closing = adapter.close();
+      await expectShardCount(a, 0);
+      stalledWrite.resolve();
+      await closing;
+
+      await start(
+        { cluster: b },
+        { handle: (event) => reply(text(`heard ${event.kind === 'message' && event.text}`)) },
+      );
+      await ana.waitForMessages(
+        (seen) => containsText('heard first')(seen) && containsText('heard second')(seen),
+      );
     });
 
     it('releases the shards of a process that was declared dead and later gives it a share again', {

@@ -49,6 +49,8 @@ const countMessagesContaining = async (person: SlackTestUser, substring: string)
   await new Promise((r) => setTimeout(r, 700));
   return (await person.waitForMessages(() => true)).filter((m) => m.text.includes(substring)).length;
 };
+const waitForMessage = async (person: SlackTestUser, substring: string) =>
+  (await person.waitForMessages(containsText(substring))).find((m) => m.text.includes(substring))!;
 const replyAfter = (ms: number, reply: Reply) => () =>
   new Promise<Reply>((r) => setTimeout(() => r(reply), ms));
 
@@ -216,6 +218,53 @@ describe('Slack adapter', () => {
     });
   });
 
+  it('hears a thread reply that is also sent to the channel', async () => {
+    const bot = createScriptedSlackBot({
+      start: { blocks: [text('ready?')] },
+      yes: { blocks: [text('go on')] },
+    });
+    chat = await startSlackOverSocket({ ...bot, isListening: async () => true });
+    const ana = chat.person('Ana');
+    await ana.command('/start');
+    const thread = (await waitForMessage(ana, 'ready?')).id;
+    await ana.broadcastFromThread('yes', thread);
+    expect(await waitForMessage(ana, 'go on')).toMatchObject({ thread });
+  });
+
+  it('keeps a private reply in the thread where its button was pressed', async () => {
+    const firstMessage = [text('ready?'), buttons({ action: 'hint', label: 'Hint' })];
+    chat = await startSlackOverSocket(
+      createScriptedSlackBot({
+        start: { blocks: [text('see below')], thread: { title: 'Mock', firstMessage } },
+        hint: privateReply(text('try a queue')),
+      }),
+    );
+    const ana = chat.person('Ana');
+    await ana.command('/start');
+    const thread = (await waitForMessage(ana, 'see below')).id;
+    await ana.press(await waitForMessage(ana, 'ready?'), 'Hint');
+    expect(await waitForMessage(ana, 'try a queue')).toMatchObject({ private: true, thread });
+  });
+
+  it('handles a form once if it is submitted twice before it closes, and again if it is reopened', async () => {
+    const bot = createScriptedSlackBot({
+      ask: { blocks: [text('tell me'), buttons({ action: 'form:open', label: 'Open' })] },
+      'form:sent': (event) => ({ blocks: [text(`got ${event.kind === 'submit' && event.fields.short}`)] }),
+    });
+    chat = await startSlackOverSocket(bot);
+    const ana = chat.person('Ana');
+    await ana.command('/ask');
+    const message = await waitForMessage(ana, 'tell me');
+    await ana.press(message, 'Open');
+    await ana.getOpenForm();
+    await Promise.all([ana.submit({ short: 'first' }), ana.submit({ short: 'first' })]);
+    await ana.press(message, 'Open');
+    await ana.submit({ short: 'second' });
+    await waitForMessage(ana, 'got second');
+    const submitted = bot.received.flatMap((event) => (event.kind === 'submit' ? event.fields.short : []));
+    expect(submitted).toEqual(['first', 'second']);
+  });
+
   it('identifies the user, decodes channel ids and treats an empty command as help', async () => {
     const bot = createScriptedSlackBot({});
     chat = await startSlackOverSocket(bot);
@@ -354,6 +403,22 @@ describe('Slack adapter', () => {
       thread: message?.id,
       images: [{ alt: 'the whole story' }],
     });
+  });
+
+  it('shows an image in a later reply after its first upload failed', { tags: 'slow' }, async () => {
+    const image = createImageBlock('the story');
+    chat = await startSlackOverSocket(
+      createScriptedSlackBot({
+        run: { blocks: [text('first run'), image] },
+        rerun: { blocks: [text('second run'), image] },
+      }),
+    );
+    const ana = chat.person('Ana');
+    chat.server.failNext('files.getUploadURLExternal', { status: 200, error: 'file_uploads_disabled' });
+    await ana.command('/run');
+    expect((await waitForMessage(ana, 'first run')).images).toEqual([]);
+    await ana.command('/rerun');
+    expect((await waitForMessage(ana, 'second run')).images).toMatchObject([{ alt: 'the story' }]);
   });
 
   it('finds a message by its dedupe key among many others, even after an edit', async () => {

@@ -143,6 +143,24 @@ describe('Slack rate limits', () => {
     expect(Date.now() - pressedAt).toBeGreaterThan(3900);
   });
 
+  it('delay the update of a private message for as long as Slack asks', { tags: 'slow' }, async () => {
+    chat = await startSlackOverSocket(
+      createScriptedSlackBot({
+        open: privateReply(text('step 1'), buttons({ action: 'update:next', label: 'Next' })),
+        'update:next': { blocks: [text('step 2')] },
+      }),
+    );
+    const ana = chat.person('Ana');
+    await ana.command('/open');
+    const message = (await ana.waitForMessages(containsText('step 1'))).at(-1)!;
+    chat.server.failNext('response_url', { status: 429, retryAfter: 2 });
+    const pressedAt = performance.now();
+    await ana.press(message, 'Next');
+    const seen = await ana.waitForMessages(containsText('step 2'));
+    expect(performance.now() - pressedAt).toBeGreaterThan(1900);
+    expect(seen.filter((m) => m.text.includes('step'))).toMatchObject([{ id: message.id, private: true }]);
+  });
+
   it('are not reached by users stepping through runs', { tags: 'slow' }, async () => {
     const { limited, lost } = await stepThroughRuns(8, 2, 2000);
     expect({ limited, lost }).toEqual({ limited: 0, lost: 0 });

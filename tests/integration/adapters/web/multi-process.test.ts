@@ -9,7 +9,7 @@ import { openStore } from '../../../../src/app/store/index.ts';
 import { createInbox } from '../../../../src/bot/inbox.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../../src/chat/cluster.ts';
 import { createNonDurableInbox, type UnansweredChatEvent } from '../../../../src/chat/inbox.ts';
-import { getChatEventKey } from '../../../../src/chat/index.ts';
+import { getChatEventKey, reply, text } from '../../../../src/chat/index.ts';
 import { createEchoBot } from '../../../contracts/echo.ts';
 import { silentLog } from '../../../support/log.ts';
 import { followEventStream } from '../../../support/web-event-stream.ts';
@@ -183,6 +183,27 @@ it('reads a file that was uploaded to a process that has since died', async () =
   });
   const [received] = bot.received;
   expect(received?.kind === 'command' && String(await received.files?.file?.[0]?.read(100))).toBe('let é;');
+});
+
+it('replaces the progress message of a process that has since died with the reply', async () => {
+  const inbox = createNonDurableInbox(silentLog);
+  const accept = vi.spyOn(inbox, 'accept');
+  // This process reports progress and never replies.
+  const handle: typeof bot.handle = async (_, onProgress) => {
+    onProgress?.(reply(text('this takes long')));
+    return undefined;
+  };
+  const url = await startServer({ inbox, bot: { ...bot, handle } });
+  const ana = await joinAs(url, 'Ana');
+  const listReplies = async () =>
+    (await ana.listMessages()).filter(({ from }) => from.bot).map(({ blocks }) => JSON.stringify(blocks));
+  await ana.post(`${url}/api/event`, createWriteEvent('/echo at last'));
+  await expect.poll(listReplies).toEqual([expect.stringContaining('this takes long')]);
+
+  const [event, , replyContext] = accept.mock.calls[0]!;
+  const recovered = { event: { ...event, crashedAttemptCount: 1 }, replyContext, at: Date.now() };
+  await startServer({ inbox: { ...inbox, resume: (_, answer) => answer(recovered) } });
+  expect(await listReplies()).toEqual([expect.stringContaining('you said at last')]);
 });
 
 it('lets users join on a full disk and reports messages or replies that cannot be saved', async () => {

@@ -1,11 +1,12 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { MAX_WEB_ATTACHMENT_BYTES, NETWORK_EVENT_RATE_LIMIT } from '../../../../adapters/web/limits.ts';
 import { explainListenError } from '../../../../adapters/web/listen-error.ts';
 import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.ts';
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
-import { privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
+import { type Form, privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { startTestWebApp } from '../../../support/web-server.ts';
@@ -234,6 +235,18 @@ describe('posted events', () => {
     await ownServer.close();
   });
 
+  it('accepts a file of exactly the size limit, and rejects a larger one', async () => {
+    const ana = await joinAs(page, 'Ana');
+    const upload = (size: number) => {
+      const body = new FormData();
+      body.set('event', JSON.stringify({ id: `upload-${size}`, ...ana.createMessage('/echo this') }));
+      body.set('file:file', new File(['x'.repeat(size)], 'answer.ts'));
+      return ana.call('/api/event', { method: 'POST', body });
+    };
+    expect((await upload(MAX_WEB_ATTACHMENT_BYTES)).status).toBe(200);
+    expect(await readError(await upload(MAX_WEB_ATTACHMENT_BYTES + 1))).toContain('too large');
+  });
+
   it('accepts a chunked body without a length, up to the usual size limit', async () => {
     const ownServer = await startServer();
     const join = (chunks: readonly string[]) =>
@@ -288,6 +301,32 @@ describe('posted events', () => {
     ).toContain('no longer available');
   });
 
+  it('lists the channels in a form’s picker and preselects the configured one', async () => {
+    const form: Form = {
+      action: 'echo:form',
+      title: 'Set up',
+      fields: [{ kind: 'channel', name: 'channel', label: 'Channel', value: 'paxos' }],
+    };
+    const bot: Bot = {
+      ...createEchoBot(),
+      getAckMode: ({ kind }) =>
+        kind === 'press' ? { type: 'form', form } : { type: 'reply', private: false },
+    };
+    const ownServer = await startServer({ bot });
+    onTestFinished(ownServer.close);
+    const ana = await joinAs(ownServer, 'Ana');
+    await ana.call('/api/channels', { method: 'POST', body: JSON.stringify({ name: 'paxos' }) });
+    await ana.post(ana.createMessage('/show'));
+    const { id: message } = await ana.waitForMessage('A heading');
+    const response = await ana.post({ kind: 'press', action: 'echo:form', message });
+    const { form: opened } = (await response.json()) as { form: SignedForm };
+    const options = expect.arrayContaining([
+      { value: 'general', label: '#general' },
+      { value: 'paxos', label: '#paxos' },
+    ]);
+    expect(opened.form.fields).toMatchObject([{ kind: 'one', options, value: ['paxos'] }]);
+  });
+
   it('rate-limits only the flooding user and says for how long [NET-6]', async () => {
     const [ana, ben] = [await joinAs(page, 'Ana'), await joinAs(page, 'Ben')];
     const responses = await Promise.all(
@@ -297,6 +336,17 @@ describe('posted events', () => {
     const throttled = responses.find((a) => a.status === 429)!;
     expect(await readError(throttled)).toMatch(/Retrying in \d seconds?/);
     expect(Number(throttled.headers.get('retry-after'))).toBeGreaterThan(0);
+    expect((await ben.post(ben.createMessage('calm'))).status).toBe(200);
+  });
+
+  it('does not let one user’s rejected events lock out their network [NET-6]', { tags: 'slow' }, async () => {
+    // The clock stands still, so that the whole flood falls within one window on any machine.
+    const now = Date.now();
+    const ownServer = await startServer({ now: () => now });
+    onTestFinished(ownServer.close);
+    const [ana, ben] = [await joinAs(ownServer, 'Ana'), await joinAs(ownServer, 'Ben')];
+    for (let i = 0; i < NETWORK_EVENT_RATE_LIMIT.count; i++) await ana.post(ana.createMessage('flood'));
+    expect((await ana.post(ana.createMessage('flood'))).status).toBe(429);
     expect((await ben.post(ben.createMessage('calm'))).status).toBe(200);
   });
 
@@ -426,7 +476,10 @@ describe('server-sent event stream', () => {
     const other = await ben.call('/api/stream', { headers: { 'last-event-id': lastEventId } });
     const reader = other.body!.pipeThrough(new TextDecoderStream()).getReader();
     let streamText = '';
-    while (!streamText.includes('you said while away')) streamText += (await reader.read()).value ?? '';
+    // A new message follows everything that is replayed, so it shows that the replay is complete.
+    await ben.post(ben.createMessage('back again'));
+    while (!streamText.includes('back again')) streamText += (await reader.read()).value ?? '';
+    expect(streamText).toContain('you said while away');
     expect(streamText).not.toContain('to myself');
     await reader.cancel();
     const unknownPosition = await openStream('0.1');

@@ -106,10 +106,11 @@ describe('messages on Discord', () => {
     ]);
   });
 
-  it('support forms with choices and explain when a form is too large', async () => {
+  it('support forms with preselected choices and explain when a form is too large', async () => {
     const options = [
       { value: 'a', label: 'First' },
       { value: 'b', label: 'Second' },
+      { value: 'c', label: 'Third' },
     ];
     const createLineField = (name: string) => ({ kind: 'line', name, label: name }) as const;
     const { ana, bot } = await setUpDiscordTest({
@@ -127,7 +128,7 @@ describe('messages on Discord', () => {
               title: 'How is it? '.repeat(10),
               fields: [
                 { kind: 'one', name: 'level', label: 'Level', options, required: true },
-                { kind: 'several', name: 'topics', label: 'Topics', options, value: ['b'] },
+                { kind: 'several', name: 'topics', label: 'Topics', options, value: ['b', 'c'] },
                 { kind: 'line', name: 'why', label: 'Why', hint: 'In a few words', maxLength: 20 },
               ],
             },
@@ -147,7 +148,7 @@ describe('messages on Discord', () => {
     await ana.waitForMessages(containsText('thanks'));
     expect(bot.received.at(-1)).toMatchObject({
       action: 'form',
-      fields: { level: 'a', topics: ['b'], why: 'because' },
+      fields: { level: 'a', topics: ['b', 'c'], why: 'because' },
     });
     await ana.press(message!, 'Big');
     await ana.waitForMessages((s) => s.some((m) => m.private && m.text.includes("couldn't open this form")));
