@@ -11,6 +11,7 @@ import { createKeyedQueue, getConversationKey, shouldSkipConversationQueue } fro
 import { MAX_DATABASE_OUTAGE_WAIT_MS, retryOnDatabaseOutage } from '../chat/outage.ts';
 import { type AppCluster, createStandaloneAppCluster } from '../infra/cluster/index.ts';
 import type { PendingChatDelivery, StoredChatDelivery } from '../infra/db/index.ts';
+import { retry } from '../lib/retry.ts';
 import { createChatEventClaims, type ErrorReporter } from './claims.ts';
 import { startOrphanedEventRecovery } from './orphan-recovery.ts';
 import type { BotStore } from './services.ts';
@@ -48,17 +49,23 @@ export function createInbox(
   /** A duplicate is not acknowledged until the original has been stored. */
   const pendingWrites = new Map<string, Promise<unknown>>();
 
-  /** A request that waits for the judge can outlast a full disk, and from then on it should survive a crash. */
+  /**
+   * A request that waits for the judge can outlast a full disk, and from then on it should survive a crash. This waits
+   * for a save in progress, which could otherwise insert the row after it has been deleted.
+   */
   const retrySaveUntilAnswered = async (delivery: StoredChatDelivery, answered: Promise<void>) => {
-    const isAnswered = Promise.allSettled([answered]).then(() => true);
-    while (!(await Promise.race([isAnswered, sleep(RETRY_DELAY_MS, false)]))) {
-      try {
-        // It has lost its place in the conversation, so later events must not wait for it.
-        if (await deliveries.saveAndClaim(delivery)) await deliveries.markNonBlocking(delivery.key);
-        return;
-      } catch {
-        // The first failure has been logged.
-      }
+    const controller = new AbortController();
+    const { signal } = controller;
+    void Promise.allSettled([answered]).then(() => controller.abort());
+    const save = async () => {
+      // It has lost its place in the conversation, so later events must not wait for it.
+      if (await deliveries.saveAndClaim(delivery)) await deliveries.markNonBlocking(delivery.key);
+    };
+    try {
+      await sleep(RETRY_DELAY_MS, undefined, { signal });
+      await retry(save, { delayMs: RETRY_DELAY_MS, signal });
+    } catch {
+      // The event has been answered, and the first failure has been logged.
     }
   };
 

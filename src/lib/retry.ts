@@ -16,7 +16,7 @@ export interface RetryPolicy {
   readonly maxAttempts?: number;
   /** Whether a failure is worth another attempt. By default, every failure is. */
   readonly shouldRetry?: (error: unknown, attempt: number) => boolean;
-  /** Cancels the retries. An attempt in progress is not interrupted, but its result is discarded. */
+  /** Cancels the retries. An attempt in progress is still awaited, but its result is discarded. */
   readonly signal?: AbortSignal | undefined;
   /** Lets the process exit during a delay. */
   readonly unref?: boolean;

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as z from 'zod';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
@@ -275,6 +276,23 @@ describe('an event that meets a full disk', () => {
     ).done;
     expect(answer).toHaveResolvedTimes(1);
     expect(await isStored()).toBe(false);
+  });
+
+  it('leaves no row behind if it is answered while it is being stored', async () => {
+    const incoming = buildCommandEvent('Ana', 'do', '');
+    const answered = Promise.withResolvers<void>();
+    const saveAndClaim = vi
+      .fn<typeof store.deliveries.saveAndClaim>(async (delivery) => {
+        answered.resolve();
+        await sleep(100);
+        return store.deliveries.saveAndClaim(delivery);
+      })
+      .mockRejectedValueOnce(new Error('disk full'));
+    const slowStore = { ...store, deliveries: { ...store.deliveries, saveAndClaim } };
+    const inbox = createInbox({ ...tools, store: slowStore, log: silentLog });
+    await inbox.accept(incoming, { type: 'reply', private: true }, {}, () => answered.promise).done;
+    expect(saveAndClaim).toHaveResolvedTimes(1);
+    expect(await store.deliveries.isKnown(getChatEventKey(incoming))).toBe(false);
   });
 });
 
