@@ -1,6 +1,8 @@
 /** Concurrency and rate limits for the scheduler. */
 
+import { EventEmitter, once } from 'node:events';
 import { getOrThrow } from '@quorum/util';
+import { limitAsync } from 'es-toolkit/promise';
 import type { Outbox } from '../../chat/adapter.ts';
 import { createRateLimiter } from '../../chat/rate-limiter.ts';
 import type { DailyPost } from './store/daily-posts.ts';
@@ -71,54 +73,25 @@ export function createPostWorkQueues(
   isStopped: () => boolean,
   getWorkspace?: (post: DailyPost) => Promise<string | undefined>,
 ): PostWorkQueues {
-  const createQueue = () => ({
-    ...createConcurrencyLimiter(maxConcurrency),
-    last: Promise.resolve(),
-    pendingCount: 0,
-  });
+  const runUnlessStopped = async (work: () => Promise<unknown>) => (isStopped() ? undefined : work());
+  const createQueue = () => ({ run: limitAsync(runUnlessStopped, maxConcurrency), pendingCount: 0 });
   const queues = new Map<string | undefined, ReturnType<typeof createQueue>>();
-  const allTasks = createConcurrencyLimiter(Number.POSITIVE_INFINITY);
-  let notifyFreed = () => {};
+  const events = new EventEmitter();
   return {
-    waitUntilIdle: allTasks.idle,
+    async waitUntilIdle() {
+      while (queues.size > 0) await once(events, 'finished');
+    },
     async add(post, work) {
       const key = await getWorkspace?.(post);
       const queue = queues.get(key) ?? createQueue();
       queues.set(key, queue);
       queue.pendingCount++;
-      let working: Promise<unknown> | undefined;
-      queue.last = queue.last.then(async () => {
-        await queue.waitForCapacity();
-        if (!isStopped()) working = queue.run(work);
-      });
-      allTasks.run(async () => {
-        await queue.last;
-        await working;
+      void queue.run(work).finally(() => {
         if (--queue.pendingCount === 0) queues.delete(key);
-        notifyFreed();
+        events.emit('finished');
       });
       while (getWorkspace ? queues.size >= maxConcurrency : queue.pendingCount >= 3 * maxConcurrency)
-        await new Promise<void>((resolve) => {
-          notifyFreed = resolve;
-        });
-    },
-  };
-}
-
-/** Limits the number of concurrent tasks. Callers wait for capacity before they start one. */
-function createConcurrencyLimiter(maxConcurrency: number) {
-  const running = new Set<Promise<unknown>>();
-  return {
-    async waitForCapacity() {
-      while (running.size >= maxConcurrency) await Promise.race(running);
-    },
-    run(work: () => Promise<unknown>) {
-      const task: Promise<unknown> = work().finally(() => running.delete(task));
-      running.add(task);
-      return task;
-    },
-    async idle() {
-      await Promise.all(running);
+        await once(events, 'finished');
     },
   };
 }

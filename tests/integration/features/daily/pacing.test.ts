@@ -1,5 +1,5 @@
 import { createScenarioRegistry } from '@quorum/sim';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { createDailySchedule, createTestScheduler, FakePlatform } from '../../../support/daily.ts';
@@ -27,6 +27,7 @@ async function setUpDueChannels(
   const post: Outbox['post'] = platform.post.bind(platform);
   platform.post = (place, reply) => beforePost(place.workspaceId).then(() => post(place, reply));
   return {
+    store,
     platform,
     ...createTestScheduler({
       store,
@@ -55,6 +56,22 @@ it('does not let a large, throttled workspace delay the others', async () => {
   release();
   await tick;
   expect(platform.posts).toHaveLength(152);
+});
+
+it('sends at most 64 posts at once', async () => {
+  const throttle = Promise.withResolvers<void>();
+  const beforePost = vi.fn(() => throttle.promise);
+  const { platform, clock, store } = await setUpDueChannels(
+    Array(90).fill('one'),
+    () => TEST_NOON_MS,
+    beforePost,
+  );
+  const tick = clock.tick();
+  await expect.poll(() => store.schedules.listDue('page', TEST_NOON_MS, 1), { timeout: 30_000 }).toEqual([]);
+  await expect.poll(() => beforePost.mock.calls.length).toBe(64);
+  throttle.resolve();
+  await tick;
+  expect(platform.posts).toHaveLength(90);
 });
 
 it('sends every post that failed during an outage in the first minute after it', {
