@@ -94,7 +94,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect(await store.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + 5, 9)).toEqual([slot]);
       expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(true);
       expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(false);
-      await store.dailyPosts.markPosted([{ id: slot!.id, messageId: 'm1' }]);
+      await store.dailyPosts.markPosted(slot!.id, 'm1');
       const reopened = await fixture.reopen();
       expect(await reopened.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
       expect(await reopened.dailyPosts.findByDay(id, '2026-11-22')).toMatchObject({
@@ -113,7 +113,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       const ana = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
       const { id } = await store.schedules.save(createScheduleSettings(), TEST_NOON_MS);
       const [slot] = await store.dailyPosts.claim([createDailyPostClaim(id, '2026-11-22')]);
-      await store.dailyPosts.markPosted([{ id: slot!.id, messageId: 'm1' }]);
+      await store.dailyPosts.markPosted(slot!.id, 'm1');
       const submitAnswer = (response: unknown, at: number) =>
         store.dailyPosts.saveAnswer(
           { postId: slot!.id, learner: ana.id, response, at, day: '2026-11-22' },

@@ -5,7 +5,7 @@ import type { Platform } from '../../chat/index.ts';
 import { EXPIRED_CLAIM_BATCH_SIZE } from './leadership.ts';
 import { createPostWorkQueues, createRateLimitedOutbox, type PostWorkQueues } from './pacing.ts';
 import { DAILY_POST_LEASE_MS, deliverDailyPost, prepareDailyPost } from './post.ts';
-import type { DailyClosingServices, DailyStore } from './services.ts';
+import type { DailyClosingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 import type { DailySchedule } from './store/schedules.ts';
 import { closeDailyPost, refreshDailyPost } from './update.ts';
@@ -45,7 +45,6 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     createPostWorkQueues(MAX_CONCURRENT_POSTS, isStopped, getWorkspace),
     createPostWorkQueues(MAX_CONCURRENT_CLOSINGS, isStopped, getWorkspace),
   ];
-  const batcher = createCompletionBatcher(store);
   // Asking whether each named member has left takes more calls than the post itself. In a rush, that is left to the
   // post's first refresh.
   const rushedOutbox = limitedOutbox && { ...limitedOutbox, isWorkspaceMember: undefined };
@@ -56,7 +55,7 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
   let postCount = 0;
   const enqueuePost = (post: DailyPost) =>
     postQueues.add(post, () =>
-      deliverDailyPost(post, ++postCount > BATCH_SIZE ? rushedServices : services, batcher.add).catch((err) =>
+      deliverDailyPost(post, ++postCount > BATCH_SIZE ? rushedServices : services).catch((err) =>
         log.error(
           { err, postId: post.id },
           'failed to post a daily question; it will be retried when its claim expires',
@@ -79,7 +78,6 @@ export async function dispatchDuePosts(baseServices: DailyDispatcherServices): P
     // backlog cannot delay the questions.
     await runFollowUps('close', followUpQueues, { ...services, hasNewTick: () => true });
     for await (const post of claimDuePosts(services)) await enqueuePost(post);
-    batcher.end();
     for (
       await postQueues.waitUntilIdle();
       hasBacklog && !isStopped() && !hasNewTick();
@@ -143,38 +141,4 @@ async function runFollowUps(
     await queues.waitUntilIdle();
     if (due.length < BATCH_SIZE || hasNewTick()) break;
   }
-}
-
-const COMPLETION_BATCH_WINDOW_MS = 40;
-
-/**
- * Records posts that were sent at about the same time in one transaction, because a disk sync costs more than
- * many rows.
- */
-function createCompletionBatcher(store: DailyStore) {
-  const waiting: { id: number; messageId: string; settle: (done: Promise<void>) => void }[] = [];
-  let isEnding = false;
-  let timer: NodeJS.Timeout | undefined;
-  const flush = () => {
-    clearTimeout(timer);
-    timer = undefined;
-    const batch = waiting.splice(0);
-    if (batch.length === 0) return;
-    const done = store.dailyPosts.markPosted(batch.map(({ id, messageId }) => ({ id, messageId })));
-    for (const { settle } of batch) settle(done);
-  };
-  return {
-    add: (id: number, messageId: string) =>
-      new Promise<void>((resolve) => {
-        waiting.push({ id, messageId, settle: resolve });
-        if (waiting.length >= BATCH_SIZE) flush();
-        else if (isEnding) setImmediate(flush);
-        else timer ??= setTimeout(flush, COMPLETION_BATCH_WINDOW_MS);
-      }),
-    /** Signals that no more posts are coming, so there is no reason to wait for a batch. */
-    end() {
-      isEnding = true;
-      flush();
-    },
-  };
 }

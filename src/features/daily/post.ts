@@ -6,6 +6,7 @@
 
 import { createRandomStream } from '@quorum/sim';
 import { MINUTE_MS } from '@quorum/util';
+import { computeRetryDelayMs, UNLEASED_CLAIM_MS } from '../../bot/durable-sender.ts';
 import { getLearnerStudyDate, getLocalDate, isRestDay } from '../../bot/learner-days.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { buttons, footnote, type MessageBlock, text } from '../../chat/index.ts';
@@ -36,12 +37,10 @@ import {
   type ScheduleTiming,
 } from './timing.ts';
 
-/** How long other processes leave a claim alone. It is longer than any successful post takes. */
-export const DAILY_POST_LEASE_MS = 3 * MINUTE_MS;
+/** How long other processes leave a claim alone. A new leader expects the same length for posting and closing. */
+export const DAILY_POST_LEASE_MS = UNLEASED_CLAIM_MS;
 /** The retry delay when the bot lacks permission to post, which a person has to fix. */
 const BLOCKED_RETRY_DELAY_MS = 60 * MINUTE_MS;
-/** The longest retry delay after a transient failure. */
-const MAX_RETRY_DELAY_MS = 30 * MINUTE_MS;
 
 /** After this long, we stop checking whether an unconfirmed message was posted. */
 const MAX_POST_AGE_MS = 3 * 24 * 60 * MINUTE_MS;
@@ -189,26 +188,17 @@ const isWithdrawn = async (post: DailyPost, learning: LearningService): Promise<
   (post.puzzle ?? post.question) !== undefined &&
   !(getPostedPuzzle(post) ?? (await getPostedQuestion(post, learning)));
 
-type DeliveryOutcome = 'posted' | 'dropped' | 'retry-later';
-
 /**
  * Sends a claimed post once. Platform errors schedule a retry, and only database errors reject.
- * @param complete Records the message's id. A caller can pass a version that batches many in one transaction.
+ * It shares only the backoff of `sendDurably`, because posts are claimed in batches and are given up on by the clock.
  */
-export async function deliverDailyPost(
-  post: DailyPost,
-  services: DailyPostingServices,
-  complete = (id: number, messageId: string) => services.store.dailyPosts.markPosted([{ id, messageId }]),
-): Promise<DeliveryOutcome> {
+export async function deliverDailyPost(post: DailyPost, services: DailyPostingServices): Promise<void> {
   const { store, now, outbox, log } = services;
   const schedule = await store.schedules.get(post.schedule);
   const platformOutbox = schedule && outbox(schedule.channelRef.platform);
-  if (schedule === undefined || platformOutbox === undefined) return 'retry-later';
+  if (schedule === undefined || platformOutbox === undefined) return;
   const { channelRef } = schedule;
-  const drop = async (reason: string): Promise<DeliveryOutcome> => {
-    await store.dailyPosts.drop(post.id, reason);
-    return 'dropped';
-  };
+  const drop = (reason: string) => store.dailyPosts.drop(post.id, reason);
   if (schedule.suspendedAt !== undefined) return drop('the bot was removed');
   if (now() > post.at + MAX_POST_AGE_MS) return drop('the post could not be confirmed in time');
   try {
@@ -218,10 +208,7 @@ export async function deliverDailyPost(
       isRetry && schedule.user === undefined
         ? await platformOutbox.findByDedupeKey(channelRef, getPostDedupeKey(post))
         : undefined;
-    if (earlierPost !== undefined) {
-      await complete(post.id, earlierPost.messageId);
-      return 'posted';
-    }
+    if (earlierPost !== undefined) return await store.dailyPosts.markPosted(post.id, earlierPost.messageId);
     if (schedule.nextDueAt === undefined) return await drop('the schedule was stopped');
     if (isTooLateToPostOccurrence(schedule, post, now())) return await drop('it was too late to post');
     if (await isWithdrawn(post, services.learning)) {
@@ -230,7 +217,7 @@ export async function deliverDailyPost(
       await store.schedules.updateDueTimes([
         { id: schedule.id, nextDueAt: await computeNextDueTime(schedule, services) },
       ]);
-      return 'retry-later';
+      return;
     }
     const content = await buildPostContent(post, schedule, services);
     if (typeof content === 'string') {
@@ -249,16 +236,13 @@ export async function deliverDailyPost(
       await store.schedules.setLastError(schedule.id, 'I can’t send you direct messages.');
       return await drop('direct messages are closed');
     }
-    await complete(post.id, posted.messageId);
+    await store.dailyPosts.markPosted(post.id, posted.messageId);
     if (schedule.lastError !== undefined) await store.schedules.setLastError(schedule.id, undefined);
-    return 'posted';
   } catch (error) {
     const reason = await platformOutbox.checkCanPost(channelRef).catch(() => undefined);
     if (reason !== undefined && isTooLateToPostOccurrence(schedule, post, now())) return drop(reason);
     const retryDelayMs =
-      reason === undefined
-        ? Math.min(MAX_RETRY_DELAY_MS, MINUTE_MS * 2 ** post.attemptCount)
-        : BLOCKED_RETRY_DELAY_MS;
+      reason === undefined ? computeRetryDelayMs(post.attemptCount) : BLOCKED_RETRY_DELAY_MS;
     await store.dailyPosts.renewLease(post, now() + retryDelayMs);
     log?.warn(
       { err: error, schedule: schedule.id, day: post.day, why: reason },
@@ -266,7 +250,6 @@ export async function deliverDailyPost(
     );
     if (reason !== undefined && (await store.schedules.setLastError(schedule.id, reason)))
       await notifyScheduleCreator(schedule, reason, platformOutbox, services);
-    return 'retry-later';
   }
 }
 

@@ -4,12 +4,13 @@
  */
 
 import { MINUTE_MS } from '@quorum/util';
+import { sendDurably } from '../../bot/durable-sender.ts';
 import { getLocalDate } from '../../bot/learner-days.ts';
 import type { Outbox, PostedMessage } from '../../chat/adapter.ts';
 import { buttons, type ChannelRef, type Reply, text } from '../../chat/index.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
-import { buildChannelPost, DAILY_POST_LEASE_MS } from './post.ts';
+import { buildChannelPost } from './post.ts';
 import { buildClosedPost } from './post-content.ts';
 import { buildOwnAnswerButton, getPostDedupeKey } from './present.ts';
 import { describeResult } from './recap.ts';
@@ -17,7 +18,8 @@ import type { DailyClosingServices } from './services.ts';
 import type { DailyPost } from './store/daily-posts.ts';
 
 /** The attempts are limited and spaced out because the message may have been deleted. */
-const MAX_CLOSE_ATTEMPTS = 6;
+const MAX_CLOSE_ATTEMPTS = 9;
+/** Refreshes are not counted, so they can't back off. They end when the post closes. */
 const REFRESH_RETRY_DELAY_MS = 15 * MINUTE_MS;
 
 /** Brings an open post up to date. If it changes again in the meantime, it stays due. */
@@ -53,9 +55,6 @@ export async function closeDailyPost(post: DailyPost, services: DailyClosingServ
   const needsThread =
     (post.threadOpenedAt ?? post.resultMessageId ?? channelRef.thread) === undefined &&
     (await store.dailyPosts.countAnswers(post.id)) > 0;
-  // Without a thread nothing new is posted, so the attempt does not need to be recorded.
-  const leaseExpiresAt = needsThread ? now() + DAILY_POST_LEASE_MS : post.leaseExpiresAt;
-  if (needsThread && !(await store.dailyPosts.renewLease(post, leaseExpiresAt))) return;
   const posted = { channelRef, messageId: post.messageId };
   const loadResult = () => describeResult(post, channelRef, services);
   const revealSolution = async () => {
@@ -76,18 +75,21 @@ export async function closeDailyPost(post: DailyPost, services: DailyClosingServ
     ];
     await outbox.edit({ channelRef, messageId }, { blocks });
   };
-  try {
-    await runAllDespiteErrors([revealSolution, () => updateSeparateResult(post)]);
-    await store.dailyPosts.markRevealed(post.id, now());
-  } catch (error) {
-    log?.warn({ err: error, postId: post.id }, 'failed to update a closed daily question');
-    if (post.attemptCount >= MAX_CLOSE_ATTEMPTS) await store.dailyPosts.markRevealed(post.id, now());
-    else
-      await store.dailyPosts.renewLease(
-        { id: post.id, leaseExpiresAt },
-        now() + MINUTE_MS * 2 ** post.attemptCount,
-      );
-  }
+  const markRevealed = () => store.dailyPosts.markRevealed(post.id, now());
+  await sendDurably<DailyPost>(services, {
+    attemptCount: post.attemptCount,
+    maxAttempts: MAX_CLOSE_ATTEMPTS,
+    async claim(leaseExpiresAt) {
+      // Without a thread nothing new is posted, so the attempt does not need to be recorded.
+      if (!needsThread) return post;
+      return (await store.dailyPosts.renewLease(post, leaseExpiresAt))
+        ? { ...post, leaseExpiresAt }
+        : undefined;
+    },
+    send: () => runAllDespiteErrors([revealSolution, () => updateSeparateResult(post)]).then(markRevealed),
+    postpone: store.dailyPosts.renewLease,
+    giveUp: markRevealed,
+  }).catch((err) => log?.warn({ err, postId: post.id }, 'failed to update a closed daily question'));
 }
 
 /** The prompt is posted separately, so that a retry can find it and so that it never lands in the channel itself. */

@@ -5,7 +5,7 @@
 
 import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
 import type { RemovedChannelPredicate } from '../../bot/command.ts';
-import { runIfLeaseAvailable } from '../../bot/exclusive-attempt.ts';
+import { sendDurably } from '../../bot/durable-sender.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { type Requester, runAsRequester } from '../../chat/request-context.ts';
@@ -15,8 +15,8 @@ import type { GroupRoundRecord } from './store/rounds.ts';
 import { buildRoundQuestion, getRoundMessageDedupeKey } from './views/question.ts';
 import { buildRoundResultMessages, renderRoundOutcomeImage } from './views/result.ts';
 
-/** The delay doubles after each failed attempt. */
-const MAX_ATTEMPTS = 8;
+/** These attempts span about an hour and a half. */
+const MAX_ATTEMPTS = 9;
 const RETENTION_MS = 30 * 24 * 60 * MINUTE_MS;
 /** A timer can fire slightly before the wall clock reaches its deadline. */
 const TIMER_SLACK_MS = 5;
@@ -93,49 +93,35 @@ export async function stopRoundsInRemovedChannels(
 
 /** Ends the round and posts its result. It does nothing if the round is not due. */
 export async function finishRoundIfDue(id: number, services: RoundServices): Promise<void> {
-  const stored = await services.store.rounds.get(id);
-  if (
-    !stored ||
-    stored.dueAt === null ||
-    stored.dueAt > services.now() ||
-    !services.outbox(stored.channelRef.platform)
-  )
-    return;
-  await runIfLeaseAvailable(services.cluster, `round ${id}`, (leaseMs) =>
-    finishUnderLease(leaseMs, id, services),
-  );
-}
-
-async function finishUnderLease(leaseMs: number, id: number, services: RoundServices): Promise<void> {
-  const { store, now, outbox } = services;
-  const round = await store.rounds.update(id, (stored) =>
-    stored.dueAt === null || stored.dueAt > now() || !outbox(stored.channelRef.platform)
-      ? undefined
-      : {
-          ...(!stored.endReason && endAndScoreRound(stored)),
-          dueAt: now() + leaseMs,
-          attemptCount: stored.attemptCount + 1,
-        },
-  );
-  if (!round) return;
+  const { store, now } = services;
+  const isDue = ({ dueAt }: GroupRoundRecord) => dueAt !== null && dueAt <= now();
+  const round = await store.rounds.get(id);
+  const outbox = round && services.outbox(round.channelRef.platform);
+  if (!round || !outbox || !isDue(round)) return;
   // If the due time has changed, a player was erased in the meantime and the round must be shown again.
-  const setDue = (dueAt: number | null) =>
-    store.rounds.update(id, (stored) => (stored.dueAt === round.dueAt ? { dueAt } : undefined));
-  try {
-    await runAsRequester(getRoundRequester(round), () =>
-      publishEnding(
-        round,
-        requireDefined(outbox(round.channelRef.platform), 'the outbox of the platform'),
-        services,
+  const setDue = (claimed: GroupRoundRecord, dueAt: number | null) =>
+    store.rounds.update(id, (stored) => (stored.dueAt === claimed.dueAt ? { dueAt } : undefined));
+  await sendDurably(services, {
+    leaseName: `round ${id}`,
+    attemptCount: round.attemptCount,
+    maxAttempts: MAX_ATTEMPTS,
+    claim: (dueAt) =>
+      store.rounds.update(id, (stored) =>
+        isDue(stored)
+          ? {
+              ...(!stored.endReason && endAndScoreRound(stored)),
+              dueAt,
+              attemptCount: stored.attemptCount + 1,
+            }
+          : undefined,
       ),
-    );
-    await setDue(null);
-  } catch (error) {
-    await setDue(
-      round.attemptCount < MAX_ATTEMPTS ? now() + (MINUTE_MS / 4) * 2 ** round.attemptCount : null,
-    );
-    throw error;
-  }
+    async send(claimed) {
+      await runAsRequester(getRoundRequester(claimed), () => publishEnding(claimed, outbox, services));
+      await setDue(claimed, null);
+    },
+    postpone: setDue,
+    giveUp: (claimed) => setDue(claimed, null),
+  });
 }
 
 async function publishEnding(

@@ -5,6 +5,7 @@ import type { PgColumn } from 'drizzle-orm/pg-core';
 import type { Platform } from '../../../chat/index.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import {
+  createGroupCommit,
   type Database,
   type DatabaseConnection,
   defineTables,
@@ -207,6 +208,10 @@ export function createDailyPostRepository(database: Database) {
       .returning({ id: dailyPosts.id }),
   );
 
+  const sentPosts = createGroupCommit(database, (tx, posts: readonly { id: number; messageId: string }[]) =>
+    pipelineQueries(posts.map((post) => markPosted(tx, post))),
+  );
+
   const readPosts = async (query: (db: DatabaseConnection) => Promise<PostRow[]>) =>
     (await database.read(query)).map(toPost);
 
@@ -314,9 +319,9 @@ export function createDailyPostRepository(database: Database) {
       { id, leaseExpiresAt }: Pick<DailyPost, 'id' | 'leaseExpiresAt'>,
       until: number,
     ): Promise<boolean> => database.write((db) => hasRows(takeLease(db, { id, leaseExpiresAt, until }))),
-    /** Records the message ids of sent posts in one transaction. */
-    async markPosted(posts: readonly { readonly id: number; readonly messageId: string }[]): Promise<void> {
-      await database.transaction((tx) => pipelineQueries(posts.map((post) => markPosted(tx, post))));
+    /** Records the message id of a sent post. Posts that are sent together share a transaction. */
+    async markPosted(id: number, messageId: string): Promise<void> {
+      await sentPosts.add({ id, messageId });
     },
     drop: (id: number, dropReason: string): Promise<void> => update(id, { dropReason, leaseExpiresAt: 0 }),
     /** Deletes an unsent claim so that its date can be claimed again. */

@@ -3,7 +3,7 @@
  * messages. A notice is claimed, sent and then deleted. A retry first looks for the message by its deduplication
  * key, so that it appears once even if a process stopped between those steps.
  */
-import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
+import { sendDurably } from '../../../bot/durable-sender.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { buttons, formatTimeTag, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { examActions } from '../actions.ts';
@@ -20,9 +20,8 @@ import {
   formatTimeLeft,
 } from './result.ts';
 
-/** The delay doubles after each failure, so this many tries cover about 17 hours. */
-const MAX_TRIES = 11;
-const FIRST_RETRY_DELAY_MS = 30_000;
+/** These attempts span about 17 hours, after which the next recipient is tried. */
+const MAX_SEND_ATTEMPTS = 41;
 
 /** @throws Error if an attempt or a notice failed. The others are still handled, and a later tick retries it. */
 export async function runExamTick(services: ExamServices): Promise<void> {
@@ -50,10 +49,15 @@ async function deliverNotice(notice: ExamNotice, services: ExamServices): Promis
   const [recipient] = notice.recipients;
   const outbox = recipient && services.outbox(recipient.platform);
   if (!recipient || !outbox) return;
-  await runIfLeaseAvailable(services.cluster, `exam notice ${notice.id}`, async (leaseMs) => {
-    const delayMs = Math.max(leaseMs, FIRST_RETRY_DELAY_MS * 2 ** notice.attemptCount);
-    if (await services.store.exams.claimNotice(notice, services.now() + delayMs))
-      await sendNotice(notice, recipient, outbox, services);
+  const { exams } = services.store;
+  await sendDurably(services, {
+    leaseName: `exam notice ${notice.id}`,
+    attemptCount: notice.attemptCount,
+    maxAttempts: MAX_SEND_ATTEMPTS,
+    claim: async (dueAt) => ((await exams.claimNotice(notice, dueAt)) ? { ...notice, dueAt } : undefined),
+    send: () => sendNotice(notice, recipient, outbox, services),
+    postpone: exams.claimNotice,
+    giveUp: exams.skipNoticeRecipient,
   });
 }
 
@@ -64,7 +68,6 @@ async function sendNotice(
   services: ExamServices,
 ): Promise<void> {
   const { exams, learners } = services.store;
-  if (notice.attemptCount >= MAX_TRIES) return exams.skipNoticeRecipient(notice);
   const learner = await learners.get(notice.learner);
   const blocks = await buildNoticeBlocks(notice, services);
   if (!learner || !blocks) return exams.deleteNotice(notice.id);

@@ -308,16 +308,16 @@ export function createExamRepository(database: Database) {
         db.select().from(examNotices).where(lte(examNotices.dueAt, now)).orderBy(examNotices.id),
       ),
     /**
-     * Counts a try and postpones the next one.
+     * Counts the try that follows those in `attemptCount`, and postpones the next one until the given time.
      * @returns False if another try has begun since the notice was read.
      */
-    claimNotice: ({ id, attemptCount }: ExamNotice, dueAt: number): Promise<boolean> =>
+    claimNotice: ({ id, attemptCount, dueAt }: ExamNotice, until: number): Promise<boolean> =>
       database.write((db) =>
         hasRows(
           db
             .update(examNotices)
-            .set({ attemptCount: attemptCount + 1, dueAt })
-            .where(and(eq(examNotices.id, id), eq(examNotices.attemptCount, attemptCount)))
+            .set({ attemptCount: attemptCount + 1, dueAt: until })
+            .where(and(eq(examNotices.id, id), eq(examNotices.dueAt, dueAt)))
             .returning({ id: examNotices.id }),
         ),
       ),

@@ -3,8 +3,7 @@
  * reports, then leased, sent and deleted. A retry first checks whether the message was already posted.
  */
 
-import { MINUTE_MS } from '@quorum/util';
-import { runIfLeaseAvailable } from '../../../bot/exclusive-attempt.ts';
+import { sendDurably } from '../../../bot/durable-sender.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
 import { type MessageBlock, mention } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
@@ -16,8 +15,8 @@ import {
   buildMeetingThreadOpening,
 } from './notices.ts';
 
-/** The delay doubles after each failed attempt. */
-const MAX_ATTEMPTS = 8;
+/** These attempts span about four and a half hours. */
+const MAX_ATTEMPTS = 15;
 
 /**
  * Delivers the due notices of one meeting, or of all meetings.
@@ -38,30 +37,33 @@ export async function deliverMeetingNotices(services: InterviewServices, meeting
 }
 
 async function deliverNotice(notice: MeetingNotice, services: InterviewServices): Promise<void> {
-  const { store, outbox: getOutbox, cluster } = services;
-  const meeting = await store.meetings.get(notice.meeting);
-  const outbox = meeting && getOutbox(meeting.channelRef.platform);
+  const { meetings } = services.store;
+  const meeting = await meetings.get(notice.meeting);
+  const outbox = meeting && services.outbox(meeting.channelRef.platform);
   if (!meeting || !outbox) return;
-  await runIfLeaseAvailable(cluster, `notice ${notice.id}`, (leaseMs) =>
-    sendUnderLease(notice, meeting, outbox, leaseMs, services),
-  );
+  await sendDurably(services, {
+    leaseName: `notice ${notice.id}`,
+    attemptCount: notice.attemptCount,
+    maxAttempts: MAX_ATTEMPTS,
+    claim: async (leaseExpiresAt) =>
+      (await meetings.leaseNotice(notice, leaseExpiresAt)) ? { ...notice, leaseExpiresAt } : undefined,
+    send: () => sendNotice(notice, meeting, outbox, services),
+    postpone: meetings.leaseNotice,
+    giveUp: meetings.deleteNotice,
+  });
 }
 
-async function sendUnderLease(
+async function sendNotice(
   notice: MeetingNotice,
   meeting: Meeting,
   outbox: Outbox,
-  leaseMs: number,
   services: InterviewServices,
 ): Promise<void> {
-  const { store, now } = services;
-  const leaseExpiry = now() + leaseMs;
-  if (!(await store.meetings.leaseNotice(notice, leaseExpiry))) return;
   try {
     await (notice.recipient === undefined
       ? sendToChannel(notice, meeting, outbox, services)
       : sendToGuest(notice, meeting, outbox, services));
-    await store.meetings.deleteNotice(notice);
+    await services.store.meetings.deleteNotice(notice);
   } catch (error) {
     const channelRef = notice.kind === 'opened' ? meeting.channelRef : (meeting.thread ?? meeting.channelRef);
     const blockedReason =
@@ -69,12 +71,6 @@ async function sendUnderLease(
         ? await outbox.checkCanPost(channelRef).catch(() => undefined)
         : undefined;
     if (blockedReason !== undefined) return cancelBlockedMeeting(meeting, blockedReason, services);
-    if (notice.attemptCount >= MAX_ATTEMPTS) await store.meetings.deleteNotice(notice);
-    else
-      await store.meetings.leaseNotice(
-        { ...notice, leaseExpiresAt: leaseExpiry },
-        now() + MINUTE_MS * 2 ** notice.attemptCount,
-      );
     throw error;
   }
 }

@@ -80,6 +80,24 @@ describe('the end of an exam', () => {
 });
 
 describe('an outage', () => {
+  it('makes a notice back off for 17 hours before it is given up on', async () => {
+    const { ana, store, clock, passMinutes, tick, platforms } = await createHall();
+    await ana.beginExam();
+    await passMinutes(58);
+    platforms.discord.sendDirect = () => Promise.reject(new Error('502'));
+    await expect(passMinutes(2)).rejects.toThrow('Failed to process');
+    const failedAt = clock.now;
+    const findNotice = async () => (await store.exams.listDueNotices(Number.MAX_SAFE_INTEGER))[0];
+    const delaysMinutes: number[] = [];
+    for (let notice = await findNotice(); notice; notice = await findNotice()) {
+      delaysMinutes.push((notice.dueAt - clock.now) / MINUTE_MS);
+      clock.now = notice.dueAt;
+      await expect(tick()).rejects.toThrow('Failed to process');
+      expect(clock.now - failedAt).toBeLessThan(18 * 60 * MINUTE_MS);
+    }
+    expect(delaysMinutes).toEqual([0.5, 1, 2, 4, 8, 16, ...Array(34).fill(30)]);
+  });
+
   it('stops the timer, whether a tick or an answer comes first afterward', async () => {
     const { ana, clock, passMinutes, tick, readDms, platforms } = await createHall();
     await ana.beginExam();

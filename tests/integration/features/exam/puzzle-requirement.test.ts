@@ -31,7 +31,7 @@ it.each([
     leaseExpiresAt: now,
   };
   const [claimed] = await store.dailyPosts.claim([{ post, nextDueAt: undefined }]);
-  await store.dailyPosts.markPosted([{ id: claimed!.id, messageId: 'm1' }]);
+  await store.dailyPosts.markPosted(claimed!.id, 'm1');
 
   const ana = new TestUser(() => group.site, 'Ana', 'slack');
   await ana.runCommand('/assess');
