@@ -1,4 +1,4 @@
-/** A user who earns a certificate from a running server, for `try-package` and `try-upgrade`. */
+/** A user who earns a certificate from a running server, for `try-package`. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -111,7 +111,9 @@ export class Candidate extends WebUser {
   }
 
   async #findAnswer({ attemptId, input }: RunningExam): Promise<QuizResponse> {
-    const items = await this.#queryValue(`select cast(items as text) from sittings where id = ${attemptId}`);
+    const items = await this.#queryValue(
+      `select cast(items as text) from exam_attempts where id = ${attemptId}`,
+    );
     const { instanceId } = JSON.parse(String(items)).at(-1);
     const question = bank.get(instanceId) ?? (await generators.getQuestion(instanceId));
     if (question?.kind === 'number') return { type: 'text', text: String(question.answer.value) };

@@ -83,8 +83,8 @@ async function captureChat({ server, browser }: Workspace): Promise<void> {
   await perform(ana.send('/daily now'));
   for (let day = 0; day < DAILY_ANSWERS.Ana.length; day++) {
     if (day > 0) await restartAt(FIRST_DAY_MS + day * DAY_MS);
-    await waitUntil(`select count(*) > ${day} from slots where message is not null`);
-    const question = bank.get(String(queryValue('select question from slots order by id desc')));
+    await waitUntil(`select count(*) > ${day} from daily_posts where "messageId" is not null`);
+    const question = bank.get(String(queryValue('select question from daily_posts order by id desc')));
     assert(question?.kind === 'choice', 'The daily question is not a single choice. Change the topic.');
     for (const [name, answers] of Object.entries(DAILY_ANSWERS)) {
       if (answers[day] === '-') continue;

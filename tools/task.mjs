@@ -70,10 +70,6 @@ const TASKS = {
     summary: 'Install, use and upgrade the packed app',
     args: runScript('tools/try-package.ts'),
   },
-  'try-upgrade': {
-    summary: 'Upgrade databases that versions 1.0.0 and 1.1.0 filled, on SQLite and Postgres',
-    args: runScript('tools/try-upgrade.ts'),
-  },
   'try-container': {
     summary: 'Build and start the Dockerfile without a container engine',
     args: runScript('tools/container.ts'),

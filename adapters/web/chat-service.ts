@@ -21,7 +21,6 @@ import { decodeClientEvent, HttpRequestError, type WebEventContext } from './dec
 import { encodeUserText } from './encode.ts';
 import { deserializeAttachments, serializeAttachments } from './files.ts';
 import type { EventStreamHub } from './hub.ts';
-import { upgradeWebEventPayload } from './legacy-events.ts';
 import { OVERLOAD_RETRY_SECONDS } from './limits.ts';
 import { createWebChannelRef, WebMessageWriter } from './message-writer.ts';
 import type { WebServices } from './options.ts';
@@ -115,7 +114,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
     },
     resume: () =>
       inbox.resume('page', (pending) => {
-        const replyContext = upgradeWebEventPayload(pending.replyContext as StoredWebEventPayload);
+        const replyContext = pending.replyContext as StoredWebEventPayload;
         const chatEvent = {
           ...pending.event,
           ...(replyContext.files && { files: deserializeAttachments(replyContext.files) }),

@@ -1,5 +1,5 @@
 import type { Context } from 'hono';
-import { type Attachment, AttachmentReadError } from '../../src/chat/attachments.ts';
+import type { Attachment } from '../../src/chat/attachments.ts';
 import type { AttachmentsByField } from '../../src/chat/index.ts';
 import { HttpRequestError } from './decode.ts';
 import { MAX_JSON_VALUES, MAX_MULTIPART_PARTS, MAX_WEB_ATTACHMENT_BYTES } from './limits.ts';
@@ -80,13 +80,8 @@ export async function readEventRequest(c: Context): Promise<{ event: unknown; fi
   return { event: parseJsonObject(String(event), '`event`'), files };
 }
 
-/**
- * Attachments as stored with their event, so that any process can answer it. Earlier versions stored only the
- * file name.
- */
-export type SerializedAttachments = Readonly<
-  Record<string, readonly ({ name: string; base64: string } | string)[]>
->;
+/** Attachments as stored with their event, so that any process can answer it. */
+export type SerializedAttachments = Readonly<Record<string, readonly { name: string; base64: string }[]>>;
 
 export async function serializeAttachments(files: AttachmentsByField): Promise<SerializedAttachments> {
   const serialized: Record<string, SerializedAttachments[string]> = {};
@@ -106,11 +101,6 @@ export const deserializeAttachments = (serialized: SerializedAttachments): Attac
   );
 
 function deserializeAttachment(file: SerializedAttachments[string][number]): Attachment {
-  if (typeof file === 'string') {
-    const read = () =>
-      Promise.reject(new AttachmentReadError('was lost when I restarted. Please upload it again.'));
-    return { name: file, sizeBytes: 0, read };
-  }
   const bytes = Buffer.from(file.base64, 'base64');
   return { name: file.name, sizeBytes: bytes.length, read: async () => bytes };
 }

@@ -13,7 +13,6 @@ import { createNonDurableInbox } from '../chat/inbox.ts';
 import type { Platform } from '../chat/index.ts';
 import type { SlackInstallationStore } from '../chat/installations.ts';
 import type { createCertificateHttpHandler } from '../features/exam/index.ts';
-import { importAndDeleteLegacyWebFiles } from '../infra/db/legacy-web-import.ts';
 import { readPackageManifest } from '../infra/installation.ts';
 import { type AppConfig, parseShardRange } from '../lib/config.ts';
 import type { AppCore } from './create-core.ts';
@@ -130,14 +129,6 @@ export async function startWebApp(
   monitoring: Monitoring,
   certificates: ReturnType<typeof createCertificateHttpHandler>,
 ) {
-  const legacyImport = await importAndDeleteLegacyWebFiles(config.DATABASE_URL, dependencies.store);
-  if (legacyImport === 'imported')
-    dependencies.log.info({}, 'imported page.db and page-secret into the database');
-  if (legacyImport === 'other-installation')
-    dependencies.log.warn(
-      {},
-      'ignoring page.db and page-secret because they belong to a different installation; move them out of the data folder',
-    );
   return startWebAdapter({
     ...dependencies,
     host: config.HOST,

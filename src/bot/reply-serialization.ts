@@ -1,6 +1,5 @@
 import { sumBy } from 'es-toolkit/math';
 import type { AckMode, ChatEvent, MessageBlock, Reply } from '../chat/index.ts';
-import { upgradeReply } from '../chat/legacy-events.ts';
 
 /**
  * A reply that is stored with its delivery from the time it is ready until it is known to have been shown.
@@ -40,10 +39,7 @@ const encodeBytes = (block: MessageBlock) =>
 const decodeBytes = (name: string, value: string) =>
   name === 'bytes' ? Buffer.from(value, 'base64') : value;
 
-export function deserializeReply(json: string): StoredReply {
-  const stored: StoredReply = JSON.parse(json, decodeBytes);
-  return { ...stored, reply: upgradeReply(stored.reply) };
-}
+export const deserializeReply = (json: string): StoredReply => JSON.parse(json, decodeBytes);
 
 export const serializeBlocks = (blocks: readonly MessageBlock[]): string =>
   JSON.stringify(blocks.map(encodeBytes));

@@ -3,7 +3,7 @@
  *
  * An adapter decodes a platform payload into a `ChatEvent`, asks the bot for an `AckMode`, acknowledges the
  * event, then asks for the `Reply` and displays it. Adapters contain no business logic. Events, replies and
- * blocks are stored as JSON, so renaming a field needs a conversion in `legacy-events.ts`. Forms, buttons and
+ * blocks are stored as JSON, so renaming a field needs a migration. Forms, buttons and
  * select options are also part of the web API, whose shapes must not change.
  *
  * Read next: `adapter.ts` (the bot and adapter interfaces), `ordering.ts` (reply order), `attachments.ts`

@@ -1,7 +1,10 @@
 import type { Command } from '@commander-js/extra-typings';
+import { openDatabaseForReading } from '../infra/db/inspect.ts';
+import { assertUpgradable } from '../infra/db/sql/migrations.ts';
 import { restoreBackup } from './backup/index.ts';
 import { resolvePathFromCallerDirectory, writeOutput } from './command-line.ts';
 import { withConfiguredDeploymentStorage } from './configured-deployment.ts';
+import { readDatabaseUrl } from './configured-store.ts';
 
 const DETAILS = `
 Verifies the backup and restores it to DATABASE_URL, which must be a file that doesn't exist yet or a Postgres database
@@ -21,6 +24,9 @@ export function configureCliCommand(command: Command): void {
         writeOutput(
           `Restored the backup from ${made}. Any deletions and revocations since then have been undone. See docs/operations/backups.md.`,
         );
+        // A backup that is too old is still restored, because that is the first step of upgrading it.
+        const database = await openDatabaseForReading(readDatabaseUrl());
+        await database.read(assertUpgradable).finally(() => database.close());
       }),
     );
 }

@@ -27,13 +27,6 @@ export const DESIGN_EXAM_DRAFT_NAME = 'exam/design';
 export const getExerciseDraftName = (exerciseId: string, language: string): string =>
   `exercise/${exerciseId}/${language}`;
 
-/**
- * Whether a draft was written in the free-form workspace of earlier versions, and can now only be read. Those are named
- * `design/scratch`, `design/saved/<id>` and `problem/<problem>`.
- */
-export const isRetiredDraftName = (name: string): boolean =>
-  /^(design\/scratch$|design\/saved\/|problem\/)/.test(name);
-
 /** Whether a form in chat opens with this draft. */
 export const isEditableInChat = (name: string): boolean =>
   /^(whiteboard\/interview|judge|exam|exercise)\//.test(name);

@@ -120,7 +120,6 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
           at,
         );
       const listStale = () => store.dailyPosts.listDueToRefresh('page', TEST_NOON_MS + 9, 9);
-      await store.dailyPosts.adoptLegacyPosts();
       expect(await listStale()).toEqual([]);
       expect(await store.dailyPosts.countGroupStreak(id, '2026-11-23')).toBe(0);
       expect(await submitAnswer({ option: 2 }, TEST_NOON_MS + 1)).toEqual({ isNew: true });

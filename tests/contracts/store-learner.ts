@@ -119,10 +119,10 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
     it("keeps a learner's designs when accounts are linked", async () => {
       const ana = (await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS)).id;
       const ben = (await store.learners.getOrCreate(createChatUser('Ben'), TEST_NOON_MS)).id;
-      const id = await store.designs.save({ text: 'shop: service', seed: 1, faults: [] }, ben, TEST_NOON_MS);
+      const id = await store.designs.save({ text: 'shop: service', seed: 1, faults: [] }, ben);
       await store.accountLinks.issueCode(ben, 'AAAA', TEST_NOON_MS + 10, TEST_NOON_MS);
       await store.accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
-      expect(await store.designs.listRuns(ana, 1)).toMatchObject([{ id }]);
+      expect((await store.learners.exportData(ana)).designs).toMatchObject([{ id }]);
     });
 
     it('merges any two learners into the state that their combined log implies', async () => {

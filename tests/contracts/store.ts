@@ -107,14 +107,11 @@ export function describeStoreContract(subject: StoreUnderTest): void {
             { atMs: 1000, durationMs: Number.POSITIVE_INFINITY, effect: { kind: 'kill', component: 'shop' } },
           ],
         };
-        const id = await store.designs.save(designConfig, ana.id, TEST_NOON_MS);
-        expect(await store.designs.save(designConfig, ben.id, TEST_NOON_MS + 1)).toBe(id);
-        const other = await store.designs.save({ ...designConfig, seed: 2 }, ana.id, TEST_NOON_MS + 2);
+        const id = await store.designs.save(designConfig, ana.id);
+        expect(await store.designs.save(designConfig, ben.id)).toBe(id);
+        const other = await store.designs.save({ ...designConfig, seed: 2 }, ana.id);
         const reopened = await fixture.reopen();
         expect(await reopened.designs.get(id.toUpperCase())).toEqual(designConfig);
-        expect(await reopened.designs.listRuns(ana.id, 1)).toEqual([
-          { id: other, text: designConfig.text, at: TEST_NOON_MS + 2 },
-        ]);
         expect((await reopened.learners.exportData(ana.id)).designs).toHaveLength(2);
         await reopened.learners.erase(ana.id);
         expect(await reopened.designs.get(other)).toBeUndefined();

@@ -5,13 +5,10 @@
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { sql } from 'drizzle-orm';
 import { createStore } from '../../src/app/store/index.ts';
+import { migrateDatabase } from '../../src/app/store/migrate.ts';
 import { openDatabase } from '../../src/infra/db/open.ts';
 import type { Database } from '../../src/infra/db/sql/index.ts';
-import {
-  applyPendingMigrations,
-  listTableNames,
-  MIGRATIONS_TABLE,
-} from '../../src/infra/db/sql/migrations.ts';
+import { listTableNames, MIGRATIONS_TABLE } from '../../src/infra/db/sql/migrations.ts';
 
 const databases = new Map<string, Promise<string>>();
 
@@ -35,13 +32,13 @@ let schemaStatements: readonly string[] | undefined;
  */
 async function initialize(database: Database): Promise<void> {
   if (database.dialect !== 'sqlite' || (await database.read(listTableNames)).length > 0)
-    return applyPendingMigrations(database);
+    return migrateDatabase(database);
   const statements = schemaStatements;
   if (statements)
     return database.transaction(async (tx) => {
       for (const statement of statements) await tx.execute(sql.raw(statement));
     });
-  await applyPendingMigrations(database);
+  await migrateDatabase(database);
   const rows = await database.read((db) =>
     db.execute<{ sql: string }>(sql`
       select sql from sqlite_master where name not like 'sqlite%' union all

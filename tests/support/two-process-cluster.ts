@@ -64,7 +64,9 @@ export async function createTwoProcessCluster() {
     },
     waitForEmptyInbox: () =>
       expect
-        .poll(() => database.query('select key, owner, ends from inbox'), { timeout: 300_000 })
+        .poll(() => database.query('select key, owner, "crashedAttemptCount" from inbox'), {
+          timeout: 300_000,
+        })
         .toEqual([]),
     async close() {
       await Promise.all(both.map((quorum) => quorum.kill()));

@@ -45,16 +45,13 @@ export const formatChannelTitle = (channel: string): string =>
 export const getConversationPath = ({ channel, thread }: ConversationRef): string =>
   `/chat/${isPrivateChannel(channel) ? '@' : encodeURIComponent(channel)}${thread ? `/${thread}` : ''}`;
 
-/** Earlier versions stored a side panel as a message in the private channel, and databases may still contain it. */
-const isLegacyHomePanel = ({ event }: WebChatMessage) => event === 'home';
-
 /** Removes messages and then adds others. Of two revisions of a message, the newer one wins. */
 export function updateMessages(added: readonly WebChatMessage[], removedIds: readonly string[] = []): void {
   const messages = new Map(useChatStore.getState().messages);
   for (const id of removedIds) messages.delete(id);
   for (const message of added) {
     const known = messages.get(message.id);
-    if (isLegacyHomePanel(message) || (known && known.rev > message.rev)) continue;
+    if (known && known.rev > message.rev) continue;
     // A broadcast omits the number of replies that only this user can see.
     const own = message.replies?.own ?? known?.replies?.own;
     messages.set(message.id, own ? { ...message, replies: { count: 0, ...message.replies, own } } : message);

@@ -186,13 +186,6 @@ export async function deleteVersion(ref: DraftRef, { version }: DraftVersion): P
   }
 }
 
-/** Lists the drafts that this browser holds, which the account may not have. */
-export function listLocalDraftNames(userId: string): string[] {
-  // Earlier versions stored a draft's text under its bare name.
-  const prefix = getDraftKey(userId, '');
-  return listStoredKeys(prefix).map((key) => key.slice(prefix.length).replace(/^synced\//, ''));
-}
-
 /** Saves every draft that has changes, including those whose page is no longer open. */
 export function savePendingDrafts(userId: string): void {
   const prefix = getStorageKey({ userId, name: '' });

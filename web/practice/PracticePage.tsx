@@ -7,9 +7,7 @@ import { Link, useSearchParams } from 'wouter';
 import { DIFFICULTIES, DifficultyBadge } from '../components/DifficultyBadge.tsx';
 import { InlineCode } from '../components/InlineCode.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { useHasServer } from '../lib/session.ts';
 import { getEditorPath } from '../own-problems/paths.ts';
-import { SavedDesignsLink } from '../saved-designs/links.tsx';
 import { PRACTICE_KINDS, type PracticeItem, usePracticeItems } from './items.ts';
 
 const STATUSES = {
@@ -20,7 +18,6 @@ const STATUSES = {
 const MENUS = { difficulty: DIFFICULTIES, status: STATUSES };
 
 export default function PracticePage() {
-  const hasServer = useHasServer();
   const { items, pendingQuery } = usePracticeItems();
   const [params, setParams] = useSearchParams();
   if (pendingQuery) return <PendingPage query={pendingQuery} />;
@@ -57,12 +54,9 @@ export default function PracticePage() {
       description={selected?.description ?? 'Puzzles take three minutes, and design problems about forty.'}
       actions={
         kind === 'problem' && (
-          <>
-            {hasServer && <SavedDesignsLink />}
-            <Link href={getEditorPath()} className="button">
+<Link href={getEditorPath()} className="button">
               <Plus /> New problem
             </Link>
-          </>
         )
       }
     >

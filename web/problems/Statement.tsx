@@ -14,7 +14,6 @@ import { Markdown } from '../components/Markdown.tsx';
 import { BriefSection, BriefSummary } from '../judge/BriefSections.tsx';
 import { useHasServer } from '../lib/session.ts';
 import { OwnProblemNotes } from '../own-problems/OwnProblemNotes.tsx';
-import { EarlierDraftNotice } from '../saved-designs/links.tsx';
 import { ProblemDifficulty, StatusBadge } from './Badges.tsx';
 
 interface StatementProps {
@@ -54,7 +53,6 @@ export function Statement({ problem, judged, notice }: StatementProps) {
         )}
       </header>
       {notice}
-      {problem && hasServer && <EarlierDraftNotice problemId={problem.id} />}
       {judged && judged.followUp > 0 && (
         <div className="callout info">
           <Markdown source={describeChange(judged)} />

@@ -22,7 +22,6 @@ import type { NamedLease } from '../../../src/chat/cluster.ts';
 import { toRedactedErrorLogFields } from '../api.ts';
 import { getFatalGatewayCloseError } from '../application.ts';
 import type { ShardIdentifyThrottle } from './identify.ts';
-import { upgradeCheckpoint } from './legacy-checkpoint.ts';
 
 export interface DiscordShardOptions {
   readonly token: string;
@@ -70,7 +69,7 @@ export class DiscordShard {
     this.#lease = lease;
     this.#options = options;
     this.#canReadMessages = options.messageContentIntent.canReadMessages;
-    const previous = lease.note ? upgradeCheckpoint(lease.note as GatewaySessionCheckpoint) : undefined;
+    const previous = lease.note ? (lease.note as GatewaySessionCheckpoint) : undefined;
     if (previous?.shardCount === options.shardCount && previous.canReadMessages === this.#canReadMessages) {
       this.#session = previous;
       this.#lastSequence = previous.sequence;

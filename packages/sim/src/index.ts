@@ -51,12 +51,6 @@ export {
 export { parseFaults } from './faults.ts';
 export { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 export {
-  toLegacyRunConfig,
-  upgradeFaultOption,
-  upgradeRunConfig,
-  upgradeRunConfigField,
-} from './legacy-run-config.ts';
-export {
   CompletionTimeHeap,
   flushPercentileSamples,
   LatencyHistogram,

@@ -73,7 +73,7 @@ export interface PropertyResult {
 
 /**
  * Everything needed to reproduce a run. Only this is stored, and the rest is recomputed on demand. If you rename a
- * field, convert the stored name in `legacy-run-config.ts`.
+ * field, convert the stored name in a migration.
  */
 export interface RunConfig {
   readonly scenario: string;

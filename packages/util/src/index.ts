@@ -35,7 +35,6 @@ export {
   type NonEmptyArray,
   requireDefined,
 } from './invariants.ts';
-export { renameLegacyFields, renameLegacyTag } from './legacy-fields.ts';
 export {
   formatDollars,
   formatFractionAsPercent,

@@ -49,8 +49,8 @@ import { createThreadBindingRepository } from '../../infra/db/repositories/threa
 import { createWebChatRepository } from '../../infra/db/repositories/web-chat/index.ts';
 import { createWorkspaceMembershipRepository } from '../../infra/db/repositories/workspaces.ts';
 import { createGroupCommit, type Database } from '../../infra/db/sql/index.ts';
-import { applyPendingMigrations } from '../../infra/db/sql/migrations.ts';
 import { enableSharedTransactions } from '../../infra/db/sql/shared-transaction.ts';
+import { migrateDatabase } from './migrate.ts';
 import { repairFutureTimestamps } from './repair-timestamps.ts';
 import { allTables } from './schema.ts';
 
@@ -138,5 +138,5 @@ export function createStore(opened: Database) {
  * const store = await openStore('file:./data/quorum.db');
  */
 export async function openStore(url: string): Promise<Store> {
-  return createStore(await openDatabase(url, applyPendingMigrations));
+  return createStore(await openDatabase(url, migrateDatabase));
 }

@@ -7,13 +7,10 @@ import { existsSync } from 'node:fs';
 import { sql } from 'drizzle-orm';
 import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import { DatabaseOpenError, isPostgresUrl, redactDatabaseUrl } from '../../infra/db/index.ts';
-import { importAndDeleteLegacyWebFiles } from '../../infra/db/legacy-web-import.ts';
 import { openDatabase, toSqlitePath } from '../../infra/db/open.ts';
-import { createWebChatRepository } from '../../infra/db/repositories/web-chat/index.ts';
 import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS, getErrorCode } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow, hasRows, type Transaction } from '../../infra/db/sql/index.ts';
 import {
-  applyPendingMigrations,
   COPY_IN_PROGRESS_MARKER_TABLE,
   listTableNames,
   MIGRATIONS_TABLE,
@@ -29,6 +26,7 @@ import {
   type TableChecksumSummary,
 } from '../../infra/db/table-copy.ts';
 import { retry } from '../../lib/retry.ts';
+import { migrateDatabase } from './migrate.ts';
 import { allTables } from './schema.ts';
 
 /** The move was started but is not finished. The message explains how to continue. */
@@ -68,17 +66,16 @@ export async function copyStoreToDatabase(
     source = await openDatabase(sourceUrl, async (database) => {
       if (!(await database.read(listTableNames)).includes(MIGRATIONS_TABLE))
         throw new DatabaseOpenError(`${redactDatabaseUrl(sourceUrl)} is not a Quorum database`);
-      await applyPendingMigrations(database);
+      await migrateDatabase(database);
     });
     await requireExclusiveUse(source, sourceUrl);
     target = await openDatabase(targetUrl, async (database) => {
       const names = await database.read(listTableNames);
       const isStore = names.includes(MIGRATIONS_TABLE) && names.includes('learners');
       if (names[0] !== undefined && !isStore) throw createNotEmptyError(names[0]);
-      if (!names.includes(COPY_IN_PROGRESS_MARKER_TABLE)) await applyPendingMigrations(database);
+      if (!names.includes(COPY_IN_PROGRESS_MARKER_TABLE)) await migrateDatabase(database);
     });
     await requireExclusiveUse(target, targetUrl);
-    await importAndDeleteLegacyWebFiles(sourceUrl, createWebChatRepository(source));
     return await copyAndVerify(source, target, onProgress);
   } catch (error) {
     if (getErrorCode(error) === '') throw error;
@@ -175,8 +172,10 @@ const listDifferences = (
 ): string =>
   expected
     .filter(
-      ({ rowCount, checksum }, index) =>
-        rowCount !== actual[index]?.rowCount || checksum !== actual[index].checksum,
+      ({ table, rowCount, checksum }, index) =>
+        table !== actual[index]?.table ||
+        rowCount !== actual[index].rowCount ||
+        checksum !== actual[index].checksum,
     )
     .map(({ table }) => table)
     .join(', ');

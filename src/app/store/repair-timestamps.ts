@@ -8,10 +8,10 @@ const REVIEWS_TO_CHECK = 1000;
 export async function repairFutureTimestamps(tx: Transaction, nowMs: number): Promise<void> {
   const now = bindSqlInteger(nowMs);
   await acquireNamedLock(tx, 'clock');
-  await tx.execute(sql`update schedules set since = ${now} where since > ${now}`);
-  await tx.execute(sql`update readings set at = ${now} where at > ${now}`);
-  await tx.execute(sql`update slots set closes = closes - (at - ${now}), at = ${now}
-    where at > ${now} and closes > ${now} and shown is null and message is not null`);
+  await tx.execute(sql`update schedules set "updatedAt" = ${now} where "updatedAt" > ${now}`);
+  await tx.execute(sql`update page_views set at = ${now} where at > ${now}`);
+  await tx.execute(sql`update daily_posts set "closesAt" = "closesAt" - (at - ${now}), at = ${now}
+    where at > ${now} and "closesAt" > ${now} and "revealedAt" is null and "messageId" is not null`);
   // Repairing cards scans the whole table, so it happens only if a recent review is dated in the future.
   const hasFutureReview = await hasRows(
     tx.execute(sql`select 1 from (select at from reviews order by id desc limit ${REVIEWS_TO_CHECK}) latest

@@ -17,11 +17,8 @@ import { createSqliteBackupDriver } from './sqlite.ts';
 
 const MANIFEST_FILE = 'backup.json';
 const KEY_FILE_PATTERN = /^certificate-keys\/\d+\.pem$/;
-/**
- * Earlier versions kept these files outside the database. The first start imports them, so a backup taken
- * before then must include them.
- */
-const LEGACY_FILES = ['page.db', 'page-secret'] as const;
+/** Version 2.0 also backed up these files if it found them, so its manifests may list them. */
+const OBSOLETE_FILES = ['page.db', 'page-secret'] as const;
 
 const manifestSchema = z.object({
   made: z.iso.datetime(),
@@ -29,7 +26,7 @@ const manifestSchema = z.object({
   secretKey: z.string().optional(),
   /** Maps file names to SHA-256 checksums. The allowed names cannot escape the backup folder. */
   files: z.record(
-    z.union([z.string().regex(KEY_FILE_PATTERN), z.enum(['quorum.db', 'quorum.dump', ...LEGACY_FILES])]),
+    z.union([z.string().regex(KEY_FILE_PATTERN), z.enum(['quorum.db', 'quorum.dump', ...OBSOLETE_FILES])]),
     z.string(),
   ),
 });
@@ -71,11 +68,8 @@ export async function createBackup(
     await backupDriver.save(join(folder, backupDriver.fileName));
     // Keys are only ever added, so copying them after the database ensures that every certificate's key is
     // included.
-    const names = listAuxiliaryFiles(dataFolder);
-    for (const name of names) {
-      const [from, to] = [join(dataFolder, name), join(folder, name)];
-      await (name.endsWith('.db') ? createSqliteBackupDriver(from).save(to) : copyFileAsOwnerOnly(from, to));
-    }
+    const names = listKeyFiles(dataFolder);
+    for (const name of names) await copyFileAsOwnerOnly(join(dataFolder, name), join(folder, name));
     const files: Record<string, string> = {};
     for (const name of [backupDriver.fileName, ...names]) {
       const file = join(folder, name);
@@ -87,7 +81,7 @@ export async function createBackup(
     await writeFile(join(folder, MANIFEST_FILE), `${text}\n`, { mode: 0o600, flush: true });
     await syncToDisk(folder);
     await syncToDisk(dirname(folder));
-    return names.filter((name) => KEY_FILE_PATTERN.test(name)).length;
+    return names.length;
   } catch (error) {
     await rm(folder, { recursive: true, force: true });
     throw error;
@@ -112,15 +106,15 @@ export async function restoreBackup(
       `This is a ${files['quorum.db'] ? 'SQLite' : 'Postgres'} backup. Restore it to the same engine, then use \`quorum migrate-store\` to switch engines.`,
     );
   await backupDriver.assertEmpty();
-  const existingFiles = listAuxiliaryFiles(dataFolder);
+  const names = Object.keys(files).filter((name) => name !== backupDriver.fileName);
+  const existingFiles = names.filter((name) => existsSync(join(dataFolder, name)));
   for (const name of existingFiles)
-    if (files[name] && files[name] !== (await computeFileChecksum(join(dataFolder, name))))
+    if (files[name] !== (await computeFileChecksum(join(dataFolder, name))))
       throw new BackupError(
         `${join(dataFolder, name)} differs from the file in the backup and will not be overwritten. Move it elsewhere or, if it is a key, rename it to a higher number.`,
       );
-  for (const name of Object.keys(files))
-    if (name !== backupDriver.fileName && !existingFiles.includes(name))
-      await copyFileAtomically(join(folder, name), join(dataFolder, name));
+  for (const name of names)
+    if (!existingFiles.includes(name)) await copyFileAtomically(join(folder, name), join(dataFolder, name));
   await backupDriver.load(join(folder, backupDriver.fileName));
   return { made, hasDifferentSecretKey: originalSecretKey !== undefined && originalSecretKey !== secretKey };
 }
@@ -145,10 +139,8 @@ async function readVerifiedManifest(folder: string): Promise<z.infer<typeof mani
   return manifest;
 }
 
-/** Lists the files outside the database that belong in a backup. */
-function listAuxiliaryFiles(dataPath: string): string[] {
+function listKeyFiles(dataPath: string): string[] {
   const folder = join(dataPath, 'certificate-keys');
   const names = existsSync(folder) ? readdirSync(folder) : [];
-  const keys = names.map((name) => `certificate-keys/${name}`).filter((name) => KEY_FILE_PATTERN.test(name));
-  return [...keys, ...LEGACY_FILES.filter((name) => existsSync(join(dataPath, name)))];
+  return names.map((name) => `certificate-keys/${name}`).filter((name) => KEY_FILE_PATTERN.test(name));
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import type { Database } from 'better-sqlite3';
-import { openSqliteForReading } from '../../infra/db/inspect.ts';
+import { openSqliteForReading } from '../../infra/db/sqlite/snapshot.ts';
 import { BackupError, type DatabaseBackupDriver } from './copier.ts';
 import { copyFileAtomically } from './files.ts';
 

@@ -66,7 +66,7 @@ export async function gradeDailyAnswer(
   return { session: await store.dailyPosts.claimGradingSession(post.id, learner.id, session), pointsNotice };
 }
 
-/** Grades the answers that a crash or version 1.1 left ungraded. */
+/** Grades the answers that a crash left ungraded. */
 export async function gradeLeftoverAnswers(post: DailyPost, services: DailyPostingServices): Promise<void> {
   const question = await getPostedQuestion(post, services.learning);
   if (question === undefined) return;

@@ -61,7 +61,6 @@ export function createDailyScheduler(services: DailySchedulerServices): DailySch
     // is skewed.
     if (!cluster.hasClockSkew())
       await store.repairFutureTimestamps(now() + (cluster.isMultiProcess ? MAX_CLOCK_REGRESSION_MS : 0));
-    await store.dailyPosts.adoptLegacyPosts();
     const updates: { id: number; nextDueAt: number | undefined }[] = [];
     for (const schedule of await store.schedules.listActive()) {
       if (cluster.isMultiProcess && !leadership.isLeader(schedule.channelRef.platform)) continue;

@@ -7,8 +7,6 @@ import { TRAFFIC_FACTORS } from '../../load-simulator/model/run-config.ts';
 export const designActions = {
   ...crossFeatureActions.design,
   ...defineActions('design', {
-    /** Opens one of the learner's earlier designs. A select supplies its id or its draft's name. */
-    saved: noArgs,
     /** Shows the run of `open` again at a multiple of its traffic. */
     rerun: z.object({
       designId: z.string(),

@@ -1,4 +1,4 @@
-/** The JSON API of the judge and of saved designs. This file has only types, so that the browser can import it. */
+/** The JSON API of the judge. This file has only types, so that the browser can import it. */
 
 import type { Brief, BriefSection } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
@@ -8,7 +8,7 @@ import type { DesignSummary, ReadbackSection } from '@quorum/judge/readback';
 import type { StressResult, StressSettings } from '@quorum/judge/stress-report';
 import type { ProblemAudit, TestName, Verdict } from '@quorum/judge/verdict';
 
-export type DesignApi = SavedDesignsApi & JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
+export type DesignApi = JudgeApi & OwnProblemsApi & AttackApi & TranslationApi;
 
 /** Describing a design in words, which is offered if the problem has a `translationNotice`. */
 export type TranslationApi = {
@@ -47,25 +47,6 @@ export type AttackApi = {
    * is in an interview or an exam. A move that was not on offer is refused.
    */
   'design/attack': { input: { id: number; moves: readonly number[] }; output: { attack?: AttackView } };
-};
-
-/** Reads what learners saved in the free-form workspace of earlier versions. Nothing runs or changes it. */
-export type SavedDesignsApi = {
-  /** Anyone who has the id of a design that a learner ran may read it. For any other id, there is no `design`. */
-  'design/open': {
-    input: { id: string };
-    /** `faults` describes the faults that were saved with the design. */
-    output: { design?: { text: string; faults: readonly string[] } };
-  };
-  'design/list': {
-    input: Record<string, never>;
-    output: {
-      /** The user's own designs, most recent first. `ranAt` is in epoch milliseconds. */
-      saved: readonly { id: string; title: string; ranAt: number }[];
-      /** The names of the user's drafts from that workspace, which `settings/draft` reads. */
-      draftNames: readonly string[];
-    };
-  };
 };
 
 /** A follow-up that is still locked is refused. So are submissions, hints and answers during an interview on the problem. */

@@ -1,6 +1,6 @@
 /**
  * `/design` lets a learner submit a design for a problem to the judge, which is in `packages/judge`. It also shows the
- * read-only runs behind lesson figures and question proofs, and the designs that earlier versions saved.
+ * read-only runs behind lesson figures and question proofs.
  *
  * Reading order:
  * 1. `commands/index.ts` defines the subcommands and buttons. `commands/submit.ts` and `commands/judge-replies.ts` answer

@@ -4,7 +4,6 @@ import { validateAndResolveRunConfig } from '@quorum/sim';
 import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
 import { getCurrentRequester } from '../../chat/request-context.ts';
-import { getCurrentCheckName } from '../../grader/former-check-names.ts';
 import {
   type CodingExercise,
   type GradingListeners,
@@ -140,7 +139,7 @@ export async function loadFailedRun(id: string, { store, grading }: ExerciseServ
     );
   const exercise = await loadExercise(attempt.exercise);
   const { reproCase } = attempt;
-  const property = getCurrentCheckName(attempt.violatedProperty);
+  const property = attempt.violatedProperty;
   const language = attempt.language as SubmissionLanguage;
   if (language === 'java' && (await grading.getJavaUnavailableReason()))
     throw new UserError(

@@ -4,7 +4,7 @@
  */
 import type { InterviewState } from './interview.ts';
 
-/** Effects are stored with the transcript, so changing one requires an upgrade in `store/legacy-interviews.ts`. */
+/** Effects are stored with the transcript, so changing one requires a migration. */
 export type InterviewEffect =
   /** `text` is one or more paragraphs of Markdown. */
   | { readonly type: 'say'; readonly text: string }

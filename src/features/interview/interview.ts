@@ -1,16 +1,14 @@
 /**
  * The state of an interview, which is enough to resume it after a restart. It is stored as JSON, so changing a
- * field requires an upgrade in `store/legacy-interviews.ts`.
+ * field requires a migration.
  */
 
-import { MINUTE_MS } from '@quorum/util';
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { TranslationReview } from '../design/index.ts';
 import { listTopicIds } from './agenda.ts';
 import type { CardPosts } from './card/posts.ts';
 import { type Clock, createClock } from './clock.ts';
 import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
-import type { ArchivedState } from './store/archived-state.ts';
 
 export interface InterviewState {
   readonly problem: string;
@@ -32,8 +30,8 @@ export interface InterviewState {
   readonly messageCount: number;
   /** The messages that have no reply yet. See `conversation/debounce.ts`. */
   readonly pending?: PendingMessages;
-  /** The state as version 1 left it, if that version started the interview. */
-  readonly archive?: ArchivedState;
+  /** Overrides `isCompletedInterview`. A migration sets it, so that new rules don't undo a plan's completed tasks. */
+  readonly countsAsCompleted?: boolean;
 }
 
 export type Interviewer =
@@ -62,9 +60,7 @@ export type Step =
       readonly index: number;
       readonly message: string;
       readonly options: readonly string[];
-    }
-  /** Version 1 asked the last question, so the topic's own has yet to be asked. */
-  | { readonly kind: 'upgraded' };
+    };
 
 export interface Discussion {
   /** What the candidate wrote on the topic, up to a limit. The transcript has all of it. */
@@ -204,27 +200,13 @@ export function getPosition({ topic, step, design }: InterviewState): string {
   return `${topic}.${'index' in step ? step.index : step.kind}`;
 }
 
-/** Version 1 counted an interview after this many messages, or this many minutes with a partner. */
-const OLD_MINIMUM = { messages: 5, minutes: 15 };
-
 /** Checks whether an interview is over, and discussed its central question and at least half of its agenda. */
-export function isCompletedInterview({
-  state,
-  scorecard,
-}: {
-  readonly state: InterviewState;
-  readonly scorecard?: object;
-}): boolean {
+export function isCompletedInterview({ state }: { readonly state: InterviewState }): boolean {
   const { clock, deepDives } = state;
   if (clock.status !== 'over') return false;
-  // An upgrade must not undo a plan's completed tasks.
-  if (scorecard)
-    return (
-      state.messageCount >= OLD_MINIMUM.messages ||
-      (isTeamInterview(state) && clock.elapsedMs >= OLD_MINIMUM.minutes * MINUTE_MS)
-    );
-  // People may have talked on a call without ticking anything, and version 1 had another agenda.
-  if (clock.endReason === 'done' && (isTeamInterview(state) || state.archive)) return true;
+  if (state.countsAsCompleted !== undefined) return state.countsAsCompleted;
+  // People may have talked on a call without ticking anything.
+  if (clock.endReason === 'done' && isTeamInterview(state)) return true;
   const ids = listTopicIds(state);
   const discussed = ids.filter((id) => {
     const { answer, assessment } = getDiscussion(state, id);

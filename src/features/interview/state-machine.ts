@@ -29,7 +29,6 @@ import {
   isBriefRevealed,
   moveOn,
   recordTicks,
-  resumeAfterUpgrade,
   revealTrace,
 } from './transitions.ts';
 
@@ -102,7 +101,7 @@ export function applyInterviewMove(
   // A double click, or a press that is repeated because the platform reported a failure, must not skip a question.
   const isStale =
     move.type === 'next' && move.position !== undefined && move.position !== getPosition(before);
-  if (isStale && before.step.kind !== 'upgraded') return { interview: before, effects: [] };
+  if (isStale) return { interview: before, effects: [] };
   if (move.type === 'tick' || (move.type === 'assess' && !isAssessing(before, move.topic)))
     return { interview: applyTicks(before, problem, move), effects: [] };
   const interview = { ...before, clock: recordActivity(before.clock, now) };
@@ -161,7 +160,7 @@ function dispatchMove(
     case 'message': {
       const heard = recordMessage(interview, move, now);
       if (heard.interviewer.kind !== 'assistant') return { interview: heard, effects: [] };
-      return heard.step.kind === 'upgraded' ? resumeAfterUpgrade(interview, problem) : revealTrace(heard);
+      return revealTrace(heard);
     }
     case 'interviewer-message':
       return { interview, effects: [] };

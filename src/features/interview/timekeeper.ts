@@ -48,7 +48,7 @@ async function tickInterview(
   const platformOutbox = outbox(channelRef.platform);
   if (isTeamInterview(record.state)) {
     if (replyText === undefined && record.state.clock.status !== 'running') return;
-    // This also repairs a card after a failed post, and gives one to an interview that an earlier version started.
+    // This also repairs a card after a failed post.
     const unposted = await syncCard(createInterviewCardSource(id, services), services);
     if (unposted.length === 0 || replyText === undefined || isInterviewOver(record.state)) return;
     const reason = await platformOutbox?.checkCanPost(channelRef);

@@ -45,7 +45,6 @@ export function formatPrompt({ topic: id, step, design }: InterviewState, proble
   if (design.awaiting.kind === 'prediction') return design.awaiting.question;
   const { question, pushback = question } = getTopic(problem, id);
   switch (step.kind) {
-    case 'upgraded':
     case 'question':
       return id === 'design' && design.submissions.length > 0
         ? 'Talk me through it. Why this design and these keys, and what did you consider instead?'
@@ -67,12 +66,6 @@ export function ask(before: InterviewState, problem: Problem, step: Step): Trans
   const interview = { ...before, step };
   return { interview, effects: say(formatPrompt(interview, problem)) };
 }
-
-export const resumeAfterUpgrade = (interview: InterviewState, problem: Problem): Transition =>
-  prependEffects(
-    say('Quorum was upgraded, and interviews now use open questions. Your transcript and design are kept.'),
-    ask(interview, problem, { kind: 'question' }),
-  );
 
 export const endInterview = (interview: InterviewState, reason: EndReason, now: number): Transition => ({
   interview: {
@@ -177,7 +170,6 @@ export function revealTraceAndResume(before: InterviewState, problem: Problem): 
 export function moveOn(interview: InterviewState, problem: Problem, now: number): Transition {
   const { step, design, topic } = interview;
   if (design.awaiting.kind === 'prediction') return revealTraceAndResume(interview, problem);
-  if (step.kind === 'upgraded') return resumeAfterUpgrade(interview, problem);
   const canCompare =
     isLedByQuorum(interview) && getTopic(problem, topic).answer && getDiscussion(interview).answer;
   return canCompare && step.kind !== 'self-assessment'

@@ -1,12 +1,11 @@
 // @module-tag slow
 
-import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
-import Database from 'better-sqlite3';
 import { expect, it, onTestFinished } from 'vitest';
-import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import {
   connectAssistant,
   createHttpTransport,
@@ -17,16 +16,17 @@ import {
 import { BotProcess, findFreePort, getMcpLaunchOptions, WITHOUT_JAVA } from '../../support/process.ts';
 import { WebUser } from '../../support/web-user.ts';
 
-const FIXTURE = join(import.meta.dirname, '../../fixtures/upgrade/ac0d28f2-assistant.sql');
-
-it('keeps an assistant’s progress from 1.0 and shares it with the web app, over both transports and revisions', {
+it('keeps an assistant’s progress and shares it with the web app, over both transports and revisions', {
   timeout: 240_000,
 }, async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'quorum-mcp-'));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   const file = join(cwd, 'data/assistant/quorum.db');
-  mkdirSync(dirname(file), { recursive: true });
-  new Database(file).exec(readFileSync(FIXTURE, 'utf8')).close();
+  const first = await connectAssistant(new StdioClientTransport(getMcpLaunchOptions(cwd)));
+  onTestFinished(() => first.client.close());
+  await first.run('/settings timezone=Europe/Lisbon');
+  await first.call('design_submit', { problem: 'payments', design: RIGHT_DESIGN });
+  await first.client.close();
 
   let linkCode: string | undefined;
   for (const revision of MCP_REVISIONS) {

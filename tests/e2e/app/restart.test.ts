@@ -183,7 +183,7 @@ it('stays responsive while another program holds the database write lock, then c
 /** Lists the inbox events that would be recovered after a restart. */
 function listPendingEvents() {
   const db = new Database(database, { readonly: true });
-  const rows = db.prepare('select key, ends from inbox').all();
+  const rows = db.prepare('select key, "crashedAttemptCount" from inbox').all();
   db.close();
   return rows;
 }

@@ -123,7 +123,9 @@ describe('one process on three platforms', () => {
     it('has stored every acknowledged answer exactly once', async () => {
       const seen = (await waitForMessages(isScored)).length;
       const db = new Database(database, { readonly: true });
-      const rows = db.prepare('select count(*) as n, count(distinct event) as events from reviews').get() as {
+      const rows = db
+        .prepare('select count(*) as n, count(distinct eventKey) as events from reviews')
+        .get() as {
         n: number;
         events: number;
       };

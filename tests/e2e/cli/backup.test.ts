@@ -120,7 +120,6 @@ it('never overwrites data, rejects damaged backups and leaves no partial results
   expect(globSync(`${source.home}/*`)).toEqual([]);
   await (await openStore(source.url)).close();
   openCertificateKeyStore(source.data).rotateKey();
-  for (const name of ['page.db', 'page-secret']) writeFileSync(join(source.data, name), '');
   await createBackup(source, source.backup, TEST_NOON_MS);
   const third = await createEmptyMachine();
   await restoreBackup(third, source.backup);

@@ -50,15 +50,15 @@ async function startInterviewAs(name: string, platform: 'slack' | 'discord') {
      * reply was shown once.
      */
     async expectCompleteTranscript() {
-      const loadUtterances = () =>
-        cluster.database.query<{ by: string; words: string }>(
-          `select by, words ${fromClause} join utterances u on u.interview = i.id order by position`,
+      const loadLines = () =>
+        cluster.database.query<{ speaker: string; text: string }>(
+          `select speaker, text ${fromClause} join transcript_lines u on u.interview = i.id order by position`,
         );
       const listTextBy = async (speaker: string) =>
-        (await loadUtterances()).filter(({ by }) => by === speaker).map(({ words }) => words);
+        (await loadLines()).filter((line) => line.speaker === speaker).map(({ text }) => text);
       await expect.poll(() => listTextBy('candidate')).toEqual(sentMessages);
       await cluster.waitForEmptyInbox();
-      expect((await loadUtterances()).at(-1)?.by).toBe('interviewer');
+      expect((await loadLines()).at(-1)?.speaker).toBe('interviewer');
       const shown = (await user.waitForMessages(() => true)).filter((m) => m.thread === thread);
       expect(shown).toHaveLength((await listTextBy('interviewer')).length);
     },
@@ -182,7 +182,7 @@ describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
         void (path.endsWith('postMessage') && resolve(leader.kill()));
     });
     await expect
-      .poll(() => cluster.database.query('select id from slots where message is not null'))
+      .poll(() => cluster.database.query('select id from daily_posts where "messageId" is not null'))
       .toHaveLength(1);
     cluster.slack.server.chooseFault = () => undefined;
     await waitForOnlyMessage(cluster.slack.person('Lou'), /Question of the day ·/);

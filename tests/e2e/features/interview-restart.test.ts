@@ -92,17 +92,19 @@ function loadStoredInterviews(): Map<string, StoredInterview> {
   const db = new Database(file, { readonly: true });
   const rows = db
     .prepare(
-      'select i.id, l.name, i.at, i.place, i.state from interviews i join learners l on l.id = i.learner',
+      'select i.id, l.name, i.at, i.channelRef, i.state from interviews i join learners l on l.id = i.learner',
     )
-    .all() as { id: number; name: string; at: number; place: string; state: string }[];
-  const lines = db.prepare('select by, words from utterances where interview = ? order by position');
-  const entries = rows.map(({ id, name, at, place, state }): [string, StoredInterview] => [
+    .all() as { id: number; name: string; at: number; channelRef: string; state: string }[];
+  const lines = db.prepare(
+    'select speaker as by, text as words from transcript_lines where interview = ? order by position',
+  );
+  const entries = rows.map(({ id, name, at, channelRef, state }): [string, StoredInterview] => [
     name,
     {
       id,
       name,
       at,
-      thread: JSON.parse(place).thread,
+      thread: JSON.parse(channelRef).thread,
       state: JSON.parse(state),
       lines: lines.all(id) as StoredInterview['lines'],
     },

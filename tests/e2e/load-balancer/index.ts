@@ -139,8 +139,10 @@ async function testStreamConsistency(
   // Ben received no private messages, so Ana must get every event except those that withdraw her messages
   // from other users.
   const expectedEvents = (
-    await cluster.queryRows('select n, tag, data from page_log where spared is null order by n')
-  ).map(({ n, tag, data }) => [`${n}.${tag}`, data]);
+    await cluster.queryRows(
+      'select sequence, nonce, data from web_change_log where "exceptUserId" is null order by sequence',
+    )
+  ).map(({ sequence, nonce, data }) => [`${sequence}.${nonce}`, data]);
   for (const item of streams) {
     await pollUntil(() => item.entries().length >= expectedEvents.length);
     assert.deepEqual(
@@ -173,7 +175,7 @@ async function testExportAndErase(ana: Page, ben: Page) {
   await press(getMessageLog(ben), 'Erase everything');
   await getMessageLog(ana).getByText('written in the dark').waitFor({ state: 'detached' });
   const remainingRows = await cluster.queryRows(
-    'select data from page_log union select body from page_messages union select name from page_members',
+    'select data from web_change_log union select body from web_messages union select name from web_members',
   );
   assert.doesNotMatch(JSON.stringify(remainingRows), /in the dark|\u0410na/);
   reportPass('export has what was said; erase takes it from the store and from the other’s screen');

@@ -70,8 +70,8 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
     expect(listAuditResults()).toEqual(['lost a question for Ana Discord 0: 0 of 1']);
 
     const file = new Database(url.slice('file:'.length));
-    file.exec(`delete from reviews where id = (select max(id) from reviews where event like 'discord:%');
-      update standings set points = 2 * points where learner in (select learner from reviews where event like 'slack:%')`);
+    file.exec(`delete from reviews where id = (select max(id) from reviews where eventKey like 'discord:%');
+      update standings set points = 2 * points where learner in (select learner from reviews where eventKey like 'slack:%')`);
     file.close();
     await playOnBothPlatforms(exporting);
     expect(listAuditResults().join('\n')).toMatch(/lost Ana Discord 0: answers in review .*: 2 of 3/);

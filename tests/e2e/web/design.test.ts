@@ -1,6 +1,6 @@
 // @module-tag slow
 
-/** The whiteboard, drafts and imports of a problem's page, and the designs that earlier versions saved. */
+/** The whiteboard, drafts and imports of a problem's page. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -244,47 +244,6 @@ it('explains a dropped or pasted file that is unfit, and keeps the design', asyn
   expect(await page.locator('img[src=x]').count()).toBe(0);
   await click(page, 'Close');
   expect(await readText(page)).toBe(DESIGN);
-  await page.context().close();
-});
-
-it('answers an old link with its replacement, and shows markup as text in what was saved there [API-7]', async () => {
-  const page = await workspace.openPage('Cy', '/designs/ticket-sales:working', {
-    viewport: VIEWPORTS.phone,
-  });
-  await page.getByText('No design is saved under this link.').waitFor();
-  await page.getByRole('link', { name: 'Choose a problem' }).click();
-  await page.getByRole('heading', { name: 'Practice' }).waitFor();
-
-  const markup = '<img src=x onerror=alert(1)>: service # <script>alert(1)</script>';
-  const saveDraft = (name: string, version: string, content: object) =>
-    page.request.post('/api/call/settings/save-draft', {
-      data: { id: `request-${version}`, input: { name, version, replaces: [], ...content } },
-    });
-  const notes = [{ id: 'note', text: 'Ask about\npeaks', x: 0, y: 0 }];
-  await saveDraft('design/scratch', 'first', { text: markup, whiteboard: { positions: [], notes } });
-  await saveDraft('problem/payments', 'laptop', { text: 'On the laptop' });
-  await saveDraft('problem/payments', 'desktop', { text: 'On the desktop' });
-  const { me } = await (await page.request.get('/api/start')).json();
-  const store = await openStore(DATABASE_URL);
-  const learner = await store.learners.find({ platform: 'page', workspaceId: 'page', id: me.id });
-  const id = await store.designs.save({ text: 'Shop\nusers -> shop', seed: 1, faults: [] }, learner!.id, 1);
-  await store.close();
-  await page.evaluate(`localStorage.setItem('draft/${me.id}/design/saved/${id}', 'Only in this browser')`);
-
-  await page.reload();
-  await page.getByRole('link', { name: 'Your saved designs' }).click();
-  await page.getByText(markup).waitFor();
-  expect(await page.locator('main :is(img[src=x], script, [contenteditable], textarea)').count()).toBe(0);
-  const [download] = await Promise.all([page.waitForEvent('download'), click(page, 'Download')]);
-  expect(readFileSync(await download.path(), 'utf8')).toBe(`${markup}\n# Note: Ask about\n# peaks\n`);
-  await page.getByRole('link', { name: `Your changes to ${id}` }).waitFor();
-  await page.getByRole('link', { name: 'Shop' }).click();
-  for (const text of ['users -> shop', 'Only in this browser']) await page.getByText(text).waitFor();
-  expect(await auditView(page, 'saved-designs')).toEqual([]);
-
-  await page.goto(PROBLEM_PATH);
-  await page.getByRole('link', { name: 'Read or download it' }).click();
-  for (const text of ['On the laptop', 'On the desktop']) await page.getByText(text).waitFor();
   await page.context().close();
 });
 

@@ -94,9 +94,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'design/answer': problem,
     'design/describe': { ...problem, message: 'Forged.', continues: true },
     'design/hint': { ...problem, index: 0 },
-    'design/list': NO_INPUT,
     'design/listed': { problem: 'payments', path: 'accepted/1-outbox' },
-    'design/open': { id: '<sandbox>' },
     'design/own-problems': NO_INPUT,
     'design/problem': problem,
     'design/problems': NO_INPUT,
@@ -170,7 +168,6 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['daily', 'manage', '=1'],
     ['design', 'dispute', '1'],
     ['design', 'pasted', 'payments:<design>:<victim>'],
-    ['design', 'saved', '=<savedDesign>'],
     ['design', 'stress', 'payments::1:1'],
     ['design', 'traffic', 'payments::1:1=2'],
     ['design', 'kill', 'payments::1:1=db'],
@@ -372,14 +369,10 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     await callAsVictim('settings/save-draft', { name, version: 'first', replaces: [], text: design });
 
   // Anyone may open a design with its id, so the one whose buttons are replayed has no marker.
-  const saveEarlierRun = async (text: string) =>
-    store.designs.save(
-      { text, seed: 1, faults: [] },
-      await group.getLearnerId(ana),
-      group.site.services.now(),
-    );
-  const sandbox = await saveEarlierRun(SANDBOX_DESIGN);
-  const savedDesign = await saveEarlierRun(`# ${PRIVATE_MARKER}\n${SANDBOX_DESIGN}`);
+  const sandbox = await store.designs.save(
+    { text: SANDBOX_DESIGN, seed: 1, faults: [] },
+    await group.getLearnerId(ana),
+  );
   await callAsVictim('plan/save', ENDPOINTS.anyone['plan/save']!);
   await signInAsGuest(group.site.services, ana.user, ana.channelRef);
   await group.earnPoints(ben);
@@ -408,7 +401,6 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     ownProblem: ownProblemId,
     run: findArgument('simulate:explore'),
     sandbox,
-    savedDesign,
     share: findArgument('reply:share'),
   };
 }
@@ -527,7 +519,6 @@ async function attemptEndpoint(
 /** These requests show the victim her own data, which proves that the ids are real and a leak would be noticed. */
 const PROBES = [
   'mock:transcript:1',
-  'design:saved:=<savedDesign>',
   'design:submission:=1',
   'design/submission',
   'mock/room',
@@ -535,7 +526,6 @@ const PROBES = [
   'exercise:trace:<attempt>',
   'exercise/replay-attempt',
   'design/own-problem',
-  'design/list',
   'design/problem',
   'exercise/show',
   'settings/draft',

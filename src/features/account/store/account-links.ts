@@ -20,20 +20,20 @@ export const accountLinkTables = defineTables((schema) => {
 
   /** Short-lived codes that link two accounts to one learner. */
   const linkCodes = table(
-    'links',
+    'link_codes',
     {
       code: text().primaryKey(),
       learner: defineLearnerForeignKey(schema).notNull(),
-      expiresAt: integer('expires').notNull(),
+      expiresAt: integer().notNull(),
     },
-    (t) => [index('links_learner').on(t.learner), index('links_expires').on(t.expiresAt)],
+    (t) => [index('link_codes_learner').on(t.learner), index('link_codes_expires').on(t.expiresAt)],
   );
 
   /** Counts each learner's wrong codes since the first one, to limit guessing. */
-  const linkCodeGuesses = table('guesses', {
+  const linkCodeGuesses = table('link_code_guesses', {
     learner: defineLearnerPrimaryKey(schema),
     count: integer().notNull(),
-    firstGuessAt: integer('since').notNull(),
+    firstGuessAt: integer().notNull(),
   });
 
   return { linkCodes, linkCodeGuesses };

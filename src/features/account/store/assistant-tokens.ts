@@ -12,15 +12,15 @@ export const assistantTokenTables = defineTables((schema) => {
     'assistant_tokens',
     {
       learner: defineLearnerPrimaryKey(schema),
-      tokenHash: text('hash').notNull(),
+      tokenHash: text().notNull(),
       /** The learner's user id on the `mcp` platform. */
-      assistantId: text('assistant').notNull(),
+      assistantId: text().notNull(),
       /** The account that asked for the token, and where it did. */
-      chatUserId: text('person').notNull(),
-      channelRef: json<ChannelRef>({ name: 'channel' }).notNull(),
+      chatUserId: text().notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       /** When that account was last known to be a member of the workspace. */
-      checkedAt: integer('checked').notNull(),
-      createdAt: integer('created').notNull(),
+      checkedAt: integer().notNull(),
+      createdAt: integer().notNull(),
     },
     (t) => [index('assistant_tokens_hash').on(t.tokenHash)],
   );

@@ -19,18 +19,18 @@ export const guestSessionTables = defineTables((schema) => {
   const guestSessions = table(
     'guest_sessions',
     {
-      tokenHash: text('hash').primaryKey(),
+      tokenHash: text().primaryKey(),
       learner: defineLearnerForeignKey(schema).notNull(),
       /** The chat account that asked for the link, and where it did. */
-      chatUserId: text('person').notNull(),
-      channelRef: json<ChannelRef>({ name: 'channel' }).notNull(),
+      chatUserId: text().notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       /** The page that the link opens, relative to the web app's root. */
       path: text().notNull(),
       /** The learner's user id in the web app. It is null until the link is used. */
-      guestId: text('guest'),
+      guestId: text(),
       /** When the account was last known to be a member of the workspace. */
-      checkedAt: integer('checked').notNull(),
-      expiresAt: integer('expires').notNull(),
+      checkedAt: integer().notNull(),
+      expiresAt: integer().notNull(),
     },
     (t) => [index('guest_sessions_learner').on(t.learner), index('guest_sessions_expires').on(t.expiresAt)],
   );

@@ -89,21 +89,21 @@ export async function mergeLearners(
 
   await mergeWithinDailyCaps(tx, ids, () => mergeReviewLogs(tx, pair, replay));
   // A question stays suppressed if either learner has suppressed it.
-  await tx.execute(sql`update reports set aside = 1 where learner = ${targetId}
-    and question in (select question from reports where learner = ${sourceId} and aside = 1)`);
+  await tx.execute(sql`update question_reports set "isSetAside" = 1 where learner = ${targetId}
+    and question in (select question from question_reports where learner = ${sourceId} and "isSetAside" = 1)`);
   // If both answered the same daily question, the graded answer wins, or else the earlier one.
-  await tx.execute(sql`delete from replies where learner in ${ids} and exists (
-    select 1 from replies other
-    where other.slot = replies.slot and other.learner in ${ids} and other.learner <> replies.learner
-      and (other.session is null, other.at, other.learner) < (replies.session is null, replies.at, replies.learner))`);
+  await tx.execute(sql`delete from daily_answers where learner in ${ids} and exists (
+    select 1 from daily_answers other
+    where other."postId" = daily_answers."postId" and other.learner in ${ids} and other.learner <> daily_answers.learner
+      and (other.session is null, other.at, other.learner) < (daily_answers.session is null, daily_answers.at, daily_answers.learner))`);
   await prepareWeekEntryMerge(tx, targetId, sourceId);
   await preparePuzzlePlayMerge(tx, targetId, sourceId);
   for (const table of listReassignedTables(tx)) await reassignRows(tx, table, pair);
   await mergeBugHuntSolutions(tx, targetId, sourceId);
   await mergeDesignAnswerViews(tx, targetId, sourceId);
-  await tx.execute(sql`insert into readings (learner, lesson, page, at)
-    select ${targetId}, lesson, page, at from readings where learner = ${sourceId}
-    on conflict (learner, lesson, page) do update set at = excluded.at where excluded.at > readings.at`);
+  await tx.execute(sql`insert into page_views (learner, lesson, page, at)
+    select ${targetId}, lesson, page, at from page_views where learner = ${sourceId}
+    on conflict (learner, lesson, page) do update set at = excluded.at where excluded.at > page_views.at`);
   await mergeSchedules(tx, pair);
   await rebuildDailyActivity(tx, targetId);
 

@@ -77,8 +77,8 @@ export function createWorkspaceExpiryRepository(
       const isLocalAccount = and(eq(identities.platform, platform), eq(identities.userIdScope, workspaceId));
       // A guest's or an assistant's account, whose realm starts with `@`, can be reached only through a chat account.
       const hasNoOtherAccount = sql`not exists (select 1 from identities other
-        where other.learner = identities.learner and other.realm not like '@%'
-          and (other.platform <> ${platform} or other.realm <> ${workspaceId}))`;
+        where other.learner = identities.learner and other."userIdScope" not like '@%'
+          and (other.platform <> ${platform} or other."userIdScope" <> ${workspaceId}))`;
       const stranded = await database.read((db) =>
         db
           .selectDistinct({ id: identities.learner })

@@ -22,7 +22,7 @@ export const pageViewTables = defineTables((schema) => {
 
   /** Records when each learner last opened each page of a lesson. */
   const pageViews = table(
-    'readings',
+    'page_views',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       lesson: text().notNull(),

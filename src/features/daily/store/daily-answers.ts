@@ -1,7 +1,6 @@
 /** The players of a channel's post, and their answers. */
 
 import { and, count, eq, gt, inArray, isNotNull, isNull, lt, or, sql } from 'drizzle-orm';
-import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import {
   defineLearnerForeignKey,
@@ -51,30 +50,30 @@ export const dailyAnswerTables = defineTables((schema) => {
    * puzzle, a row says only that the member takes part.
    */
   const dailyAnswers = table(
-    'replies',
+    'daily_answers',
     {
-      postId: integer('slot')
+      postId: integer()
         .notNull()
         .references(() => dailyPosts.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
-      response: json<unknown>({ name: 'given', upgrade: upgradeStoredResponse }).notNull(),
+      response: json<unknown>().notNull(),
       at: integer().notNull(),
       day: text().notNull(),
       /** Only version 1.1 and earlier let an answer be changed. */
-      changeCount: integer('changes').notNull(),
+      changeCount: integer().notNull(),
       /** The practice session in which the answer was graded. */
       session: integer(),
     },
-    (t) => [primaryKey(t.postId, t.learner), index('replies_learner').on(t.learner)],
+    (t) => [primaryKey(t.postId, t.learner), index('daily_answers_learner').on(t.learner)],
   );
 
   return { dailyAnswers };
 });
 
 /** The value moves back by a millisecond with every change, so that an edit that is under way doesn't clear it. */
-const REFRESH_DUE = { refreshAt: sql`coalesce(calls, at) - 1` };
+const REFRESH_DUE = { refreshAt: sql`coalesce("refreshAt", at) - 1` };
 
-const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules.space`;
+const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules."workspaceId"`;
 
 /** Marks every post that may name or count the learner to be rendered again. */
 export async function markLearnerPostsForRerender(tx: Transaction, learner: number): Promise<void> {
@@ -89,9 +88,9 @@ export async function markLearnerPostsForRerender(tx: Transaction, learner: numb
     .set({ revealedAt: null })
     .where(and(isNotNull(dailyPosts.revealedAt), inArray(dailyPosts.id, answeredPosts)));
   // An open post names the previous one's winners and the workspace's top three.
-  const isInLearnersGroup = sql`slots.schedule in (
+  const isInLearnersGroup = sql`daily_posts.schedule in (
     select id from schedules where kind = 'channel' and ${SCHEDULE_SCOPE} in (select scope from reviews where learner = ${learner})
-    union select played.schedule from replies join slots played on played.id = replies.slot where replies.learner = ${learner})`;
+    union select played.schedule from daily_answers join daily_posts played on played.id = daily_answers."postId" where daily_answers.learner = ${learner})`;
   await tx
     .update(dailyPosts)
     .set(REFRESH_DUE)
@@ -142,7 +141,9 @@ export function createDailyAnswerRepository(database: Database) {
         reply: dailyAnswers,
         name: selectNameInWorkspace(SCHEDULE_SCOPE),
         hidden: learners.hidden,
-        score: sql`(select max(score) from reviews where reviews.session = replies.session)`.mapWith(Number),
+        score: sql`(select max(score) from reviews where reviews.session = daily_answers.session)`.mapWith(
+          Number,
+        ),
       })
       .from(dailyAnswers)
       .innerJoin(learners, eq(learners.id, dailyAnswers.learner))
@@ -160,8 +161,8 @@ export function createDailyAnswerRepository(database: Database) {
       lt(dailyPosts.day, placeholderFor(dailyPosts.day)),
       isNotNull(dailyPosts.messageId),
     );
-    const lastMissedDay = sql`(select day from slots
-      where ${isEarlierPost} and not exists (select 1 from replies where replies.slot = slots.id) order by day desc limit 1)`;
+    const lastMissedDay = sql`(select day from daily_posts
+      where ${isEarlierPost} and not exists (select 1 from daily_answers where daily_answers."postId" = daily_posts.id) order by day desc limit 1)`;
     return db
       .select({ total: count() })
       .from(dailyPosts)
@@ -267,7 +268,7 @@ export const selectUngradedDailyAnswers = prepareQuery((db) => {
       and(
         equalsPlaceholder(dailyAnswers.learner),
         isNull(dailyPosts.puzzle),
-        sql`not exists (select 1 from reviews where reviews.session = replies.session)`,
+        sql`not exists (select 1 from reviews where reviews.session = daily_answers.session)`,
       ),
     )
     .orderBy(dailyAnswers.at);

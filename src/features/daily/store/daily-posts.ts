@@ -20,7 +20,6 @@ import {
   prepareQuery,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeGeneratedQuestion } from './legacy-daily-posts.ts';
 import { type QuestionUsage, scheduleTables, setScheduleDueTimes } from './schedules.ts';
 
 export interface NewDailyPost {
@@ -55,7 +54,7 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
 }
 
 export const dailyPostTables = defineTables((schema) => {
-  const { table, id, integer, text, json, flag, index, uniqueIndex } = schema;
+  const { table, id, integer, text, json, index, uniqueIndex } = schema;
   const { schedules } = scheduleTables(schema);
 
   /**
@@ -63,7 +62,7 @@ export const dailyPostTables = defineTables((schema) => {
    * gets the message ID afterward. It is deleted only if its question is withdrawn before it was posted.
    */
   const dailyPosts = table(
-    'slots',
+    'daily_posts',
     {
       id: id(),
       schedule: integer()
@@ -72,39 +71,39 @@ export const dailyPostTables = defineTables((schema) => {
       /** The local date. */
       day: text().notNull(),
       at: integer().notNull(),
-      closesAt: integer('closes'),
+      closesAt: integer(),
       /** When the open post is due to be edited, or null if it is up to date. Every change alters the value. */
-      refreshAt: integer('calls'),
+      refreshAt: integer(),
       /** The ID of a written or generated question, or null for a puzzle or a daily reminder. */
       question: text(),
       puzzle: text(),
       /** A copy of a generated question, so that it stays the same when the simulator changes. */
-      generatedQuestion: json<unknown>({ name: 'made', upgrade: upgradeGeneratedQuestion }),
+      generatedQuestion: json<unknown>(),
       /** The practice session of a personal question. */
       session: integer(),
       /** When the lease of the process that is working on this post expires. */
-      leaseExpiresAt: integer('lease').notNull(),
-      attemptCount: integer('tries').notNull().default(0),
-      messageId: text('message'),
+      leaseExpiresAt: integer().notNull(),
+      attemptCount: integer().notNull().default(0),
+      messageId: text(),
       /** The reason why this post will never be sent. */
-      dropReason: text('dropped'),
-      /** Only version 1.1 and earlier used this. */
-      sealed: flag(),
-      /** This is null only in posts that version 1.1 or earlier left open, until `adoptLegacyPosts` finds them. */
-      adoptedAt: integer('graded'),
+      dropReason: text(),
       /** When the explanation was shown. */
-      revealedAt: integer('shown'),
+      revealedAt: integer(),
       /** The ID of the separate result that version 1.1 and earlier posted. */
-      resultMessageId: text('result'),
+      resultMessageId: text(),
       /** When the discussion thread was opened. */
-      threadOpenedAt: integer('told'),
+      threadOpenedAt: integer(),
     },
     (t) => [
-      uniqueIndex('slots_day').on(t.schedule, t.day),
-      index('slots_claimed').on(t.leaseExpiresAt).where(sql`message is null and dropped is null`),
-      index('slots_calling').on(t.refreshAt).where(sql`calls is not null and message is not null`),
-      index('slots_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
-      index('slots_open').on(t.closesAt).where(sql`shown is null and message is not null`),
+      uniqueIndex('daily_posts_day').on(t.schedule, t.day),
+      index('daily_posts_claimed')
+        .on(t.leaseExpiresAt)
+        .where(sql`"messageId" is null and "dropReason" is null`),
+      index('daily_posts_refresh')
+        .on(t.refreshAt)
+        .where(sql`"refreshAt" is not null and "messageId" is not null`),
+      index('daily_posts_puzzle').on(t.puzzle).where(sql`puzzle is not null`),
+      index('daily_posts_open').on(t.closesAt).where(sql`"revealedAt" is null and "messageId" is not null`),
     ],
   );
 
@@ -163,7 +162,6 @@ export function createDailyPostRepository(database: Database) {
           'day',
           'at',
           'closesAt',
-          'adoptedAt',
           'question',
           'puzzle',
           'generatedQuestion',
@@ -197,7 +195,7 @@ export function createDailyPostRepository(database: Database) {
       .update(dailyPosts)
       .set({
         leaseExpiresAt: placeholderFor(dailyPosts.leaseExpiresAt, 'until'),
-        attemptCount: sql`tries + 1`,
+        attemptCount: sql`"attemptCount" + 1`,
       })
       .where(
         and(
@@ -270,7 +268,7 @@ export function createDailyPostRepository(database: Database) {
         );
         const inserted = await pipelineQueries(
           claims.map(async ({ post }) => {
-            const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post, adoptedAt: post.at }));
+            const row = await fetchFirstRow(insertPost(tx, { ...EMPTY_POST, ...post }));
             if (row && post.usageId !== undefined)
               await countUse(tx, { schedule: post.schedule, question: post.usageId, lastUsedOn: post.day });
             return row;
@@ -370,22 +368,6 @@ export function createDailyPostRepository(database: Database) {
           .where(and(eq(dailyPosts.id, id), eq(dailyPosts.refreshAt, refreshAt))),
       );
     },
-    /** Makes the posts that version 1.1 left open due for a refresh, which grades their answers and corrects their rules. */
-    async adoptLegacyPosts(): Promise<void> {
-      await database.write((db) =>
-        db
-          .update(dailyPosts)
-          .set({ adoptedAt: sql`at`, refreshAt: sql`at` })
-          .where(
-            and(
-              isPosted,
-              isNull(dailyPosts.revealedAt),
-              gt(dailyPosts.closesAt, 0),
-              isNull(dailyPosts.adoptedAt),
-            ),
-          ),
-      );
-    },
     setClosingTime: (id: number, closesAt: number): Promise<void> => update(id, { closesAt }),
     markThreadOpened: (id: number, threadOpenedAt: number): Promise<void> => update(id, { threadOpenedAt }),
     markRevealed: (id: number, revealedAt: number): Promise<void> =>
@@ -393,4 +375,4 @@ export function createDailyPostRepository(database: Database) {
   };
 }
 
-const toPost = ({ sealed: _sealed, adoptedAt: _adoptedAt, ...row }: PostRow): DailyPost => omitNulls(row);
+const toPost = (row: PostRow): DailyPost => omitNulls(row);

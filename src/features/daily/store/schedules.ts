@@ -5,7 +5,6 @@
 
 import { and, eq, isNotNull, lte, or, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser, Platform } from '../../../chat/index.ts';
-import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -100,18 +99,18 @@ export const scheduleTables = defineTables((schema) => {
       id: id(),
       kind: text().$type<DailyQuestionOrReminderKind>().notNull(),
       /** A unique key, such as `discord g1 c1` for a channel, or `personal 7` or `reminder 7` for a learner. */
-      targetKey: text('target').notNull(),
+      targetKey: text().notNull(),
       platform: text().$type<ChannelRef['platform']>().notNull(),
-      workspaceId: text('space').notNull(),
-      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      workspaceId: text().notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       /** The learner who receives the messages, or null for a channel's schedule. */
       owner: defineLearnerForeignKey(schema),
       /** The owner's account on the platform. */
-      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }),
+      user: json<ChatUser>(),
       /** The learner who set up the schedule and is notified when the bot can no longer post. */
-      creator: integer('maker').references(() => learners.id, { onDelete: 'set null' }),
+      creator: integer().references(() => learners.id, { onDelete: 'set null' }),
       /** The time of day, in minutes after local midnight. */
-      minuteOfDay: integer('minute').notNull(),
+      minuteOfDay: integer().notNull(),
       timezone: text().notNull(),
       /** Weekdays run from 1 (Monday) to 7 (Sunday). */
       weekdays: json<readonly number[]>().notNull(),
@@ -122,43 +121,43 @@ export const scheduleTables = defineTables((schema) => {
       /** Null stands for questions. */
       content: text().$type<DailyContent>(),
       topic: text(),
-      minLevel: integer('lowest').notNull(),
-      maxLevel: integer('highest').notNull(),
+      minLevel: integer().notNull(),
+      maxLevel: integer().notNull(),
       /** Whether questions get harder over the course of the week. */
-      isDifficultyRising: boolean('rising').notNull(),
+      isDifficultyRising: boolean().notNull(),
       /** The percentage of questions that are generated from simulation runs. */
-      generatedPercent: integer('runs').notNull(),
+      generatedPercent: integer().notNull(),
       /** How many minutes a question stays open. Null keeps it open until the next post. */
-      closeAfterMinutes: integer('closeAfter'),
+      closeAfterMinutes: integer(),
       /** The ID of a role or user group to mention. */
       mention: text(),
       /** When the schedule was created or last changed. Posts that were due earlier are not made up. */
-      updatedAt: integer('since').notNull(),
+      updatedAt: integer().notNull(),
       /** When the next post is due, or null if the schedule is stopped. */
-      nextDueAt: integer('next'),
+      nextDueAt: integer(),
       /** A message that explains why the last post failed. */
-      lastError: text('flagged'),
+      lastError: text(),
       /** When the schedule was stopped because the bot was removed from the workspace. */
-      suspendedAt: integer('suspended'),
+      suspendedAt: integer(),
     },
     (t) => [
       uniqueIndex('schedules_target').on(t.targetKey),
       index('schedules_next').on(t.platform, t.nextDueAt),
-      index('schedules_space').on(t.platform, t.workspaceId),
+      index('schedules_workspace').on(t.platform, t.workspaceId),
       index('schedules_owner').on(t.owner),
     ],
   );
 
   /** Counts how often a schedule has asked each question, so that choosing the next one never scans `dailyPosts`. */
   const questionUsage = table(
-    'uses',
+    'question_usage',
     {
       schedule: integer()
         .notNull()
         .references(() => schedules.id, { onDelete: 'cascade' }),
       question: text().notNull(),
       count: integer().notNull(),
-      lastUsedOn: text('last').notNull(),
+      lastUsedOn: text().notNull(),
     },
     (t) => [primaryKey(t.schedule, t.question)],
   );

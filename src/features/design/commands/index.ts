@@ -25,14 +25,12 @@ import { buildNotationReply } from '../notation-help.ts';
 import type { DesignServices } from '../services.ts';
 import { assistantBriefEndpoint } from './assistant-brief.ts';
 import { attackActionHandlers, attackEndpoints } from './attack.ts';
-import { designEndpoints } from './endpoints.ts';
 import { judgeEndpoints } from './judge-endpoints.ts';
 import { ownProblemEndpoints } from './own-problem-endpoints.ts';
 import { ownProblemActionHandlers, problemSubcommand } from './own-problems.ts';
 import { offerToUsePastedDesign } from './pasted-design.ts';
 import { readbackActionHandlers } from './readback.ts';
 import { buildRunReply } from './run-reply.ts';
-import { buildSavedDesignReply, savedSubcommand } from './saved.ts';
 import { stressActionHandlers, stressSubcommand } from './stress.ts';
 import { completeJudgedProblem, judgeActionHandlers, submitSubcommand } from './submit.ts';
 import { translationActionHandlers, translationEndpoints } from './translate.ts';
@@ -74,11 +72,9 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
         return buildNotationReply(title);
       },
     }),
-    saved: savedSubcommand,
   },
   endpoints: {
     'design/brief': assistantBriefEndpoint,
-    ...designEndpoints,
     ...judgeEndpoints,
     ...ownProblemEndpoints,
     ...puzzleEndpoints,
@@ -130,11 +126,6 @@ const designCommand: Command<DesignServices> = defineCommandGroup({
           if (design === undefined) throw new UserError('That question no longer has a design.');
           return buildRunReply(await saveDesign(buildQuestionDesignRunConfig(design), context), context);
         },
-      },
-      saved: {
-        policy: allowAll,
-        ackMode: 'private',
-        run: ({ selectedValues: [key = ''] }, context) => buildSavedDesignReply(key, context),
       },
     },
   ),

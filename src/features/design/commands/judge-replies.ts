@@ -9,7 +9,6 @@ import { capitalize, truncateAtWord } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
-import { createCommandButton } from '../../../bot/command-buttons.ts';
 import {
   cacheFormText,
   getFormDraft,
@@ -79,7 +78,6 @@ import {
   buildVerdictBlocks,
   offerCounterexample,
 } from '../judge/verdicts.ts';
-import { listSavedDesigns } from '../saved-designs.ts';
 import type { DesignContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
 
@@ -199,7 +197,6 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
   const states = entries
     .flatMap((entry) => [entry, ...entry.startedFollowUps])
     .map((one) => one.recheckState);
-  const { saved, draftNames } = await listSavedDesigns(context);
   const formatList = (title: string, group: readonly JudgedProblemSummary[]) => {
     const solvedCount = group.filter(({ status }) => isSolved(status)).length;
     return text(
@@ -236,13 +233,7 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
         description: PROBLEM_STATUS_LABELS[status],
       })),
     },
-    buttons(
-      NOTATION_BUTTON,
-      OWN_PROBLEMS_BUTTON,
-      ...(saved.length + draftNames.length > 0
-        ? [createCommandButton('/design saved', 'Earlier designs')]
-        : []),
-    ),
+    buttons(NOTATION_BUTTON, OWN_PROBLEMS_BUTTON),
   );
 }
 

@@ -22,7 +22,7 @@ const MAX_TITLE_LENGTH = 70;
 const MAX_SUMMARY_TEXT_LENGTH = 320;
 
 /** Runs a design and describes the run, briefly and in full. Returns `undefined` if the design cannot run. */
-export async function describeRun(
+async function describeRun(
   runConfig: DesignRunConfig,
   { workers }: DesignContext,
   trafficFactor = 1,
@@ -82,7 +82,7 @@ export async function buildRunReply(
     throw new UserError(
       isOverloaded
         ? 'That is more traffic than I can simulate for this design. Choose a lower multiple.'
-        : 'That run is no longer available. Use `/design saved` to read your earlier designs, or `/design submit` to write a new one.',
+        : 'That run is no longer available. Use `/design submit` to write a new design.',
     );
   }
   const trafficButtons = buttons(

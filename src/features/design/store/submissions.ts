@@ -27,7 +27,7 @@ export const designSubmissionTables = defineTables((schema) => {
       learner: defineLearnerForeignKey(schema).notNull(),
       problem: text().notNull(),
       /** The column got its name when a problem had only one follow-up, which is now number 1. */
-      followUp: smallInteger('isFollowUp').notNull(),
+      followUp: smallInteger().notNull(),
       /** The key of the request that delivered it. */
       event: text().notNull(),
       at: integer().notNull(),
@@ -56,7 +56,7 @@ export const designSubmissionTables = defineTables((schema) => {
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       problem: text().notNull(),
-      followUp: smallInteger('isFollowUp').notNull(),
+      followUp: smallInteger().notNull(),
       at: integer().notNull(),
       /** The `hashDesign` of each design that they opened from a link. */
       sharedHashes: json<readonly string[]>(),

@@ -27,24 +27,24 @@ export const certificateTables = defineTables((schema) => {
       code: text().notNull().unique(),
       scope: text().notNull(),
       at: integer().notNull(),
-      revokedAt: integer('revoked'),
+      revokedAt: integer(),
     },
     (t) => [index('certificates_revoked').on(t.revokedAt)],
   );
 
   /** The personal part of a certificate: its holder and the signed credential. */
   const certificateHolders = table(
-    'awards',
+    'certificate_holders',
     {
       code: text()
         .primaryKey()
         .references(() => certificates.code),
       learner: defineLearnerForeignKey(schema).notNull(),
       /** Whether it was the holder who revoked the certificate. */
-      isRevokedByHolder: flag('returned'),
+      isRevokedByHolder: flag(),
       credential: text(),
     },
-    (t) => [index('awards_learner').on(t.learner)],
+    (t) => [index('certificate_holders_learner').on(t.learner)],
   );
 
   return { certificates, certificateHolders };

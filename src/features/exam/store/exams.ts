@@ -21,7 +21,6 @@ import {
   type SQL,
   sql,
 } from 'drizzle-orm';
-import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -51,7 +50,6 @@ import { roundTables } from '../../rounds/store/rounds.ts';
 import type { DesignTask } from '../design/variants.ts';
 import { findCurrentDesignAttempt, getWaitingPeriodEnd } from '../eligibility.ts';
 import type { DesignAttempt, ExamAccount, ExamAttempt, PresentedExamItem } from '../records.ts';
-import { upgradeExamItems } from './legacy-exams.ts';
 import { type AttemptNoticeKind, type ExamNotice, examNoticeTables, queueExamNotice } from './notices.ts';
 
 export type ExamAttemptChange = Partial<
@@ -66,33 +64,33 @@ export const examTables = defineTables((schema) => {
 
   /** Attempts at the knowledge part of the exam. */
   const examAttempts = table(
-    'sittings',
+    'exam_attempts',
     {
       id: permanentId(),
       learner: defineLearnerForeignKey(schema).notNull(),
       scope: text().notNull(),
       at: integer().notNull(),
-      endedAt: integer('ended'),
-      items: json<readonly PresentedExamItem[]>({ upgrade: upgradeExamItems }).notNull(),
-      account: json<ExamAccount>({ upgrade: upgradeChatUser }),
-      isUnmanaged: flag('unmanaged'),
-      lastReachableAt: integer('heartbeat'),
+      endedAt: integer(),
+      items: json<readonly PresentedExamItem[]>().notNull(),
+      account: json<ExamAccount>(),
+      isUnmanaged: flag(),
+      lastReachableAt: integer(),
       outageMs: integer().notNull().default(0),
       extraMs: integer().notNull().default(0),
       warned: flag(),
       voided: flag(),
-      cooldownWaiver: text('waived').$type<'outage' | 'reset'>(),
+      cooldownWaiver: text().$type<'outage' | 'reset'>(),
     },
     (t) => [
-      index('sittings_learner').on(t.learner),
-      index('sittings_scope').on(t.scope),
-      index('sittings_ended').on(t.endedAt),
+      index('exam_attempts_learner').on(t.learner),
+      index('exam_attempts_scope').on(t.scope),
+      index('exam_attempts_ended').on(t.endedAt),
     ],
   );
 
   /** Attempts at the design part of the exam. */
   const examDesignSubmissions = table(
-    'design_tries',
+    'exam_design_submissions',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       at: integer().notNull(),
@@ -103,7 +101,7 @@ export const examTables = defineTables((schema) => {
       verdict: json<Verdict>(),
       undecidedCount: integer().notNull().default(0),
     },
-    (t) => [index('design_tries_learner').on(t.learner)],
+    (t) => [index('exam_design_submissions_learner').on(t.learner)],
   );
 
   /** The extra time that a workspace's administrators have granted to a learner for each attempt. */
@@ -416,7 +414,7 @@ function isMemberOf(db: DatabaseConnection, scope: string, learner: Column): SQL
   const { examAttempts } = examTables(db);
   return sql`(
     exists (select 1 from ${identities} account
-      where account.learner = ${learner} and account.platform || ':' || account.realm = ${scope})
+      where account.learner = ${learner} and account.platform || ':' || account."userIdScope" = ${scope})
     or exists (select 1 from ${examAttempts} attempt where attempt.learner = ${learner} and attempt.scope = ${scope})
     or exists (select 1 from ${reviews} review where review.learner = ${learner} and review.scope = ${scope}))`;
 }

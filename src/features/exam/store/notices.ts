@@ -1,5 +1,4 @@
 import { eq } from 'drizzle-orm';
-import { upgradeChatUser } from '../../../chat/legacy-events.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables, type Transaction } from '../../../infra/db/sql/index.ts';
@@ -32,11 +31,9 @@ export const examNoticeTables = defineTables((schema) => {
       id: permanentId(),
       learner: defineLearnerForeignKey(schema).notNull(),
       subject: json<ExamNotice['subject']>().notNull(),
-      recipients: json<readonly ExamAccount[]>({
-        upgrade: (stored) => stored.map(upgradeChatUser),
-      }).notNull(),
-      attemptCount: integer('tries').notNull().default(0),
-      dueAt: integer('due').notNull().default(0),
+      recipients: json<readonly ExamAccount[]>().notNull(),
+      attemptCount: integer().notNull().default(0),
+      dueAt: integer().notNull().default(0),
     },
     (t) => [index('exam_notices_learner').on(t.learner)],
   );

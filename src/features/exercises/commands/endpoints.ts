@@ -5,7 +5,6 @@ import * as z from 'zod';
 import { allowAll, UserError } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { API_CHEAT_SHEET, API_REFERENCE } from '../../../grader/api-reference.ts';
-import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
 import {
   type CodingExercise,
   loadExercise,
@@ -157,7 +156,7 @@ const summarizeAttempt = (attempt: ExerciseAttempt, progress: ExerciseProgress):
   passedStageCount: attempt.passedStageIds.length,
   passedRunCount: attempt.passedRunCount,
   runCount: attempt.runCount,
-  failedCheck: attempt.violatedProperty === null ? undefined : getCurrentCheckName(attempt.violatedProperty),
+  failedCheck: attempt.violatedProperty ?? undefined,
   hasUnlockedStage: hasUnlockedStage(attempt, progress),
 });
 

@@ -3,7 +3,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { formatApproximateDuration, formatCountWithNoun, getElementOrThrow } from '@quorum/util';
 import { footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
-import { getCurrentCheckName } from '../../../grader/former-check-names.ts';
 import { type CodingExercise, listExerciseIds, loadExercise } from '../../../grader/index.ts';
 import type { ExerciseContext } from '../services.ts';
 import type { ExerciseAttempt } from '../store/exercise-attempts.ts';
@@ -84,7 +83,7 @@ function formatStatusLine(progress: ExerciseProgress, best: ExerciseAttempt): st
     best.runCount === 0
       ? ''
       : `, ${best.passedRunCount} of ${formatCountWithNoun(best.runCount, 'run')} passed on the best one`;
-  return `▶ ${prefix}, ${attemptCount}${runs}${best.violatedProperty ? ` (failed check: *${getCurrentCheckName(best.violatedProperty)}*)` : ''}`;
+  return `▶ ${prefix}, ${attemptCount}${runs}${best.violatedProperty ? ` (failed check: *${best.violatedProperty}*)` : ''}`;
 }
 
 export function renderExerciseProgressOverview(all: readonly ExerciseProgress[]): MessageBlock[] {

@@ -49,19 +49,19 @@ export const bugHuntSolutionTables = defineTables((schema) => {
 
   /** Each learner's best solution to each protocol puzzle, per workspace. `BugHuntSolution` documents the columns. */
   const bugHuntSolutions = table(
-    'breaks',
+    'bug_hunt_solutions',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       scope: text().notNull(),
       task: text().notNull(),
-      moveCount: integer('moves').notNull(),
+      moveCount: integer().notNull(),
       failsAtUs: integer().notNull(),
-      encodedMoves: text('answer').notNull(),
+      encodedMoves: text().notNull(),
       at: integer().notNull(),
     },
     (t) => [
       primaryKey(t.learner, t.task, t.scope),
-      index('breaks_board').on(t.scope, t.task, t.moveCount, t.failsAtUs),
+      index('bug_hunt_solutions_board').on(t.scope, t.task, t.moveCount, t.failsAtUs),
     ],
   );
 

@@ -1,7 +1,6 @@
 /** Learners' submissions to coding exercises and their results. Times are epoch milliseconds. */
 
 import type { RunConfig } from '@quorum/sim';
-import { upgradeRunConfigField } from '@quorum/sim';
 import { and, desc, eq, getTableColumns, isNotNull, notInArray, sql } from 'drizzle-orm';
 import { reserveUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
@@ -60,7 +59,7 @@ export const exerciseAttemptTables = defineTables((schema) => {
 
   /** Graded submissions to coding exercises. `ExerciseAttempt` documents the columns. */
   const exerciseAttempts = table(
-    'attempts',
+    'exercise_attempts',
     {
       id: text().primaryKey(),
       learner: defineLearnerForeignKey(schema).notNull(),
@@ -68,17 +67,20 @@ export const exerciseAttemptTables = defineTables((schema) => {
       event: text().notNull(),
       at: integer().notNull(),
       language: text().notNull(),
-      isGradedLocally: boolean('selfRun').notNull(),
+      isGradedLocally: boolean().notNull(),
       verdict: text().$type<ExerciseAttempt['verdict']>().notNull(),
-      passedStageIds: json<readonly string[]>({ name: 'done' }).notNull(),
-      violatedProperty: text('property'),
-      passedRunCount: integer('passed').notNull(),
-      runCount: integer('seeds').notNull(),
-      reviewQuestionIds: json<readonly string[]>({ name: 'questions' }).notNull(),
+      passedStageIds: json<readonly string[]>().notNull(),
+      violatedProperty: text(),
+      passedRunCount: integer().notNull(),
+      runCount: integer().notNull(),
+      reviewQuestionIds: json<readonly string[]>().notNull(),
       /** This large column comes last so that SQLite can read the others without loading it. */
-      reproCase: json<SubmissionReproCase>({ name: 'failed', upgrade: upgradeRunConfigField }),
+      reproCase: json<SubmissionReproCase>(),
     },
-    (t) => [uniqueIndex('attempts_event').on(t.event), index('attempts_learner').on(t.learner, t.at)],
+    (t) => [
+      uniqueIndex('exercise_attempts_event').on(t.event),
+      index('exercise_attempts_learner').on(t.learner, t.at),
+    ],
   );
 
   return { exerciseAttempts };

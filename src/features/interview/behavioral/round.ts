@@ -49,7 +49,7 @@ export interface BehavioralStory {
 }
 
 /**
- * This is stored as JSON, so renaming a field requires an upgrade in `store/legacy-interviews.ts`. Times are in epoch
+ * This is stored as JSON, so renaming a field requires a migration. Times are in epoch
  * milliseconds.
  */
 export interface BehavioralRoundState {

@@ -19,7 +19,6 @@ import {
   requireInterviewProblem,
 } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import { buildOldScorecardBlocks } from '../debrief/old-scorecard.ts';
 import { listAskedTopics } from '../debrief/results.ts';
 import { buildDebriefBlocks, buildTopicReview } from '../debrief/view.ts';
 import { loadInterviewDisplayNames } from '../display-names.ts';
@@ -32,10 +31,7 @@ import { saveMove, saveSlowUpdate } from '../turn.ts';
 const buildResultBlocks = async (
   record: InterviewRecord,
   context: InterviewContext,
-): Promise<MessageBlock[]> =>
-  record.scorecard
-    ? buildOldScorecardBlocks(record, record.scorecard)
-    : buildDebriefBlocks(record, requireInterviewProblem(record), context);
+): Promise<MessageBlock[]> => buildDebriefBlocks(record, requireInterviewProblem(record), context);
 
 /** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */
 export async function showDebrief(
@@ -44,7 +40,7 @@ export async function showDebrief(
 ): Promise<Reply> {
   const finished = await loadFinishedInterview(getDebriefInterviewId(interaction), context);
   const { interviewer, messageCount } = finished.state;
-  if (finished.scorecard || interviewer.kind !== 'model' || messageCount === 0)
+  if (interviewer.kind !== 'model' || messageCount === 0)
     return privateReply(...(await buildResultBlocks(finished, context)));
   const { record } = await saveSlowUpdate(finished.id, 'review', context, (latest) =>
     computeModelReview(latest, requireInterviewProblem(latest), context),

@@ -43,7 +43,6 @@ import type { InterviewRecord } from '../store/interviews.ts';
 import { buildComparison } from '../views/effects.ts';
 import { buildTickControls, createButtonFactory } from '../views/interview.ts';
 import { chooseNextStep } from './next-step.ts';
-import { formatOldScore } from './old-scorecard.ts';
 import { listAskedTopics, listAssessedTopics, listDeepDiveResults, listGaps } from './results.ts';
 
 /** Slack allows an option's label 75 characters. */
@@ -55,7 +54,6 @@ const MAX_NAMED_POINTS = 8;
 
 /** Returns a few words for a list of interviews. */
 export function describeOutcome(record: InterviewRecord): string {
-  if (record.scorecard) return formatOldScore(record.scorecard);
   if (!isInterviewOver(record.state)) return 'in progress';
   return isCompletedInterview(record) ? 'completed' : 'not completed';
 }

@@ -9,14 +9,14 @@ import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Returns the draft's newest version. Until it has a text, that is the design last entered, or else the starter. */
 export async function loadDesignDraft(
-  { id, learner, state, draft: legacyDraft }: InterviewRecord,
+  { id, learner, state }: InterviewRecord,
   starter: string,
   { store, learner: viewer }: InterviewContext,
 ): Promise<DesignDraft> {
   // The draft can still be saved after the interview, and what it says then is private.
   if (isInterviewOver(state) && viewer.id !== learner) return { text: state.design.latest?.text ?? starter };
   const [newest] = await store.drafts.listVersions(learner, getInterviewDraftName(id));
-  const text = newest?.text ?? legacyDraft?.text ?? state.design.latest?.text ?? starter;
+  const text = newest?.text ?? state.design.latest?.text ?? starter;
   // A draft can be far longer than a design, and everyone in the room downloads this every second.
   return { text: text.slice(0, MAX_DESIGN_TEXT_LENGTH), whiteboard: newest?.whiteboard };
 }

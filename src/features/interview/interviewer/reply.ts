@@ -11,7 +11,6 @@ import {
   sanitizeTurnText,
 } from '../../../infra/llm/interviewer-model.ts';
 import { requestTranslation } from '../../design/index.ts';
-import { answerQuestions } from '../conversation/facts.ts';
 import { recordAnswer } from '../conversation/respond.ts';
 import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
 import { prependEffects, say, type Transition } from '../effects.ts';
@@ -20,7 +19,7 @@ import { respondJob } from '../jobs.ts';
 import type { InterviewContext } from '../services.ts';
 import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
-import { resumeAfterUpgrade, revealTrace } from '../transitions.ts';
+import { revealTrace } from '../transitions.ts';
 import { INTERVIEWER_ACTIONS, type InterviewerAction, type WorkingCopy, writeDebrief } from './actions.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
 
@@ -45,10 +44,6 @@ export async function computeReply(
 ): Promise<Transition> {
   const { pending, ...state } = record.state;
   const { interviewer, step } = state;
-  if (step.kind === 'upgraded') {
-    const facts = answerQuestions(state, problem, pending?.questions ?? []);
-    return prependEffects(facts.effects, resumeAfterUpgrade(facts.interview, problem));
-  }
   const heard = revealTrace(recordAnswer({ ...state, step: { kind: 'question' } }, pending?.text ?? ''));
   const respond = (from: InterviewState) =>
     context.workers.run(respondJob, { state: from, problemId: problem.id, now: context.now() });

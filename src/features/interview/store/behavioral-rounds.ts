@@ -1,6 +1,5 @@
 import { and, desc, eq, gte, isNotNull, type SQL } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
-import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -15,7 +14,6 @@ import {
   lockRows,
 } from '../../../infra/db/sql/index.ts';
 import { type BehavioralRoundState, endRound } from '../behavioral/round.ts';
-import { upgradeBehavioralState } from './legacy-interviews.ts';
 
 export interface BehavioralRound {
   readonly id: number;
@@ -37,8 +35,8 @@ export const behavioralTables = defineTables((schema) => {
       id: id(),
       /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
-      state: json<BehavioralRoundState>({ upgrade: upgradeBehavioralState }).notNull(),
+      channelRef: json<ChannelRef>().notNull(),
+      state: json<BehavioralRoundState>().notNull(),
       /** This is copied from `state` to find the rounds that may still be running. It is null once a round has ended. */
       activeAt: integer(),
       at: integer().notNull(),

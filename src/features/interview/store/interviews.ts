@@ -1,8 +1,8 @@
 /** Storage for mock interviews, including their state and transcript. */
 
 import { and, desc, eq, inArray, isNull, lt, max, sql } from 'drizzle-orm';
+import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
-import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -26,21 +26,13 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { formatReplyText, type InterviewEffect } from '../effects.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../interview.ts';
+import { type InterviewState, isInterviewOver } from '../interview.ts';
 import type {
   InterviewerBallot,
   InterviewParticipant,
   ParticipantRole,
   RoleAssignment,
-  RubricLevelsByDimension,
 } from '../participants.ts';
-import {
-  type OldScorecard,
-  upgradeBallot,
-  upgradeEffects,
-  upgradeInterviewState,
-  upgradeScorecard,
-} from './legacy-interviews.ts';
 
 export interface InterviewRecord {
   readonly id: number;
@@ -49,11 +41,6 @@ export interface InterviewRecord {
   /** The channel in which the interview takes place, or its thread once that exists. */
   readonly channelRef: ChannelRef;
   readonly state: InterviewState;
-  /** Only interviews that ended in version 1 have these two. */
-  readonly scorecard?: OldScorecard;
-  readonly selfAssessment?: RubricLevelsByDimension;
-  /** The room's design, if an earlier version saved it here instead of with the candidate's other drafts. */
-  readonly draft?: { readonly text: string };
   /** The start time in epoch milliseconds. */
   readonly at: number;
 }
@@ -99,14 +86,14 @@ export const interviewTables = defineTables((schema) => {
       id: id(),
       /** The candidate. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
-      state: json<InterviewState>({ upgrade: upgradeInterviewState }).notNull(),
-      scorecard: json<OldScorecard>({ name: 'card', upgrade: upgradeScorecard }),
+      channelRef: json<ChannelRef>().notNull(),
+      state: json<InterviewState>().notNull(),
       /** This is derived from `state` and indexed, because a job looks for running interviews every minute. */
-      isOver: flag('over'),
-      /** Only earlier versions wrote these two and the scorecard. */
-      selfAssessment: json<RubricLevelsByDimension>({ name: 'self' }),
-      draft: json<{ readonly text: string }>(),
+      isOver: flag(),
+      /** These three are from removed features, and only `/privacy export` reads them. */
+      scorecard: json<unknown>(),
+      selfAssessment: json<unknown>(),
+      draft: json<unknown>(),
       at: integer().notNull(),
     },
     (t) => [index('interviews_learner').on(t.learner, t.at), index('interviews_open').on(t.isOver)],
@@ -119,38 +106,38 @@ export const interviewTables = defineTables((schema) => {
 
   /** The append-only transcript of each interview. */
   const transcriptLines = table(
-    'utterances',
+    'transcript_lines',
     {
       interview: interviewReference(),
       position: integer().notNull(),
       /** The learner whose erasure deletes this line: its author, or the candidate if the bot wrote it. */
       learner: defineLearnerForeignKey(schema).notNull(),
-      speaker: text('by').$type<'candidate' | 'interviewer'>().notNull(),
-      text: text('words').notNull(),
-      effects: json<readonly InterviewEffect[]>({ upgrade: upgradeEffects }),
+      speaker: text().$type<'candidate' | 'interviewer'>().notNull(),
+      text: text().notNull(),
+      effects: json<readonly InterviewEffect[]>(),
       /** The key of the event that contained this line, or that this line answers. */
       event: text().notNull(),
       at: integer().notNull(),
     },
     (t) => [
       primaryKey(t.interview, t.position),
-      index('utterances_learner').on(t.learner),
-      index('utterances_event').on(t.interview, t.event),
+      index('transcript_lines_learner').on(t.learner),
+      index('transcript_lines_event').on(t.interview, t.event),
     ],
   );
 
   /** The participants in a peer interview other than the candidate, with their scores. */
   const participants = table(
-    'seats',
+    'participants',
     {
       interview: interviewReference(),
       learner: defineLearnerForeignKey(schema).notNull(),
       role: text().$type<ParticipantRole>().notNull(),
       dimensions: json<readonly number[]>().notNull(),
-      ballot: json<InterviewerBallot>({ upgrade: upgradeBallot }),
+      ballot: json<InterviewerBallot>(),
       at: integer().notNull(),
     },
-    (t) => [primaryKey(t.interview, t.learner), index('seats_learner').on(t.learner)],
+    (t) => [primaryKey(t.interview, t.learner), index('participants_learner').on(t.learner)],
   );
 
   return { interviews, transcriptLines, participants };
@@ -158,13 +145,8 @@ export const interviewTables = defineTables((schema) => {
 
 type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
 
-/** Earlier versions advised a team's candidate on every point that the bot had not read. */
-const toInterview = ({ isOver: _over, ...row }: InterviewRow): InterviewRecord =>
-  omitNulls(
-    isTeamInterview(row.state) && row.scorecard
-      ? { ...row, scorecard: { ...row.scorecard, nextSteps: [] } }
-      : row,
-  );
+const toInterview = (row: InterviewRow): InterviewRecord =>
+  pick(row, ['id', 'learner', 'channelRef', 'state', 'at']);
 
 export type InterviewRepository = ReturnType<typeof createInterviewRepository>;
 

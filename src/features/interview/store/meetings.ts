@@ -2,7 +2,6 @@
 
 import { and, desc, eq, getTableColumns, inArray, lt, lte, ne, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
-import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -20,7 +19,6 @@ import {
   prepareQuery,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeMeetingTag } from './legacy-meetings.ts';
 import {
   buildPartnerWorkspaceFilter,
   listWaitingPartners,
@@ -161,22 +159,22 @@ export const meetingTables = defineTables((schema) => {
       /** The key of the event that scheduled the meeting, or null if it came from automatic pairing. */
       event: text().unique(),
       kind: text().$type<Meeting['kind']>().notNull(),
-      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       problem: text(),
       /** The agreed time is this local date plus `minuteOfDay` minutes, in `timezone`. */
       day: text().notNull(),
-      minuteOfDay: integer('minute').notNull(),
+      minuteOfDay: integer().notNull(),
       timezone: text().notNull(),
       /** The agreed time as a timestamp. */
       at: integer().notNull(),
-      createdAt: integer('made').notNull(),
+      createdAt: integer().notNull(),
       stage: text().$type<Meeting['stage']>().notNull().default('agreed'),
-      endReason: text('ended').$type<MeetingEndReason>(),
-      failureReason: text('why'),
-      thread: json<ChannelRef>({ upgrade: upgradeChannelRef }),
-      openedAt: integer('opened'),
-      lastTickAt: integer('seen'),
-      interviewIds: json<readonly number[]>({ name: 'rounds' }).notNull(),
+      endReason: text().$type<MeetingEndReason>(),
+      failureReason: text(),
+      thread: json<ChannelRef>(),
+      openedAt: integer(),
+      lastTickAt: integer(),
+      interviewIds: json<readonly number[]>().notNull(),
       revision: integer().notNull().default(0),
     },
     (t) => [index('meetings_stage').on(t.stage, t.at)],
@@ -192,12 +190,12 @@ export const meetingTables = defineTables((schema) => {
     {
       meeting: meetingReference(),
       learner: defineLearnerForeignKey(schema).notNull(),
-      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }).notNull(),
-      isHost: boolean('host').notNull(),
-      isAttending: boolean('comes').notNull(),
+      user: json<ChatUser>().notNull(),
+      isHost: boolean().notNull(),
+      isAttending: boolean().notNull(),
       /** Whether the guest has been invited and has not responded yet. */
       invited: flag(),
-      checkedInAt: integer('came'),
+      checkedInAt: integer(),
     },
     (t) => [primaryKey(t.meeting, t.learner), index('guests_learner').on(t.learner)],
   );
@@ -211,10 +209,10 @@ export const meetingTables = defineTables((schema) => {
       meeting: meetingReference(),
       /** The recipient, or null if the notice is for everyone. */
       learner: defineLearnerForeignKey(schema),
-      kind: text('about').$type<MeetingNoticeKind>().notNull(),
-      attemptCount: integer('tries').notNull().default(0),
+      kind: text().$type<MeetingNoticeKind>().notNull(),
+      attemptCount: integer().notNull().default(0),
       /** When the lease of the process that is sending this notice expires. */
-      leaseExpiresAt: integer('lease').notNull(),
+      leaseExpiresAt: integer().notNull(),
     },
     (t) => [index('notices_lease').on(t.leaseExpiresAt), index('notices_meeting').on(t.meeting)],
   );
@@ -249,8 +247,7 @@ export function createMeetingRepository(database: Database) {
   ): Promise<Meeting> {
     const guestRows = await selectGuests(db, { meeting: row.id });
     return {
-      ...omitNulls({ ...row, endReason: row.endReason && upgradeMeetingTag(row.endReason) }),
-      stage: upgradeMeetingTag(row.stage),
+      ...omitNulls(row),
       guests: guestRows.map((guest) => omitNulls({ ...guest, invited: guest.invited || null })),
     };
   }
@@ -436,9 +433,7 @@ export function createMeetingRepository(database: Database) {
         meeting === undefined ? undefined : eq(notices.meeting, meeting),
       );
       const rows = await database.read((db) => db.select().from(notices).where(isDue).orderBy(notices.id));
-      return rows.map(({ learner, ...notice }) =>
-        omitNulls({ ...notice, kind: upgradeMeetingTag(notice.kind), recipient: learner }),
-      );
+      return rows.map(({ learner, ...notice }) => omitNulls({ ...notice, recipient: learner }));
     },
     /** Leases or postpones a notice until the given time. Returns false if another process leased it first. */
     leaseNotice: ({ id, leaseExpiresAt, attemptCount }: MeetingNotice, until: number): Promise<boolean> =>

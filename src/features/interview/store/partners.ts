@@ -1,6 +1,5 @@
 import { and, count, desc, eq, getTableColumns, gt, isNotNull, type SQL } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
-import { upgradeChannelRef, upgradeChatUser } from '../../../chat/legacy-events.ts';
 import type { WorkspaceIdentity } from '../../../infra/db/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
@@ -39,16 +38,16 @@ export const partnerTables = defineTables((schema) => {
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       platform: text().$type<ChannelRef['platform']>().notNull(),
-      workspaceId: text('space').notNull(),
-      user: json<ChatUser>({ name: 'person', upgrade: upgradeChatUser }).notNull(),
-      channelRef: json<ChannelRef>({ name: 'place', upgrade: upgradeChannelRef }).notNull(),
+      workspaceId: text().notNull(),
+      user: json<ChatUser>().notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       level: integer().notNull(),
       /** The hours of the week in which the learner is available, where 0 is Monday 00:00. */
-      availableHours: json<readonly number[]>({ name: 'free' }).notNull(),
+      availableHours: json<readonly number[]>().notNull(),
       /** When the learner started waiting for a partner, or null if they are not waiting. */
-      waitingSince: integer('since'),
+      waitingSince: integer(),
       /** Whether the learner is matched first because their last partner did not show up. */
-      hasPriority: boolean('first').notNull(),
+      hasPriority: boolean().notNull(),
     },
     (t) => [
       primaryKey(t.learner, t.platform, t.workspaceId),

@@ -40,8 +40,8 @@ export const activityTables = defineTables((schema) => {
       right: integer().notNull(),
       points: integer().notNull(),
       /** The times of the day's first and last answers. They are null in rows that older versions wrote. */
-      firstAnswerAt: integer('first'),
-      lastAnswerAt: integer('last'),
+      firstAnswerAt: integer(),
+      lastAnswerAt: integer(),
     },
     (t) => [primaryKey(t.learner, t.day)],
   );
@@ -107,20 +107,20 @@ export async function subtractFromDailyActivity(tx: Transaction, review: Counted
   const isSameDay = sql`learner = ${learner} and day = ${day}`;
   await addToTotals(tx, [toTotals(review, -1)]);
   // All answers of one local date lie within two days of each other, so the index on time can find them.
-  await tx.execute(sql`update activity set (first, last) = (
+  await tx.execute(sql`update activity set ("firstAnswerAt", "lastAnswerAt") = (
       select min(at), max(at) from reviews
-      where ${isSameDay} and undone is null and at between ${bindSqlInteger(at - 2 * DAY_MS)} and ${bindSqlInteger(at + 2 * DAY_MS)})
+      where ${isSameDay} and "undoneAt" is null and at between ${bindSqlInteger(at - 2 * DAY_MS)} and ${bindSqlInteger(at + 2 * DAY_MS)})
     where ${isSameDay}`);
-  await tx.execute(sql`delete from activity where ${isSameDay} and answers = 0 and first is null`);
+  await tx.execute(sql`delete from activity where ${isSameDay} and answers = 0 and "firstAnswerAt" is null`);
 }
 
 /** Recomputes the totals from the review log, for one learner or for everyone. */
 export async function rebuildDailyActivity(tx: Transaction, learner?: number): Promise<void> {
   const isIncluded = learner === undefined ? sql`true` : sql`learner = ${learner}`;
   await tx.execute(sql`delete from activity where ${isIncluded}`);
-  await tx.execute(sql`insert into activity (learner, day, answers, "right", points, first, last)
+  await tx.execute(sql`insert into activity (learner, day, answers, "right", points, "firstAnswerAt", "lastAnswerAt")
     select learner, day, count(*) filter (where mode <> ${STREAK_MODE}), count(*) filter (where score >= 1), sum(points), min(at), max(at)
-    from reviews where undone is null and ${isIncluded} group by learner, day`);
+    from reviews where "undoneAt" is null and ${isIncluded} group by learner, day`);
 }
 
 /** Recomputes the local date of each of the learner's reviews, and then the totals. */

@@ -12,7 +12,7 @@ export function selectDailyPoints() {
   const day = inlineSqlNumber(DAY_MS);
   const quizModes = sql.raw(QUIZ_MODES.map((mode) => `'${mode}'`).join());
   return sql`(select coalesce(sum(points), 0) || ' ' || coalesce(sum(points) filter (where mode in (${quizModes})), 0)
-    from reviews where learner = batch.learner and scope = batch.scope and undone is null
+    from reviews where learner = batch.learner and scope = batch.scope and "undoneAt" is null
       and at >= batch.at - batch.at % ${day} and at < batch.at - batch.at % ${day} + ${day})`.mapWith(
     (text: string): DailyPoints => {
       const [total = 0, quiz = 0] = text.split(' ').map(Number);

@@ -9,7 +9,6 @@ import {
   omitNulls,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeTrainingReport } from './legacy-practice.ts';
 
 /** How the parameters performed on the held-out end of the log. */
 export interface FsrsTrainingReport {
@@ -40,11 +39,11 @@ export const fsrsParameterTables = defineTables((schema) => {
   const { table, json } = schema;
 
   /** FSRS parameters that were trained on one learner's reviews, with their accuracy on held-out reviews. */
-  const fsrsParameters = table('memories', {
+  const fsrsParameters = table('fsrs_parameters', {
     learner: defineLearnerPrimaryKey(schema),
     /** This is null if the default parameters predicted better. */
     parameters: json<readonly number[]>(),
-    report: json<FsrsTrainingReport>({ upgrade: upgradeTrainingReport }).notNull(),
+    report: json<FsrsTrainingReport>().notNull(),
   });
 
   return { fsrsParameters };

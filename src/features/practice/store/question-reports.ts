@@ -18,16 +18,16 @@ export const questionReportTables = defineTables((schema) => {
 
   /** Problems that learners have reported with questions. */
   const questionReports = table(
-    'reports',
+    'question_reports',
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       question: text().notNull(),
       /** The ID of the question as it was shown, which includes the seed of a generated question. */
-      instanceId: text('put').notNull(),
+      instanceId: text().notNull(),
       reason: text().notNull(),
       note: text().notNull(),
       /** Whether the learner is no longer asked this question. */
-      isSetAside: boolean('aside').notNull(),
+      isSetAside: boolean().notNull(),
       at: integer().notNull(),
     },
     (t) => [primaryKey(t.learner, t.question)],

@@ -12,7 +12,7 @@ import { leaderboardTables } from './standings.ts';
 const SELECT_TOTALS = `select r.learner, b.board, sum(r.points) as points
   from reviews r join learners l on l.id = r.learner
   join board_lookup b on b.scope = r.scope and b.channel = r.channel and b.topic = r.topic and b.day = r.at / ${DAY_MS}
-  where r.undone is null and r.points > 0 and l.hidden = 0 group by 1, 2`;
+  where r."undoneAt" is null and r.points > 0 and l.hidden = 0 group by 1, 2`;
 
 async function executeAll(tx: Transaction, statements: readonly string[]): Promise<void> {
   for (const statement of statements) await tx.execute(sql.raw(statement));
@@ -29,8 +29,8 @@ export async function rebuildActivityAndLeaderboards(
   await (tx.dialect === 'sqlite' ? rewriteStandings(tx) : repairStandings(tx));
   await executeAll(tx, [
     'drop table board_lookup',
-    'delete from tallies',
-    `insert into tallies (board, points, learners)
+    'delete from point_histograms',
+    `insert into point_histograms (board, points, learners)
       select board, points, count(*) from standings group by 1, 2 order by 1, 2`,
   ]);
   const answers = await fetchFirstRowOrThrow(tx.select({ total: count() }).from(reviewTables(tx).reviews));
@@ -78,7 +78,7 @@ async function createBoardLookup(tx: Transaction): Promise<void> {
   await executeAll(tx, [
     'create temp table periods (day bigint, period text, primary key (day, period))',
     `create temp table sources as
-      select distinct scope, channel, topic, at / ${DAY_MS} as day from reviews where undone is null and points > 0`,
+      select distinct scope, channel, topic, at / ${DAY_MS} as day from reviews where "undoneAt" is null and points > 0`,
   ]);
   const days = await tx.selectDistinct({ day: sql`day`.mapWith(Number) }).from(sql`sources`);
   const periodRows = days.flatMap(({ day }) =>
@@ -98,10 +98,10 @@ async function createBoardLookup(tx: Transaction): Promise<void> {
         case by_channel.column1 when 1 then scope || '/' || channel else scope end as board_scope
       from sources s join periods using (day), (values (0), (1)) by_topic, (values (0), (1)) by_channel
       where by_channel.column1 = 0 or channel <> ''`,
-    `insert into boards (scope, period, topic)
+    `insert into leaderboards (scope, period, topic)
       select distinct board_scope, board_period, board_topic from board_keys where true on conflict do nothing`,
     `create temp table board_lookup as select k.scope, k.channel, k.topic, k.day, b.id as board
-      from board_keys k join boards b on b.scope = board_scope and b.period = board_period and b.topic = board_topic`,
+      from board_keys k join leaderboards b on b.scope = board_scope and b.period = board_period and b.topic = board_topic`,
     'create index board_lookup_key on board_lookup (scope, channel, topic, day, board)',
     'drop table sources',
     'drop table periods',

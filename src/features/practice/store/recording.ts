@@ -147,7 +147,7 @@ function getPriorStateFields(db: DatabaseConnection) {
     ...card
   } = getTableColumns(cardTables(db).cards);
   // This is null if the question was never answered. `id + 0` keeps Postgres from scanning the log in key order.
-  const wasLastUndone = sql`(select undone is not null from reviews
+  const wasLastUndone = sql`(select "undoneAt" is not null from reviews
     where learner = batch.learner and question = batch.question order by id + 0 desc limit 1)`;
   return { card, wasLastUndone: wasLastUndone.mapWith(Boolean) };
 }
@@ -185,7 +185,7 @@ const selectContexts = prepareBatchQuery((db) => {
   return db
     .select({
       index: sql`batch.ordinal`.mapWith(Number),
-      existingId: sql`coalesce((select id from reviews where event = batch."eventKey"),
+      existingId: sql`coalesce((select id from reviews where "eventKey" = batch."eventKey"),
         (select id from reviews where session = batch.session and position = batch.position))`.mapWith(
         (id): number | null => Number(id),
       ),
@@ -198,8 +198,8 @@ const selectContexts = prepareBatchQuery((db) => {
           and scope = batch.scope and learner <> batch.learner and mode <> 'daily'
         order by at desc, id desc limit 1)`.mapWith((text): number[] | null => parseNumbers(text)),
       /** The predecessors of this learner's latest answers. */
-      recentPredecessors: sql`(select string_agg(cast(after as text), ' ') from (
-        select after from reviews where learner = batch.learner order by at desc limit ${inlineSqlNumber(COLLUSION_WINDOW.answerCount - 1)}
+      recentPredecessors: sql`(select string_agg(cast("precedingLearner" as text), ' ') from (
+        select "precedingLearner" from reviews where learner = batch.learner order by at desc limit ${inlineSqlNumber(COLLUSION_WINDOW.answerCount - 1)}
       ) latest)`.mapWith((text): number[] | null => parseNumbers(text)),
     })
     .from(

@@ -1,7 +1,6 @@
 /** Reads rows of the review log, from which all other practice data is derived. */
 
 import { sql } from 'drizzle-orm';
-import { upgradeStoredResponse } from '../../../content/questions/legacy-responses.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import {
   defineTables,
@@ -75,7 +74,7 @@ export const reviewTables = defineTables((schema) => {
       topic: text().notNull(),
       level: integer().notNull(),
       /** The key of the event that contained the answer. It is unique, so a redelivered event counts once. */
-      eventKey: text('event').notNull(),
+      eventKey: text().notNull(),
       session: integer(),
       position: integer(),
       mode: text().notNull(),
@@ -87,33 +86,33 @@ export const reviewTables = defineTables((schema) => {
       day: text().notNull(),
       at: integer().notNull(),
       /** The response time in milliseconds, or null where it would not be meaningful. */
-      responseTimeMs: integer('took'),
+      responseTimeMs: integer(),
       hinted: boolean().notNull(),
-      response: json<unknown>({ name: 'given', upgrade: upgradeStoredResponse }).notNull(),
+      response: json<unknown>().notNull(),
       /** The score ranges from 0 to 1. */
       score: real().notNull(),
       /** The FSRS grade, from 1 (again) to 4 (easy). */
       grade: integer().$type<FsrsGrade>().notNull(),
       /** The grade that was derived from the answer, before any correction. */
-      derivedGrade: integer('derived').$type<FsrsGrade>().notNull(),
+      derivedGrade: integer().$type<FsrsGrade>().notNull(),
       /** The predicted probability of recall just before the answer, or null for a new card. */
-      predictedRecall: real('predicted'),
+      predictedRecall: real(),
       points: integer().notNull(),
       /** The last other learner in the workspace who saw the solution shortly before. This detects copying. */
-      precedingLearner: integer('after').references(() => learners.id, { onDelete: 'set null' }),
+      precedingLearner: integer().references(() => learners.id, { onDelete: 'set null' }),
       /** The card before this answer, or null if there was none. */
-      cardBefore: json<FsrsCardState>({ name: 'before' }),
+      cardBefore: json<FsrsCardState>(),
       /** When the answer was undone. */
-      undoneAt: integer('undone'),
+      undoneAt: integer(),
     },
     (t) => [
       uniqueIndex('reviews_event').on(t.eventKey),
-      uniqueIndex('reviews_ask').on(t.session, t.position).where(sql`session is not null`),
+      uniqueIndex('reviews_session_item').on(t.session, t.position).where(sql`session is not null`),
       index('reviews_card').on(t.learner, t.question),
       // Including `precedingLearner` lets the check for copying read a learner's latest answers from the index alone.
       index('reviews_at').on(t.learner, t.at, t.precedingLearner),
       index('reviews_question').on(t.question, t.at),
-      index('reviews_after').on(t.precedingLearner).where(sql`after is not null`),
+      index('reviews_preceding_learner').on(t.precedingLearner).where(sql`"precedingLearner" is not null`),
     ],
   );
 

@@ -13,7 +13,6 @@ import {
   placeholdersFor,
   prepareQuery,
 } from '../../../infra/db/sql/index.ts';
-import { upgradeQuizFilter } from './legacy-practice.ts';
 
 type PracticeMode = 'quiz' | 'review' | 'drill' | 'daily';
 
@@ -58,21 +57,21 @@ export const sessionTables = defineTables((schema) => {
 
   /** A sequence of questions for one learner. It is stored so that its buttons keep working after a restart. */
   const practiceSessions = table(
-    'sessions',
+    'practice_sessions',
     {
       id: id(),
       learner: defineLearnerForeignKey(schema).notNull(),
       mode: text().$type<PracticeMode>().notNull(),
       questions: json<readonly string[]>().notNull(),
-      filter: json<QuizFilter>({ upgrade: upgradeQuizFilter }).notNull(),
+      filter: json<QuizFilter>().notNull(),
       at: integer().notNull(),
     },
-    (t) => [index('sessions_learner').on(t.learner)],
+    (t) => [index('practice_sessions_learner').on(t.learner)],
   );
 
   /** The questions of a session that have been shown. */
   const sessionItems = table(
-    'asks',
+    'session_items',
     {
       session: integer()
         .notNull()
@@ -83,7 +82,7 @@ export const sessionTables = defineTables((schema) => {
       /** A free-text answer that is waiting to be graded. */
       draft: text(),
       /** The channel whose members may read and grade the draft. */
-      sharedChannel: text('shared'),
+      sharedChannel: text(),
     },
     (t) => [primaryKey(t.session, t.position)],
   );

@@ -31,7 +31,7 @@ export const leaderboardTables = defineTables((schema) => {
 
   /** Gives each combination of scope, period and topic an ID, which keeps the rows of `standings` small. */
   const leaderboards = table(
-    'boards',
+    'leaderboards',
     {
       id: id(),
       scope: text().notNull(),
@@ -40,7 +40,7 @@ export const leaderboardTables = defineTables((schema) => {
       /** An empty topic stands for all topics. */
       topic: text().notNull(),
     },
-    (t) => [uniqueIndex('boards_key').on(t.scope, t.period, t.topic)],
+    (t) => [uniqueIndex('leaderboards_key').on(t.scope, t.period, t.topic)],
   );
 
   // A board is deleted only together with its rows. Postgres gets no foreign key, because it would lock the board for every new row.
@@ -71,7 +71,7 @@ export const leaderboardTables = defineTables((schema) => {
 
   /** A histogram of each board's points, so that a rank is a sum over a few rows however many learners there are. */
   const pointHistograms = table(
-    'tallies',
+    'point_histograms',
     {
       board: boardReference(),
       points: integer().notNull(),
@@ -123,7 +123,7 @@ const deduplicate = (boards: readonly BoardName[]) => [
 
 const selectBoardIds = prepareBatchQuery((db) => {
   const { scope, period, topic } = leaderboardTables(db).leaderboards;
-  const id = sql`(select id from boards where scope = batch.scope and period = batch.period and topic = batch.topic)`;
+  const id = sql`(select id from leaderboards where scope = batch.scope and period = batch.period and topic = batch.topic)`;
   return db
     .select({
       index: sql`batch.ordinal`.mapWith(Number),

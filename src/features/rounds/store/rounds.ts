@@ -1,6 +1,5 @@
 import { and, desc, eq, getTableColumns, gte, isNotNull, lt, lte, sql } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
-import { upgradeChannelRef } from '../../../chat/legacy-events.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import {
   defineLearnerForeignKey,
@@ -19,7 +18,6 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { RoundPuzzle } from '../puzzle.ts';
-import { upgradePuzzle } from './legacy-rounds.ts';
 
 /** Points from rounds within this window add up in the standings. */
 export const ROUND_STANDINGS_WINDOW_MS = 12 * 3_600_000;
@@ -83,24 +81,21 @@ export const roundTables = defineTables((schema) => {
       id: permanentId(),
       /** The platform, workspace, channel and thread, separated by spaces. */
       channel: text().notNull(),
-      channelRef: json<GroupRoundRecord['channelRef']>({
-        name: 'place',
-        upgrade: upgradeChannelRef,
-      }).notNull(),
+      channelRef: json<GroupRoundRecord['channelRef']>().notNull(),
       event: text().notNull(),
       at: integer().notNull(),
-      closesAt: integer('closes').notNull(),
-      endReason: text('ended').$type<NonNullable<GroupRoundRecord['endReason']>>(),
-      winningOption: integer('carried'),
-      requestedClues: json<GroupRoundRecord['requestedClues']>({ name: 'asked' }).notNull(),
-      messageId: text('message'),
-      resultMessageIds: json<readonly string[]>({ name: 'result' }),
-      dueAt: integer('due'),
-      attemptCount: integer('tries').notNull().default(0),
-      puzzle: json<GroupRoundRecord['puzzle']>({ upgrade: upgradePuzzle }).notNull(),
+      closesAt: integer().notNull(),
+      endReason: text().$type<NonNullable<GroupRoundRecord['endReason']>>(),
+      winningOption: integer(),
+      requestedClues: json<GroupRoundRecord['requestedClues']>().notNull(),
+      messageId: text(),
+      resultMessageIds: json<readonly string[]>(),
+      dueAt: integer(),
+      attemptCount: integer().notNull().default(0),
+      puzzle: json<GroupRoundRecord['puzzle']>().notNull(),
     },
     (t) => [
-      uniqueIndex('rounds_open').on(t.channel).where(sql`ended is null`),
+      uniqueIndex('rounds_open').on(t.channel).where(sql`"endReason" is null`),
       index('rounds_channel').on(t.channel),
       index('rounds_due').on(t.dueAt),
       index('rounds_at').on(t.at),
@@ -109,18 +104,18 @@ export const roundTables = defineTables((schema) => {
 
   /** What each player did in a round: start it, ask for a clue or vote. */
   const playerActions = table(
-    'plays',
+    'player_actions',
     {
       round: integer()
         .notNull()
         .references(() => rounds.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
-      action: text('did').$type<RoundPlayerAction['action']>().notNull(),
+      action: text().$type<RoundPlayerAction['action']>().notNull(),
       at: integer().notNull(),
       option: integer(),
       points: integer(),
     },
-    (t) => [primaryKey(t.round, t.learner, t.action), index('plays_learner').on(t.learner)],
+    (t) => [primaryKey(t.round, t.learner, t.action), index('player_actions_learner').on(t.learner)],
   );
 
   return { rounds, playerActions };
@@ -131,10 +126,10 @@ const toChannelKey = ({ platform, workspaceId, channel, thread = '' }: ChannelRe
 
 /** Marks every result that may show the learner's name to be rendered again. Points carry over into later rounds. */
 export async function markRoundResultsForRerender(tx: Transaction, learner: number): Promise<void> {
-  await tx.execute(sql`update rounds set due = 0, tries = 0 where id in (
-    select later.id from plays join rounds played on played.id = plays.round join rounds later on later.channel = played.channel
-    where plays.learner = ${learner} and later.id >= played.id and later.at <= played.at + ${ROUND_STANDINGS_WINDOW_MS}
-      and later.result is not null)`);
+  await tx.execute(sql`update rounds set "dueAt" = 0, "attemptCount" = 0 where id in (
+    select later.id from player_actions join rounds played on played.id = player_actions.round join rounds later on later.channel = played.channel
+    where player_actions.learner = ${learner} and later.id >= played.id and later.at <= played.at + ${ROUND_STANDINGS_WINDOW_MS}
+      and later."resultMessageIds" is not null)`);
 }
 
 /** Storage for the rounds played in channels. Times are epoch milliseconds. */

@@ -1,5 +1,4 @@
 import type { RunConfig } from '@quorum/sim';
-import { toLegacyRunConfig, upgradeRunConfig } from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { findUniqueContentHashId, toCanonicalJson } from '../../../infra/db/content-id.ts';
 import {
@@ -16,7 +15,7 @@ export const runConfigTables = defineTables(({ table, integer, text, json }) => 
   /** The configuration of each simulation run that a message refers to. */
   runs: table('runs', {
     id: text().primaryKey(),
-    runConfig: json<RunConfig>({ name: 'recipe', upgrade: upgradeRunConfig }).notNull(),
+    runConfig: json<RunConfig>().notNull(),
     at: integer().notNull(),
   }),
 }));
@@ -24,9 +23,6 @@ export const runConfigTables = defineTables(({ table, integer, text, json }) => 
 const MAX_CACHED_CHARACTERS = 2 ** 19;
 
 export type RunConfigRepository = ReturnType<typeof createRunConfigRepository>;
-
-/** IDs are hashes of the original field names, so that renaming a field doesn't give a saved run a second ID. */
-const toHashedJson = (config: RunConfig): string => toCanonicalJson(toLegacyRunConfig(config));
 
 export function createRunConfigRepository(database: Database) {
   const { runs } = runConfigTables(database);
@@ -49,7 +45,7 @@ export function createRunConfigRepository(database: Database) {
   return {
     /** Saves a run config and returns its short id. The same config always gets the same id. */
     async save(config: RunConfig, at: number): Promise<string> {
-      const json = toHashedJson(config);
+      const json = toCanonicalJson(config);
       // No lock is needed, because the primary key decides between two runs that want the same ID.
       const tryInsert = async (id: string) => {
         const [, stored] = await database.write((db) =>
@@ -58,7 +54,7 @@ export function createRunConfigRepository(database: Database) {
             fetchFirstRow(selectRun(db, { id })),
           ]),
         );
-        return stored && toHashedJson(stored.config);
+        return stored && toCanonicalJson(stored.config);
       };
       const id = idsByJson.get(json) ?? (await findUniqueContentHashId(json, tryInsert));
       idsByJson.set(json, id);

@@ -3,7 +3,6 @@
 import { DAY_MS } from '@quorum/util';
 import { and, eq, inArray, isNull, lt, or, sql } from 'drizzle-orm';
 import type { ChatEvent, ChatUser } from '../../../chat/index.ts';
-import { upgradeChatEvent } from '../../../chat/legacy-events.ts';
 import { toPlatformIdentity } from '../scope.ts';
 import {
   buildInsertSelectList,
@@ -57,24 +56,24 @@ export const deliveryTables = defineTables((schema) => {
       key: text().primaryKey(),
       platform: text().$type<ChatUser['platform']>().notNull(),
       /** Together with `platform` and `userId`, this matches the key of `identities`. */
-      userIdScope: text('realm').notNull(),
-      userId: text('person').notNull(),
+      userIdScope: text().notNull(),
+      userId: text().notNull(),
       at: integer().notNull(),
-      event: json<ChatEvent>({ name: 'incoming', upgrade: upgradeChatEvent }).notNull(),
+      event: json<ChatEvent>().notNull(),
       /** The adapter's reply address. It may contain a short-lived token, so it must not be shown or exported. */
-      replyContext: json<unknown>({ name: 'way' }).notNull(),
+      replyContext: json<unknown>().notNull(),
       /** The reply as JSON, once it is ready. */
-      storedReply: text('answer'),
+      storedReply: text(),
       /** The number of processes that died while they owned this event. */
-      crashedAttemptCount: integer('ends').notNull().default(0),
+      crashedAttemptCount: integer().notNull().default(0),
       conversation: text().notNull().default(''),
       /** The ID of the process that is handling the event. */
       owner: text().notNull().default(''),
       /** This is 1 once later events in the conversation no longer wait for this one. */
-      isNonBlocking: integer('passed').notNull().default(0),
+      isNonBlocking: integer().notNull().default(0),
     },
     (t) => [
-      index('inbox_person').on(t.platform, t.userIdScope, t.userId),
+      index('inbox_user').on(t.platform, t.userIdScope, t.userId),
       index('inbox_conversation').on(t.conversation),
     ],
   );
@@ -165,8 +164,8 @@ export function createDeliveryRepository(database: Database) {
       .update(inbox)
       .set({
         owner: placeholderFor(inbox.owner, 'newOwner'),
-        crashedAttemptCount: sql`ends + ${placeholderFor(inbox.crashedAttemptCount)}`,
-        isNonBlocking: sql`passed | ${placeholderFor(inbox.isNonBlocking)}`,
+        crashedAttemptCount: sql`"crashedAttemptCount" + ${placeholderFor(inbox.crashedAttemptCount)}`,
+        isNonBlocking: sql`"isNonBlocking" | ${placeholderFor(inbox.isNonBlocking)}`,
       })
       .where(isOwned)
       .returning(),
@@ -270,7 +269,10 @@ export function createDeliveryRepository(database: Database) {
     async recordCleanShutdown(owner: string): Promise<void> {
       // The process that takes over cannot tell a shutdown from a crash and always adds one, so this offsets it.
       await database.write((db) =>
-        db.update(inbox).set({ crashedAttemptCount: sql`ends - 1` }).where(eq(inbox.owner, owner)),
+        db
+          .update(inbox)
+          .set({ crashedAttemptCount: sql`"crashedAttemptCount" - 1` })
+          .where(eq(inbox.owner, owner)),
       );
     },
     /** Removes the delivery from the inbox if this owner still holds it. It is as durable as `markHandled`. */

@@ -55,13 +55,6 @@ export function createDraftRepository(database: Database) {
     /** Returns a draft's versions, newest first. There is more than one only after conflicting edits. */
     listVersions: (learner: number, name: string): Promise<DraftVersion[]> =>
       database.read((db) => selectVersions(db, learner, name)),
-    /** Returns the names of a learner's drafts in alphabetical order. */
-    async listNames(learner: number): Promise<string[]> {
-      const rows = await database.read((db) =>
-        db.select({ name: drafts.name }).from(drafts).where(eq(drafts.learner, learner)),
-      );
-      return [...new Set(rows.map(({ name }) => name))].sort();
-    },
     /**
      * Saves a version in place of those that it replaces. Repeating a save changes nothing.
      *

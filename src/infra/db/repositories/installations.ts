@@ -5,12 +5,12 @@ import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQ
 export const slackInstallationTables = defineTables(({ table, integer, text }) => ({
   /** The Slack workspaces that have installed the bot. `Installation` documents the columns. */
   installations: table('installations', {
-    workspaceId: text('space').primaryKey(),
+    workspaceId: text().primaryKey(),
     token: text().notNull(),
-    keyId: text('key_id').notNull(),
-    botUserId: text('bot_user').notNull(),
-    botId: text('bot').notNull(),
-    botName: text('bot_name').notNull(),
+    keyId: text().notNull(),
+    botUserId: text().notNull(),
+    botId: text().notNull(),
+    botName: text().notNull(),
     scopes: text().notNull(),
     at: integer().notNull(),
   }),

@@ -20,7 +20,6 @@ import {
   type SchemaBuilder,
   type Transaction,
 } from '../sql/index.ts';
-import { upgradePreferences } from './legacy-learners.ts';
 
 export interface Learner {
   readonly id: number;
@@ -96,13 +95,13 @@ export const learnerTables = defineTables(
       /** A hidden learner appears on no leaderboard and has no rows in `standings`. */
       hidden: flag(),
       /** The local date of the interview that the learner is preparing for. */
-      interviewDate: text('interview'),
+      interviewDate: text(),
       /** The target recall of the former review plan. It is no longer read, but still appears in exports. */
       retention: real(),
       /** The weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
       easyDays: json<readonly number[]>().notNull().default(sql`'[]'`),
-      preferences: json<StudyPreferences>({ name: 'rhythm', upgrade: upgradePreferences }),
-      createdAt: integer('since').notNull(),
+      preferences: json<StudyPreferences>(),
+      createdAt: integer().notNull(),
     });
 
     /** Maps platform accounts to learners. A learner can have several accounts. */
@@ -111,8 +110,8 @@ export const learnerTables = defineTables(
       {
         platform: text().$type<ChatUser['platform']>().notNull(),
         /** The scope in which `userId` is unique. It is empty on Discord, whose user IDs are global. */
-        userIdScope: text('realm').notNull(),
-        userId: text('person').notNull(),
+        userIdScope: text().notNull(),
+        userId: text().notNull(),
         learner: integer()
           .notNull()
           .references(() => learners.id, { onDelete: 'cascade' }),

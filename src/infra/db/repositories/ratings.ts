@@ -27,8 +27,8 @@ export const ratingTables = defineTables((schema) => {
     {
       learner: defineLearnerForeignKey(schema).notNull(),
       kind: text().$type<FeedbackRating['kind']>().notNull(),
-      activityId: text('occasion').notNull(),
-      description: text('what').notNull(),
+      activityId: text().notNull(),
+      description: text().notNull(),
       scope: text().notNull(),
       stars: integer().notNull(),
       at: integer().notNull(),

@@ -15,12 +15,12 @@ export const savedReplyTables = defineTables((schema) => {
       /** The learner who made the request. */
       learner: defineLearnerForeignKey(schema).notNull(),
       /** Where they made it. */
-      channelRef: json<ChannelRef>({ name: 'channel' }).notNull(),
+      channelRef: json<ChannelRef>().notNull(),
       /** The reply as JSON, with its images in base64. */
       content: text().notNull(),
       /** The key of the event that shared the reply, or a marker while a post may not have finished. */
-      sharedBy: text('shared_by'),
-      expiresAt: integer('expires').notNull(),
+      sharedBy: text(),
+      expiresAt: integer().notNull(),
     },
     (t) => [index('saved_replies_learner').on(t.learner), index('saved_replies_expires').on(t.expiresAt)],
   );

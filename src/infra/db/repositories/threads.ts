@@ -20,10 +20,10 @@ export const threadTables = defineTables((schema) => {
     'threads',
     {
       /** The platform, workspace, channel and thread, separated by spaces. */
-      threadKey: text('place').primaryKey(),
+      threadKey: text().primaryKey(),
       command: text().notNull(),
       /** The command's own identifier for the thread's subject. */
-      subject: text('about').notNull(),
+      subject: text().notNull(),
       learner: defineLearnerForeignKey(schema).notNull(),
       at: integer().notNull(),
     },

@@ -9,11 +9,11 @@ export const workspaceTables = defineTables(({ table, integer, text, primaryKey 
     'workspaces',
     {
       platform: text().$type<Platform>().notNull(),
-      workspaceId: text('space').notNull(),
+      workspaceId: text().notNull(),
       /** When the bot learned that it was removed, or null while it is a member. */
-      removedAt: integer('removed'),
+      removedAt: integer(),
       /** The channel outside which replies are private, if an administrator has chosen one. */
-      homeChannel: text('home_channel'),
+      homeChannel: text(),
     },
     (t) => [primaryKey(t.platform, t.workspaceId)],
   ),
@@ -74,7 +74,7 @@ export function createWorkspaceMembershipRepository(database: Database) {
         db
           .insert(workspaces)
           .values({ platform, workspaceId, removedAt: now })
-          .onConflictDoUpdate({ target, set: { removedAt: sql`coalesce(workspaces.removed, ${now})` } }),
+          .onConflictDoUpdate({ target, set: { removedAt: sql`coalesce(workspaces."removedAt", ${now})` } }),
       );
     },
     async isJoined({ platform, workspaceId }: WorkspaceIdentity): Promise<boolean> {

@@ -23,18 +23,11 @@ export const COLUMN_CODECS = {
   },
   real: { toDriver: toReal },
   boolean: { toDriver: Number, fromDriver: (value: unknown) => value === 1 },
-  json: <Value>(upgrade: (stored: Value) => Value = (stored) => stored) => ({
-    toDriver: (value: Value) => JSON.stringify(value),
-    fromDriver: (text: unknown): Value => upgrade(JSON.parse(String(text))),
-  }),
+  json: {
+    toDriver: (value: unknown) => JSON.stringify(value),
+    fromDriver: (text: unknown) => JSON.parse(String(text)),
+  },
 };
-
-export interface JsonColumnOptions<Value> {
-  /** The column's name in SQL, if it differs from its key in the table definition. */
-  readonly name?: string;
-  /** Converts what an earlier version stored. It runs on every read, so it must leave a current value as it is. */
-  readonly upgrade?: (stored: Value) => Value;
-}
 
 /**
  * Converts a value for a column. A missing value becomes SQL NULL if the column allows that, so only a required JSON

@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { sql } from 'drizzle-orm';
 import { type MigrationMeta, readMigrationFiles } from 'drizzle-orm/migrator';
 import { DatabaseOpenError } from '../index.ts';
-import type { DatabaseConnection } from './connection.ts';
+import { saveSqliteSnapshot } from '../sqlite/snapshot.ts';
+import type { DatabaseConnection, Transaction } from './connection.ts';
 import type { Database } from './database.ts';
 import type { SqlDialect } from './dialect.ts';
 import { chooseByDialect } from './expressions.ts';
@@ -22,12 +23,16 @@ const journal = sql.identifier(MIGRATIONS_TABLE);
 export const readMigrations = (dialect: SqlDialect): MigrationMeta[] =>
   readMigrationFiles({ migrationsFolder: findMigrationsFolder(dialect) });
 
+/** Changes to existing rows that SQL can't express, by the number of the migration that each one follows. */
+export type RowConversions = Readonly<Record<number, (tx: Transaction) => Promise<void>>>;
+
 /**
- * Applies all pending migrations in one transaction.
+ * Applies all pending migrations in one transaction. An SQLite file that has been used is first copied to
+ * `<file>.before-upgrade`.
  *
- * @throws DatabaseOpenError if a newer version wrote the database, or if a move into it is unfinished.
+ * @throws DatabaseOpenError if the database is too old or too new, or if a move into it is unfinished.
  */
-export async function applyPendingMigrations(database: Database): Promise<void> {
+export async function applyPendingMigrations(database: Database, conversions: RowConversions): Promise<void> {
   if ((await database.read(listPendingMigrations)).length === 0) return;
   await database.transaction(
     async (tx) => {
@@ -36,8 +41,13 @@ export async function applyPendingMigrations(database: Database): Promise<void> 
         sql`create table if not exists ${journal} (id serial primary key, hash text not null, created_at numeric)`,
       );
       // Another process may have applied them while this one waited for the lock.
-      for (const { sql: statements, hash, folderMillis } of await listPendingMigrations(tx)) {
+      const pending = await listPendingMigrations(tx);
+      const appliedCount = readMigrations(tx.dialect).length - pending.length;
+      const isUpgrade = appliedCount > 0 && pending.length > 0;
+      if (isUpgrade && tx.dialect === 'sqlite') await backUpSqliteFile(tx);
+      for (const [index, { sql: statements, hash, folderMillis }] of pending.entries()) {
         for (const statement of statements) await tx.execute(sql.raw(statement));
+        if (isUpgrade) await conversions[appliedCount + index]?.(tx);
         await tx.execute(sql`insert into ${journal} (hash, created_at) values (${hash}, ${folderMillis})`);
       }
     },
@@ -45,7 +55,31 @@ export async function applyPendingMigrations(database: Database): Promise<void> 
   );
 }
 
-/** @throws DatabaseOpenError if a newer version wrote the database, or if a move into it is unfinished. */
+/** The transaction holds the write lock, so the copy has exactly the rows that are about to be migrated. */
+async function backUpSqliteFile(tx: Transaction): Promise<void> {
+  const { file } = await fetchFirstRowOrThrow(tx.execute<{ file: string }>(sql`pragma database_list`));
+  if (file !== '') saveSqliteSnapshot(file, `${file}.before-upgrade`);
+}
+
+/** Returns the timestamp of the newest migration that has been applied, or 0 if none has. */
+async function readLastAppliedTime(db: DatabaseConnection): Promise<number> {
+  if (!(await listTableNames(db)).includes(MIGRATIONS_TABLE)) return 0;
+  const { lastApplied } = await fetchFirstRowOrThrow(
+    db.select({ lastApplied: sql`coalesce(max(created_at), 0)`.mapWith(Number) }).from(sql`${journal}`),
+  );
+  return lastApplied;
+}
+
+/** @throws DatabaseOpenError if the database is older than the baseline migration. */
+export async function assertUpgradable(db: DatabaseConnection): Promise<void> {
+  const lastApplied = await readLastAppliedTime(db);
+  if (lastApplied > 0 && readMigrations(db.dialect).every(({ folderMillis }) => folderMillis > lastApplied))
+    throw new DatabaseOpenError(
+      'this database is older than Quorum 2.0; start commit 93c149558 on it first, and then this version',
+    );
+}
+
+/** @throws DatabaseOpenError if the database is too old or too new, or if a move into it is unfinished. */
 export async function listPendingMigrations(db: DatabaseConnection): Promise<MigrationMeta[]> {
   const migrations = readMigrations(db.dialect);
   const tableNames = await listTableNames(db);
@@ -53,10 +87,8 @@ export async function listPendingMigrations(db: DatabaseConnection): Promise<Mig
     throw new DatabaseOpenError(
       'a migration into this database did not finish; run the same `quorum migrate-store` command again',
     );
-  if (!tableNames.includes(MIGRATIONS_TABLE)) return migrations;
-  const { lastApplied } = await fetchFirstRowOrThrow(
-    db.select({ lastApplied: sql`coalesce(max(created_at), 0)`.mapWith(Number) }).from(sql`${journal}`),
-  );
+  await assertUpgradable(db);
+  const lastApplied = await readLastAppliedTime(db);
   if (migrations.every(({ folderMillis }) => folderMillis < lastApplied))
     throw new DatabaseOpenError(
       'this database was written by a newer version of Quorum; start that version or use another database',

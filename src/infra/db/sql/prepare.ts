@@ -1,6 +1,5 @@
 /** Prepared statements. Building a query costs drizzle more than running it costs SQLite, so frequent ones are prepared. */
 
-import { requireDefined } from '@quorum/util';
 import { type Column, eq, getTableColumns, type SQL, sql } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
 import type { DatabaseConnection, DatabaseDriver } from './connection.ts';
@@ -37,14 +36,8 @@ export function prepareQuery<Result>(
   };
 }
 
-/** Returns a column's key in its table definition, which may differ from its name in SQL. */
-function getColumnKey(column: Column): string {
-  const entry = Object.entries(getTableColumns(column.table)).find(([, { name }]) => name === column.name);
-  return requireDefined(entry, `the column ${column.name}`)[0];
-}
-
 /** Returns a placeholder whose value is encoded for a column. drizzle sends a bare `sql.placeholder` unencoded. */
-export const placeholderFor = (column: Column, name = getColumnKey(column)): SQL =>
+export const placeholderFor = (column: Column, name = column.name): SQL =>
   sql`${sql.param(sql.placeholder(name), { mapToDriverValue: (value) => encodeColumnValue(column, value) })}`;
 
 /** Returns a placeholder for each of the named columns, for use in `values()` or `set()`. */
@@ -63,7 +56,7 @@ export function placeholdersFor<Table extends PgTable, Name extends keyof Table[
  * Returns the condition `column = placeholder`. IDs come from button arguments and can be any number, so one that is
  * not a safe integer matches no row instead of being rounded to a neighbor.
  */
-export function equalsPlaceholder(column: Column, name = getColumnKey(column)): SQL {
+export function equalsPlaceholder(column: Column, name = column.name): SQL {
   const mapToDriverValue = (value: unknown) =>
     isUnsafeNumericId(value) ? null : encodeColumnValue(column, value);
   return eq(column, sql.param(sql.placeholder(name), { mapToDriverValue }));

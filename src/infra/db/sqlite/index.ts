@@ -1,11 +1,13 @@
-import { mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import SqliteClient from 'better-sqlite3';
 import { getDatabaseUnwritableReason } from '../../../chat/index.ts';
 import { DatabaseOpenError } from '../index.ts';
 import { getErrorCode } from '../sql/errors.ts';
 import type { Database } from '../sql/index.ts';
+import { assertUpgradable } from '../sql/migrations.ts';
 import { createSqliteDatabase, retryWhileSqliteBusy } from './database.ts';
+import { openSqliteForReading } from './snapshot.ts';
 
 const STARTUP_BUSY_TIMEOUT_MS = 5000;
 /** SQLite blocks the event loop while it waits for another process, so longer waits happen in `retryWhileSqliteBusy`. */
@@ -24,6 +26,11 @@ export async function openSqlite(
   let client: SqliteClient.Database | undefined;
   try {
     if (path !== ':memory:') mkdirSync(dirname(path), { recursive: true });
+    // Even opening a file for writing can change it, and one that is too old must stay as it is.
+    if (existsSync(path)) {
+      const reader = createSqliteDatabase(openSqliteForReading(path));
+      await reader.read(assertUpgradable).finally(() => reader.close());
+    }
     client = new SqliteClient(path, { timeout: STARTUP_BUSY_TIMEOUT_MS });
     // If two processes open a new file together, this fails in one of them without waiting for the busy timeout.
     await retryWhileSqliteBusy(async () => client?.pragma('journal_mode = WAL'));

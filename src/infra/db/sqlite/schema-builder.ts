@@ -9,25 +9,25 @@ import {
   sqliteTable,
   uniqueIndex,
 } from 'drizzle-orm/sqlite-core';
-import { COLUMN_CODECS, type JsonColumnOptions } from '../sql/encoding.ts';
+import { COLUMN_CODECS } from '../sql/encoding.ts';
 import type { SchemaBuilder } from '../sql/tables.ts';
 
-const boolean = customType<{ data: boolean }>({ dataType: () => 'integer', ...COLUMN_CODECS.boolean });
+const boolean = () =>
+  customType<{ data: boolean }>({ dataType: () => 'integer', ...COLUMN_CODECS.boolean })();
 
 const builders = {
   dialect: 'sqlite',
   table: sqliteTable,
-  id: (name = '') => integer(name).primaryKey(),
+  id: () => integer().primaryKey(),
   permanentId: () => integer().primaryKey({ autoIncrement: true }),
-  integer: customType<{ data: number }>({ dataType: () => 'integer', ...COLUMN_CODECS.integer }),
-  smallInteger: customType<{ data: number }>({ dataType: () => 'integer', ...COLUMN_CODECS.integer }),
-  real: customType<{ data: number }>({ dataType: () => 'real', ...COLUMN_CODECS.real }),
-  text: customType<{ data: string }>({ dataType: () => 'text', ...COLUMN_CODECS.text }),
-  blob: customType<{ data: Buffer }>({ dataType: () => 'blob' }),
-  json: <Value>({ name = '', upgrade }: JsonColumnOptions<Value> = {}) =>
-    customType<{ data: Value }>({ dataType: () => 'text', ...COLUMN_CODECS.json(upgrade) })(name),
+  integer: () => customType<{ data: number }>({ dataType: () => 'integer', ...COLUMN_CODECS.integer })(),
+  smallInteger: () => customType<{ data: number }>({ dataType: () => 'integer', ...COLUMN_CODECS.integer })(),
+  real: () => customType<{ data: number }>({ dataType: () => 'real', ...COLUMN_CODECS.real })(),
+  text: () => customType<{ data: string }>({ dataType: () => 'text', ...COLUMN_CODECS.text })(),
+  blob: () => customType<{ data: Buffer }>({ dataType: () => 'blob' })(),
+  json: <Value>() => customType<{ data: Value }>({ dataType: () => 'text', ...COLUMN_CODECS.json })(),
   boolean,
-  flag: (name = '') => boolean(name).notNull().default(false),
+  flag: () => boolean().notNull().default(false),
   primaryKey: (...columns: [SQLiteColumn, ...SQLiteColumn[]]) => primaryKey({ columns }),
   index,
   uniqueIndex,

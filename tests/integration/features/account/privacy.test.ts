@@ -13,7 +13,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import leaderboard from '../../../../src/features/practice/commands/leaderboard/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
-import { applyPendingMigrations, listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
+import { listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { storeOrphanedEvent } from '../../../support/orphaned-event.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
@@ -54,7 +54,7 @@ const createUser = (id: string, platform: 'page' | 'discord' = 'page') =>
 async function findTablesMentioning(learner: number, needles: readonly string[]): Promise<string[]> {
   const engine = await openDatabase(
     await resolveTestDatabaseUrl(`file:${join(folder, 'q.db')}`),
-    applyPendingMigrations,
+    async () => {},
   );
   const tables = await engine.read(listTableNames);
   const rows = await engine.read((db) =>
@@ -66,7 +66,7 @@ async function findTablesMentioning(learner: number, needles: readonly string[])
     rows[i]!.some(
       (row) =>
         // Postgres returns the integers of a raw query as strings.
-        [row.learner, row.owner, row.maker].some((id) => String(id) === String(learner)) ||
+        [row.learner, row.owner, row.creator].some((id) => String(id) === String(learner)) ||
         Object.values(row).some((value) => needles.some((needle) => String(value).includes(needle))),
     ),
   );

@@ -46,14 +46,6 @@ function callEndpoint(endpoint: string, input: object) {
   });
 }
 
-it.each(CASES)('shows only the text of a saved design that no longer runs (%#)', async (text) => {
-  const id = await site.store.designs.save({ text, seed: 1, faults: [] }, 1, 1);
-  expect(await ana.runCommand(`/design saved ${id}`)).toContain(text);
-  expect(ana.replyText).toContain('can no longer be run');
-
-  expect(await callEndpoint('design/open', { id })).toMatchObject({ output: { design: { text } } });
-});
-
 it.each([
   'it: cassandra',
   'it: rate limiter',
@@ -66,24 +58,16 @@ it.each([
   'it: service, timeout 1 s',
   'it: database; users -> it: inserts the order',
   'it: service; users: 10M DAU',
-])('keeps a design with `%s` readable and exportable, and explains that its run is gone', async (lines) => {
+])('keeps a design with `%s` exportable, and explains that its run is gone', async (lines) => {
   const text = `users: client, 1/s; ${lines}; users -> it`;
-  const designId = await site.store.designs.save({ text, seed: 1, faults: [] }, 1, 1);
-  expect(await ana.runCommand(`/design saved ${designId}`)).toContain(text);
-  expect(ana.replyText).toContain('can no longer be run');
-
+  const designId = await site.store.designs.save({ text, seed: 1, faults: [] }, 1);
   for (const factor of [0.5, 2] as const)
     expect(
       await ana.sendEvent({ kind: 'press', action: designActions.rerun.id({ designId, factor }) }),
-    ).toContain('That run is no longer available. Use `/design saved`');
+    ).toContain('That run is no longer available. Use `/design submit`');
 
   await ana.runCommand('/privacy export');
   expect(ana.file('.json')).toContain(text);
-});
-
-it('does not show the text of a design that no learner ran, such as a figure’s source', async () => {
-  const id = await site.store.designs.save({ text: FREE_FORM, seed: 1, faults: [] }, 1);
-  expect(await callEndpoint('design/open', { id })).toEqual({ output: {} });
 });
 
 it.each(CASES)('keeps an interview draft and reports its errors (%#)', async (text) => {

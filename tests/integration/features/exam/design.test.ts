@@ -131,7 +131,7 @@ it.each([
     const { ana, id, clock, database } = await createFixture();
     const earlier = await openDatabase(await resolveTestDatabaseUrl(database), async () => {});
     await earlier.write((db) =>
-      db.execute(sql`insert into design_tries (learner, at, text, seed, passed)
+      db.execute(sql`insert into exam_design_submissions (learner, at, text, seed, passed)
       values (${id}, ${clock.now}, 'buyers -> shop', 123456, ${passed})`),
     );
     await earlier.close();

@@ -128,21 +128,6 @@ it('a passed stage unlocks the next and earns points once, and a failure can be 
   expectRejection(cleo.reply, 'no longer available');
 });
 
-it('reopens a failure that was saved under the former name of its check', { tags: 'slow' }, async () => {
-  const hal = createUser('Hal');
-  await submitSource(hal, (await loadExercise('bulkhead')).starter, 'bulkhead');
-  const [latest] = await site.store.exerciseAttempts.listByLearner((await hal.learner()).id);
-  const { id: _id, reproCase, ...attempt } = (await site.store.exerciseAttempts.get(latest!.id))!;
-  expect(attempt.violatedProperty).toBe('at most 3 calls per service');
-  const saved = await site.store.exerciseAttempts.save(
-    { ...attempt, event: 'before the rename', violatedProperty: 'at most three calls each' },
-    reproCase,
-  );
-  expect(await hal.runCommand(`/exercise show ${saved.id}`)).toContain(
-    '“at most 3 calls per service” failed',
-  );
-});
-
 it('a local grade is labeled and earns nothing, and a stage that failed before earns less', {
   tags: 'slow',
 }, async () => {

@@ -3,16 +3,13 @@
 import { createBrief, createStarter } from '@quorum/judge/notation';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { listAgendaQuestions } from '../../../../src/content/problems/index.ts';
 import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import type { ArchivedState } from '../../../../src/features/interview/store/archived-state.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import {
   getListedDesign,
-  getProblem,
   getRequirement,
   loadOwnInterview,
   skipToTopic,
@@ -20,7 +17,6 @@ import {
   VAGUE_ANSWER,
   writeInThread,
 } from '../../../support/interviews.ts';
-import { inOrder } from '../../../support/replies.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 let site: TestApp;
@@ -38,12 +34,6 @@ const PROBLEM_ID = 'payments';
 const brief = createBrief((await loadJudgedProblem(PROBLEM_ID))!.specification);
 const ACCEPTED = await getListedDesign(PROBLEM_ID, 'accepted');
 const REJECTED = await getListedDesign(PROBLEM_ID, 'rejected');
-/** This passed the load test of every problem. */
-const SANDBOX_DESIGN = `One server and one database
-users: client, 100/s
-api: service, 1 instance, concurrency 10,000, 0.5 ms
-db: postgres, 10,000 connections, 0.5 ms
-users -> api -> db`;
 
 async function startAtDesign(problemId = PROBLEM_ID): Promise<string> {
   await startMockInterview(ana, problemId);
@@ -213,30 +203,4 @@ it('shows the brief and the verdict to everyone in a pair interview', async () =
   const verdict = await ben.press('Design and verdict');
   expect(verdict).toContain('Rejected by');
   expect(verdict).not.toContain('[Dispute]');
-});
-
-it('continues an interview that began before the judge, with its text intact', async () => {
-  await startAtDesign();
-  const { id, at } = await loadOwnInterview(ana);
-  const old: ArchivedState = {
-    problem: PROBLEM_ID,
-    clock: { status: 'running', since: at, elapsedMs: 0 } as ArchivedState['clock'],
-    stage: 'failure',
-    stageStartMs: 0,
-    stageDurationMs: 360_000,
-    extensionMs: 0,
-    lastSeenAt: at,
-    messageCount: 9,
-    design: SANDBOX_DESIGN.replace('100/s', '1,200/s'),
-    designSource: SANDBOX_DESIGN,
-    designId: '9f3k2x7q',
-  };
-  await site.store.interviews.applyUpdate(id, 'earlier version', () => ({ state: old as never, lines: [] }));
-  const central = listAgendaQuestions(getProblem(PROBLEM_ID)).find(({ section }) => section === 'dive')!;
-  expect(await writeInThread(ana, 'B')).toMatch(inOrder('upgraded', central.question));
-  await ana.press('Edit design');
-  expect(readFormText()).toBe(SANDBOX_DESIGN);
-  expect(await enterDesign(SANDBOX_DESIGN)).toContain('A design has no arrows');
-  expect(readFormText()).toBe(SANDBOX_DESIGN);
-  expect(await enterDesign(ACCEPTED)).toContain('Accepted');
 });

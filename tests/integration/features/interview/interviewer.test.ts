@@ -228,17 +228,6 @@ describe('an interview that a language model conducts', () => {
     );
   });
 
-  it.each(['next', CLAIM])('asks the central question after an upgrade, given “%s”', async (message) => {
-    const ana = await startAt('seat-race', (await startModel(['Go on.'])).model);
-    await ana.site().store.interviews.applyUpdate(1, 'upgrade', ({ state }) => ({
-      state: { ...state, step: { kind: 'upgraded' } },
-      lines: [],
-    }));
-    expect(await writeInThread(ana, message)).toMatch(
-      inOrder('upgraded', getTopic(problem, 'seat-race').question),
-    );
-  });
-
   it('announces each outage once, and shows the strong answer during one', async () => {
     const { model } = await startModel(['Go on.']);
     let turnCount = 0;

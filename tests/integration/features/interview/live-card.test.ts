@@ -1,8 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { MINUTE_MS } from '@quorum/util';
-import Database from 'better-sqlite3';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, toPlainText } from '../../../../src/chat/index.ts';
@@ -152,33 +148,3 @@ it.each(['text', 'attachment'])('holds no unread %s against a solo candidate', a
   await ana.runCommand('/mock end');
   expect(await ana.press('My debrief')).not.toMatch(/✗|Assessed/);
 });
-
-const FIXTURE = join(import.meta.dirname, '../../../fixtures/upgrade/31389c2e-panel');
-
-it.skipIf(process.env.TEST_ENGINE === 'postgres')(
-  'continues a panel that version 1.1 started',
-  { tags: 'slow' },
-  async () => {
-    const folder = mkdtempSync(join(tmpdir(), 'quorum-panel-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
-    const file = join(folder, 'quorum.db');
-    new Database(file).exec(readFileSync(`${FIXTURE}.sql`, 'utf8')).close();
-    const { site, ana, ben, readCard, passMinutes } = await openApp(`file:${file}`);
-    const oldActions: string[] = JSON.parse(readFileSync(`${FIXTURE}.json`, 'utf8'));
-    const press = (user: TeamMember, action: string) => user.sendEvent({ kind: 'press', action });
-
-    expect(await press(ana, 'mock:card:1')).not.toMatch(/Missed|Next steps/);
-    await passMinutes(1);
-    expect(readCard()).toMatch(/Design.*Ben.*Eva.*interviewing.*Ana.*18:14 UTC/s);
-    for (const action of oldActions.filter((one) => one.startsWith('mock:') && one !== 'mock:end:2'))
-      expect(await press(/^mock:(answer|draw):/.test(action) ? ana : ben, action), action).toMatch(
-        /already|One more step|is paused|Tick what you hear|Edit design|Notation help/,
-      );
-    expect(readCard()).toContain('Deep dive');
-    expect(await press(ben, 'mock:verdict:2')).toContain('Rejected by');
-    await press(ben, 'mock:end:2');
-    expect(await ben.press('Score candidate')).toContain('You are scoring');
-    expect(await ana.press('My debrief')).toContain('Your design was rejected. Two fans');
-    expect(JSON.stringify(await site.store.interviews.getTranscript(2))).toContain('How many seats');
-  },
-);

@@ -83,7 +83,7 @@ it('copies every table to Postgres and back, survives being killed and reuses no
   withSqliteFile('source', (db) =>
     db.exec(`delete from notices where id = 3;
       with recursive n(i) as (select 1 union all select i + 1 from n where i < 4500)
-      insert into readings select 1 + i % 3, char(65 + i % 50), i, i from n`),
+      insert into page_views select 1 + i % 3, char(65 + i % 50), i, i from n`),
   );
   const { url, query } = await postgres(true);
   const spawnMigration = () =>
@@ -93,18 +93,17 @@ it('copies every table to Postgres and back, survives being killed and reuses no
   killed.kill('SIGKILL');
   await once(killed, 'exit');
   await expect(openStore(url)).rejects.toThrow('a migration into this database did not finish');
-  const failInReadings = (table: string) => table === 'readings' && Promise.reject(new Error('cut'));
-  await expect(copyStoreToDatabase(getFileUrl(), url, failInReadings)).rejects.toThrow('cut');
+  const failInPageViews = (table: string) => table === 'page_views' && Promise.reject(new Error('cut'));
+  await expect(copyStoreToDatabase(getFileUrl(), url, failInPageViews)).rejects.toThrow('cut');
   const output = (await spawnMigration().stdout.toArray()).join('');
-  expect(output).toMatch(/^readings +4503 {2}\w{16}$.*counts and checksums match/ms);
+  expect(output).toMatch(/^page_views +4503 {2}\w{16}$.*counts and checksums match/ms);
   expect(output).not.toContain('@');
 
   expect(await copyStoreToDatabase(url, getFileUrl('back'))).toEqual(
     await copyStoreToDatabase(getFileUrl(), url),
   );
   expect(dumpTables('back')).toEqual(dumpTables('source'));
-  const insertNoticeSql =
-    "insert into notices (meeting, about, lease) values (1, '', 0) returning cast(id as int) as id";
+  const insertNoticeSql = `insert into notices (meeting, kind, "leaseExpiresAt") values (1, '', 0) returning cast(id as int) as id`;
   expect([
     ...(await query(insertNoticeSql)),
     withSqliteFile('back', (db) => db.prepare(insertNoticeSql).get()),
@@ -114,12 +113,12 @@ it('copies every table to Postgres and back, survives being killed and reuses no
 it('reports adjusted values and rejects a non-empty target, a changing source and a mismatched copy', async () => {
   await fillSourceDatabase();
   withSqliteFile('source', (db) =>
-    db.exec("update asks set at = 1.5, draft = 'a' || char(0) where session = 1"),
+    db.exec("update session_items set at = 1.5, draft = 'a' || char(0) where session = 1"),
   );
   const [{ url, query }, other] = [await postgres(), await postgres()];
   expect(
     (await copyStoreToDatabase(getFileUrl(), url)).filter(({ adjustedValueCount }) => adjustedValueCount),
-  ).toMatchObject([{ table: 'asks', adjustedValueCount: 2 }]);
+  ).toMatchObject([{ table: 'session_items', adjustedValueCount: 2 }]);
   const rename = "update learners set name = name || '!'";
   const changeDuringCopy = (runQuery: typeof query) => (table: string) =>
     table === 'cards' && runQuery(rename);

@@ -2,8 +2,6 @@ import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeF
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import { drizzle } from 'drizzle-orm/better-sqlite3';
-import { migrate } from 'drizzle-orm/better-sqlite3/migrator';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { allTables } from '../../../../src/app/store/schema.ts';
@@ -12,7 +10,7 @@ import { postgresSchemaBuilder } from '../../../../src/infra/db/postgres/schema-
 import { readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
 import { sqliteSchemaBuilder } from '../../../../src/infra/db/sqlite/schema-builder.ts';
 import { describeStoreContract } from '../../../contracts/store.ts';
-import { createAnswer, createCardState, openStoreFixture } from '../../../support/store.ts';
+import { openStoreFixture } from '../../../support/store.ts';
 
 let folder: string;
 let fileCount = 0;
@@ -43,85 +41,6 @@ describe('opening a SQLite store', () => {
     expect(db.pragma('journal_mode', { simple: true })).toBe('wal');
     expect(db.pragma('foreign_key_check')).toEqual([]);
     db.close();
-  });
-
-  /** Creates a database file with only the first migrations applied. */
-  function createOlderDatabase(migrationCount: number) {
-    const migrationsFolder = join(import.meta.dirname, '../../../../migrations/sqlite');
-    const { entries, ...journal } = JSON.parse(
-      readFileSync(join(migrationsFolder, 'meta/_journal.json'), 'utf8'),
-    );
-    const older = join(folder, `older-${migrationCount}`);
-    cpSync(migrationsFolder, older, { recursive: true });
-    writeFileSync(
-      join(older, 'meta/_journal.json'),
-      JSON.stringify({ ...journal, entries: entries.slice(0, migrationCount) }),
-    );
-    const path = `${older}.db`;
-    const db = new Database(path);
-    migrate(drizzle({ client: db }), { migrationsFolder: older });
-    return { db, path };
-  }
-
-  it('migrates the ratings that used to be stored with interviews', async () => {
-    const { db, path } = createOlderDatabase(12);
-    db.exec("insert into learners (id, name, since) values (1, 'Ana', 0)");
-    const add = db.prepare(
-      'insert into interviews (learner, place, state, at, rating) values (1, ?, ?, 5, ?)',
-    );
-    for (const stars of [null, 4]) add.run('{"platform":"slack","space":"T1"}', '{"problem":"chat"}', stars);
-    db.close();
-    const store = await openStore(`file:${path}`);
-    expect(await store.ratings.listByLearner(1)).toEqual([
-      {
-        learner: 1,
-        kind: 'interview',
-        activityId: '2',
-        description: 'chat',
-        scope: 'slack:T1',
-        stars: 4,
-        at: 5,
-      },
-    ]);
-    await store.close();
-  });
-
-  it('upgrades a file from an older version without losing data', async () => {
-    const { db, path } = createOlderDatabase(3);
-    db.exec(`
-      insert into learners (id, name, timezone, since) values (1, 'Ana', 'Europe/Lisbon', 0), (2, 'Ben', 'UTC', 0);
-      insert into reviews (learner, question, topic, level, event, mode, scope, day, at, hinted, given, score, grade, derived, points)
-        values (1, 'q', 'aws', 2, 'e1', 'quiz', 'page:page', '1970-01-02', 86400000, 0, '{}', 1, 3, 3, 20),
-               (2, 'q', 'aws', 2, 'e2', 'quiz', 'page:page', '1970-01-02', 86400000, 0, '{}', 1, 3, 3, 20);
-      insert into boards (id, scope, period, topic) values (7, 'page:page', 'all', '');
-      insert into standings (board, learner, points) values (7, 1, 20), (7, 2, 20);
-      insert into tallies (board, points, learners) values (7, 20, 2);`);
-    db.close();
-    const store = await openStore(`file:${path}`);
-    const board = { scope: 'page:page', period: 'all' };
-    expect(await store.leaderboards.listTop(board, 9)).toMatchObject([
-      { name: 'Ana', points: 20, rank: 1 },
-      { name: 'Ben', points: 20, rank: 1 },
-    ]);
-    expect(await store.leaderboards.countLearners(board)).toBe(2);
-    // The older version stored UTC for every learner whose time zone was unknown.
-    expect([await store.learners.get(1), await store.learners.get(2)]).toEqual([
-      { id: 1, name: 'Ana', hidden: false, timezone: 'Europe/Lisbon' },
-      { id: 2, name: 'Ben', hidden: false },
-    ]);
-    expect(await store.answers.listByLearner(1)).toHaveLength(1);
-    const scoredReview = { grade: 3 as const, card: createCardState(), points: 10 };
-    await store.answers.record(createAnswer(2, 'e3', { question: 'other' }), () => scoredReview);
-    const topRows = await store.leaderboards.listTop(board, 9);
-    expect(topRows).toMatchObject([{ name: 'Ben', points: 30 }, { name: 'Ana' }]);
-    expect(await store.leaderboards.findRow(board, 1)).toMatchObject({ rank: 2 });
-    await store.leaderboards.rebuild();
-    expect(await store.leaderboards.listTop(board, 9)).toEqual(topRows);
-    await store.close();
-    const after = new Database(path);
-    expect(after.pragma('foreign_key_check')).toEqual([]);
-    expect(after.pragma('integrity_check', { simple: true })).toBe('ok');
-    after.close();
   });
 
   const cases: readonly [name: string, url: () => string, says: RegExp][] = [

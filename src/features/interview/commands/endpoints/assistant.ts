@@ -204,7 +204,7 @@ const ASSISTANT_ACTIONS: Readonly<Record<string, AssistantAction>> = {
 /** @throws UserError unless the learner's latest interview is one that an assistant conducts. */
 async function requireAssistantInterview({ store, learner }: InterviewContext): Promise<InterviewRecord> {
   const [record] = await store.interviews.listByLearner(learner.id, 1);
-  if (record?.state.interviewer.kind !== 'assistant' || record.scorecard)
+  if (record?.state.interviewer.kind !== 'assistant')
     throw new UserError('You are conducting no system design interview. Use start to begin one.');
   return record;
 }

@@ -37,7 +37,7 @@ const selectHead = prepareQuery((db) => {
   return db
     .select({ sequence: webChangeLog.sequence, nonce: webChangeLog.nonce })
     .from(webChangeLog)
-    .where(sql`${webChangeLog.sequence} = (select max(n) from ${webChangeLog})`);
+    .where(sql`${webChangeLog.sequence} = (select max(sequence) from ${webChangeLog})`);
 });
 
 const selectEntriesFrom = prepareQuery((db) => {

@@ -30,7 +30,7 @@ export function createWebChatPersonalDataMethods(
   /** Corrects the reply counts of threads that have lost messages, and returns their first messages. */
   function recountReplies(tx: Transaction) {
     const replyCount = sql`(select count(*) from ${webMessages} reply where reply.channel = ${webMessages}.channel
-      and reply.thread = ${webMessages}.id and reply.reader is not distinct from ${webMessages}.reader)`;
+      and reply.thread = ${webMessages}.id and reply."onlyUserId" is not distinct from ${webMessages}."onlyUserId")`;
     return tx
       .update(webMessages)
       .set({ replies: replyCount, rev: sql`${webMessages.rev} + 1` })

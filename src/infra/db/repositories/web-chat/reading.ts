@@ -18,7 +18,7 @@ function selectForViewer(db: DatabaseConnection) {
   const { webMessages } = webChatTables(db);
   const privateReplies = sql`(select count(*) from ${webMessages} reply
     where reply.channel = ${webMessages}.channel and reply.thread = ${webMessages}.id
-      and reply.reader = ${placeholderFor(webMessages.onlyUserId, 'viewer')} and ${webMessages}.reader is null)`;
+      and reply."onlyUserId" = ${placeholderFor(webMessages.onlyUserId, 'viewer')} and ${webMessages}."onlyUserId" is null)`;
   return db
     .select({ ...getTableColumns(webMessages), privateReplies: privateReplies.mapWith(Number) })
     .from(webMessages);

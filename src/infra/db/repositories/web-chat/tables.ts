@@ -9,7 +9,7 @@ type MessageBody = Pick<StoredWebMessage, 'from' | 'at' | 'blocks' | 'event' | '
 export const webChatTables = defineTables(
   ({ table, id, integer, text, json, boolean, blob, index, uniqueIndex }) => {
     const webMessages = table(
-      'page_messages',
+      'web_messages',
       {
         /** The number of the change log entry that added the message. */
         seq: id(),
@@ -19,68 +19,68 @@ export const webChatTables = defineTables(
         /** Outside a thread this is empty instead of null, so one indexed comparison covers both cases. */
         thread: text().notNull(),
         /** The only user who can see the message, or null if it is public. */
-        onlyUserId: text('reader'),
+        onlyUserId: text(),
         author: text().notNull(),
         /** An idempotency key. */
-        idempotencyKey: text('once'),
-        dedupeKey: text('marker'),
+        idempotencyKey: text(),
+        dedupeKey: text(),
         replies: integer().notNull(),
         body: json<MessageBody>().notNull(),
       },
       (t) => [
-        uniqueIndex('page_messages_id').on(t.id),
-        uniqueIndex('page_messages_once').on(t.idempotencyKey),
-        index('page_messages_place').on(t.channel, t.thread, t.seq),
+        uniqueIndex('web_messages_id').on(t.id),
+        uniqueIndex('web_messages_idempotency_key').on(t.idempotencyKey),
+        index('web_messages_channel').on(t.channel, t.thread, t.seq),
       ],
     );
 
     /** The change log that open browsers follow. */
-    const webChangeLog = table('page_log', {
-      sequence: id('n'),
-      nonce: text('tag').notNull(),
+    const webChangeLog = table('web_change_log', {
+      sequence: id(),
+      nonce: text().notNull(),
       event: text().$type<ChangeLogEntry['event']>().notNull(),
       channel: text(),
       /** The only user who can see the entry. */
-      onlyUserId: text('reader'),
+      onlyUserId: text(),
       /** The only user who cannot see the entry. */
-      exceptUserId: text('spared'),
+      exceptUserId: text(),
       author: text(),
       data: text().notNull(),
     });
 
-    const webChannels = table('page_channels', {
+    const webChannels = table('web_channels', {
       name: text().primaryKey(),
       position: integer().notNull(),
     });
 
     const webFiles = table(
-      'page_files',
+      'web_files',
       {
         key: text().primaryKey(),
-        onlyUserId: text('reader'),
+        onlyUserId: text(),
         name: text().notNull(),
         mime: text().notNull(),
         at: integer().notNull(),
         size: integer().notNull(),
         bytes: blob().notNull(),
       },
-      (t) => [index('page_files_age').on(t.at, t.key, t.size)],
+      (t) => [index('web_files_age').on(t.at, t.key, t.size)],
     );
 
     const webMembers = table(
-      'page_members',
+      'web_members',
       {
         id: text().primaryKey(),
         name: text().notNull(),
         /** Names that look alike have the same skeleton (Unicode TS #39). */
         skeleton: text().notNull(),
-        isAdministrator: boolean('manages').notNull(),
+        isAdministrator: boolean().notNull(),
       },
-      (t) => [uniqueIndex('page_members_skeleton').on(t.skeleton)],
+      (t) => [uniqueIndex('web_members_skeleton').on(t.skeleton)],
     );
 
     /** This table has a single row. */
-    const webSecret = table('page_secret', {
+    const webSecret = table('web_secret', {
       id: id(),
       secret: text().notNull(),
     });

@@ -1,1 +1,0 @@
-ALTER TABLE "slots" ADD COLUMN "sealed" smallint DEFAULT 0 NOT NULL;

@@ -1,1 +1,0 @@
-ALTER TABLE "interviews" ADD COLUMN "draft" text collate "C";

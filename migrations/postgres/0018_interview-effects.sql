@@ -1,1 +1,0 @@
-ALTER TABLE "utterances" ADD COLUMN "effects" text collate "C";

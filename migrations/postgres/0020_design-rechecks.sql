@@ -1,1 +1,0 @@
-ALTER TABLE "design_submissions" ADD COLUMN "recheck" text collate "C";

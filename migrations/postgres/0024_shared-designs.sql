@@ -1,1 +1,0 @@
-ALTER TABLE "design_answer_views" ADD COLUMN "sharedHashes" text collate "C";

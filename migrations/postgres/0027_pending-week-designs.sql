@@ -1,2 +1,0 @@
-ALTER TABLE "week_entries" ADD COLUMN "pendingDesigns" text collate "C";--> statement-breakpoint
-CREATE INDEX "week_entries_pending" ON "week_entries" USING btree ("week") WHERE "pendingDesigns" is not null;

@@ -1,2 +1,0 @@
-ALTER TABLE `interviews` ADD `rating` integer;--> statement-breakpoint
-ALTER TABLE `interviews` ADD `self` text;

@@ -1,1 +1,0 @@
-ALTER TABLE `guests` ADD `invited` integer DEFAULT false NOT NULL;

@@ -1,1 +1,0 @@
-ALTER TABLE `slots` ADD `sealed` integer DEFAULT false NOT NULL;

@@ -1,1 +1,0 @@
-ALTER TABLE `utterances` ADD `effects` text;

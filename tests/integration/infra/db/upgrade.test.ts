@@ -1,0 +1,245 @@
+// @module-tag slow
+
+/** Upgrades a used 2.0 database. Rows are read with the drivers alone, so that no table can be missed. */
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { delimiter, join } from 'node:path';
+import Database from 'better-sqlite3';
+import { difference } from 'es-toolkit/array';
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { openStore } from '../../../../src/app/store/index.ts';
+import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
+import { createBackup, createDeploymentStorage, restoreBackup } from '../../../../src/cli/backup/index.ts';
+import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
+import { isCompletedInterview } from '../../../../src/features/interview/interview.ts';
+import { MIGRATIONS_TABLE, readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
+import {
+  createTestDatabase,
+  isPrivatePostgresUnavailable,
+  POSTGRES_REQUIRED_MESSAGE,
+  withPostgresClient,
+} from '../../../support/postgres.ts';
+import { postgresBinFolder } from '../../../support/postgres-server.ts';
+import { runCliAsync } from '../../../support/process.ts';
+import { loadUsedDatabase } from '../../../support/used-database.ts';
+
+type Row = Record<string, unknown>;
+
+const PATH = [postgresBinFolder, process.env.PATH].join(delimiter);
+const TOO_OLD = 'start commit 93c149558 on it first';
+const isSqlite = (url: string) => url.startsWith('file:');
+const upgrade = async (url: string) => (await openStore(url)).close();
+
+/** Runs statements on one connection, and returns the rows of each. */
+async function query(url: string, ...statements: string[]): Promise<Row[][]> {
+  const results: Row[][] = [];
+  if (isSqlite(url)) {
+    const db = new Database(url.slice('file:'.length));
+    for (const statement of statements.map((text) => db.prepare<[], Row>(text)))
+      if (statement.reader) results.push(statement.all());
+      else statement.run();
+    db.close();
+  } else
+    await withPostgresClient(url, async (client) => {
+      for (const statement of statements) results.push((await client.query(statement)).rows);
+    });
+  return results;
+}
+
+async function readTables(url: string): Promise<Record<string, Row[]>> {
+  const [tables] = await query(
+    url,
+    isSqlite(url)
+      ? "select name from sqlite_schema where type = 'table' and name not like 'sqlite%'"
+      : "select tablename as name from pg_tables where schemaname = 'public'",
+  );
+  const names = tables!.map(({ name }) => name).filter((name) => name !== MIGRATIONS_TABLE);
+  const rows = await query(url, ...names.map((name) => `select * from "${name}" order by 1, 2`));
+  return Object.fromEntries(names.map((name, index) => [name, rows[index]]));
+}
+
+async function readSchema(url: string): Promise<string[]> {
+  if (!isSqlite(url))
+    return spawnSync('pg_dump', ['--schema-only', url], { env: { PATH }, encoding: 'utf8' })
+      .stdout.split('\n')
+      .filter((line) => !line.includes('restrict '));
+  const [rows] = await query(
+    url,
+    `select sql from sqlite_schema where tbl_name <> '${MIGRATIONS_TABLE}' order by name`,
+  );
+  return rows!.map(({ sql }) => String(sql).replace(/\s/g, ''));
+}
+
+/** Lists a row's values, including those inside its JSON, without the names that an upgrade may change. */
+function listValues(value: unknown): unknown[] {
+  if (typeof value === 'string' && /^(\{["}]|\[.*\]$)/.test(value)) return listValues(JSON.parse(value));
+  return typeof value === 'object' ? Object.values(value ?? {}).flatMap(listValues) : [value];
+}
+
+async function createEmptyDatabase(engine: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'quorum-upgrade-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const postgres = engine === 'Postgres' ? await createTestDatabase({ empty: true }) : undefined;
+  onTestFinished(() => postgres?.drop());
+  const file = join(folder, 'quorum.db');
+  const url = postgres?.url ?? `file:${file}`;
+  return { url, folder, file, storage: { ...createDeploymentStorage(url, { PATH }), dataFolder: folder } };
+}
+
+async function createUsedDatabase(engine: string) {
+  const database = await createEmptyDatabase(engine);
+  await loadUsedDatabase(database.url);
+  return database;
+}
+
+describe.each(['SQLite', 'Postgres'])('a 2.0 database on %s', (engine) => {
+  beforeEach(({ skip }) =>
+    skip(engine === 'Postgres' && isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE),
+  );
+
+  it('keeps every row and value, and gets the schema of a new database', async () => {
+    const [{ url }, fresh] = [await createUsedDatabase(engine), await createEmptyDatabase(engine)];
+    // The two columns of bookkeeping that are dropped get values that the row also has elsewhere.
+    await query(url, 'update slots set graded = at, sealed = tries', 'update interviews set draft = null');
+    const before = await readTables(url);
+    await upgrade(url);
+    const after = await readTables(url);
+    const renames = readMigrations('postgres')
+      .flatMap(({ sql }) => sql)
+      .join();
+    for (const [name, rows] of Object.entries(before)) {
+      const kept = after[new RegExp(`TABLE "${name}" RENAME TO "(\\w+)"`).exec(renames)?.[1] ?? name];
+      expect(kept, name).toHaveLength(rows.length);
+      expect(difference(listValues(rows).map(String), listValues(kept).map(String)), name).toEqual([]);
+    }
+
+    await upgrade(fresh.url);
+    const schema = await readSchema(url);
+    expect(schema.join()).toContain('daily_posts');
+    expect(schema).toEqual(await readSchema(fresh.url));
+    if (engine === 'SQLite') {
+      expect(schema.filter((sql) => sql.endsWith('WITHOUTROWID'))).toHaveLength(8);
+      expect(await query(url, 'pragma foreign_key_check')).toEqual([[]]);
+    }
+  });
+
+  it('converts what version 1 wrote, and keeps IDs and certificates', async () => {
+    const { url } = await createUsedDatabase(engine);
+    const run = {
+      scenario: 'raft',
+      preset: 'power-cut',
+      seed: 1,
+      twin: 'equal-waits',
+      set: { patience: 5 },
+      interventions: [],
+    };
+    const reply = {
+      blocks: [{ kind: 'aside' }, { kind: 'mention', people: [] }],
+      refused: true,
+      marker: 'm',
+    };
+    await query(
+      url,
+      // These fill more than one page.
+      `insert into runs values ${Array.from({ length: 250 }, (_, i) => `('old${i}', '${JSON.stringify(run)}', 0)`)}`,
+      `update inbox set answer = '${JSON.stringify({ reply })}'`,
+      `update reviews set given = '{"kind":"number","written":"2 s"}'`,
+      `update learners set rhythm = '{"limit":7,"rests":[{"from":"2026-01-01"}]}'`,
+      "update meetings set stage = 'half', ended = 'missed'",
+      "update attempts set property = 'at most three calls each'",
+      'update slots set graded = null, calls = null',
+      "insert into learners (name, since) values ('Erased', 0)",
+      "delete from learners where name = 'Erased'",
+    );
+    const store = await openStore(url);
+    onTestFinished(() => store.close());
+    expect(await store.runs.get('old99')).toEqual({
+      scenario: 'raft',
+      preset: 'power-outage',
+      seed: 1,
+      mutant: 'fixed-election-timeout',
+      settings: { clientTimeout: 5 },
+      interventions: [],
+    });
+    const tables = await readTables(url);
+    expect(Object.fromEntries(Object.entries(tables).map(([name, [first]]) => [name, first]))).toMatchObject({
+      inbox: {
+        storedReply:
+          '{"reply":{"blocks":[{"kind":"footnote"},{"kind":"mention","users":[]}],"isRejection":true,"dedupeKey":"m"}}',
+      },
+      reviews: { response: '{"kind":"number","rawText":"2 s"}' },
+      learners: { preferences: '{"maxDailyReviews":7,"daysOffSchedules":[{"effectiveFrom":"2026-01-01"}]}' },
+      meetings: { stage: 'halftime', endReason: 'no-show' },
+      exercise_attempts: { violatedProperty: 'at most 3 calls per service' },
+      daily_posts: { refreshAt: tables.daily_posts![0]!.at },
+    });
+    expect(JSON.stringify(tables)).not.toMatch(/\\"(space|recipe|trouble|worth|doubt|given)\\":/);
+
+    const scored = (await store.interviews.get(2))!;
+    expect(isCompletedInterview(scored)).toBe(true);
+    expect(await store.drafts.listVersions(scored.learner, 'whiteboard/interview/2')).toMatchObject([
+      { text: 'An unfinished design' },
+    ]);
+    const newcomer = { platform: 'page', workspaceId: 'page', id: 'new', name: 'Newcomer' } as const;
+    expect((await store.learners.getOrCreate(newcomer, 0)).id, 'an erased learner’s ID is skipped').toBe(7);
+    const credential = (await store.certificates.get('earlier'))!.credential!;
+    const issuer = { keys: [JSON.parse(credential).issuer.id], revoked: {}, asOf: '' };
+    expect((await verifyCertificateFile(Buffer.from(credential), issuer)).status).toBe('valid');
+  });
+
+  it('is unchanged by an upgrade that is killed, and the next one completes', async () => {
+    const [{ url, file }, control] = [await createUsedDatabase(engine), await createUsedDatabase(engine)];
+    const before = await readTables(url);
+    const { signal } = spawnSync(process.execPath, [
+      join(import.meta.dirname, '../../../support/killed-upgrade.ts'),
+      url,
+    ]);
+    expect(signal).toBe('SIGKILL');
+    expect(await readTables(url)).toEqual(before);
+
+    // A kill during SQLite's backup would leave this.
+    writeFileSync(`${file}.before-upgrade.partial`, 'Half of a copy', { mode: 0o600 });
+    for (const one of [url, url, control.url]) await upgrade(one);
+    expect(await readTables(url)).toEqual(await readTables(control.url));
+    if (engine === 'SQLite') expect(await readTables(`file:${file}.before-upgrade`)).toEqual(before);
+  });
+
+  it('has the same rows after a backup and a restore, before and after its upgrade', async () => {
+    const source = await createUsedDatabase(engine);
+    for (const name of ['before', 'after']) {
+      const target = await createEmptyDatabase(engine);
+      await createBackup(source.storage, join(source.folder, name), 0);
+      await restoreBackup(target.storage, join(source.folder, name));
+      for (const { url } of [source, target]) await upgrade(url);
+      expect(await readTables(target.url)).toEqual(await readTables(source.url));
+    }
+  });
+
+  it('is upgraded when it is moved', async () => {
+    const [source, target] = [await createUsedDatabase('SQLite'), await createEmptyDatabase(engine)];
+    expect(await copyStoreToDatabase(source.url, target.url)).toContainEqual(
+      expect.objectContaining({ table: 'daily_posts', rowCount: 1 }),
+    );
+    expect(statSync(`${source.file}.before-upgrade`).mode & 0o077).toBe(0);
+  });
+
+  it('is refused and left untouched if it lacks the last migration of 2.0', async () => {
+    const [{ url, file, folder, storage }, target] = [
+      await createUsedDatabase(engine),
+      await createEmptyDatabase(engine),
+    ];
+    await query(url, `update ${MIGRATIONS_TABLE} set created_at = created_at - 1`);
+    const readContent = async () => (engine === 'SQLite' ? readFileSync(file, 'base64') : readTables(url));
+    const before = await readContent();
+    await expect(openStore(url)).rejects.toThrow(TOO_OLD);
+    await expect(copyStoreToDatabase(url, target.url)).rejects.toThrow(TOO_OLD);
+    expect((await runCliAsync('doctor', [], { DATABASE_URL: url }, folder)).stdout).toContain(TOO_OLD);
+    const backup = join(folder, 'backup');
+    await createBackup(storage, backup, 0);
+    expect(
+      await runCliAsync('restore', [backup], { PATH, DATABASE_URL: target.url }, target.folder),
+    ).toMatchObject({ status: 2, stderr: expect.stringContaining(TOO_OLD) });
+    expect(await readContent()).toEqual(before);
+  });
+});
