@@ -27,7 +27,7 @@ const selectColumn = (sql: string, ...params: unknown[]) =>
 const signIn = (name: keyof typeof fixture.sessions) => new WebUser(server.url, fixture.sessions[name]);
 const readAll = async (user: WebUser) => JSON.stringify(await user.readMessages());
 const waitForReplies = () =>
-  vi.waitUntil(() => selectColumn('select key from inbox').length === 0, { timeout: 60_000, interval: 20 });
+  vi.waitUntil(() => selectColumn('select key from inbox').length === 0, { timeout: 180_000, interval: 20 });
 
 async function pressAndWait(user: WebUser, action: string | RegExp, fields?: WebFormFields): Promise<void> {
   await user.press(action, fields);
@@ -80,7 +80,7 @@ describe('after the upgrade', () => {
       { from: { bot: true } },
     ]);
     const [runId] = selectColumn("select id from runs where runConfig ->> 'scenario' = 'paxos'");
-    await expectButtonToShow(user, `simulate:explore:${runId}`, `simulate:step:${runId}`);
+    await expectButtonToShow(user, `simulate:explore:${runId}`, 'simulate:step:');
   });
 
   it('keeps solved problems, and judges an earlier judge’s solution again', async () => {

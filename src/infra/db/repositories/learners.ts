@@ -36,7 +36,7 @@ export interface Learner {
 }
 
 /** When and how much a learner wants to study. A missing field means that the default applies. */
-export interface StudyPreferences {
+interface StudyPreferences {
   /** How many minutes after midnight still count as the previous day. */
   readonly dayEndMinute?: number;
   /** The maximum number of reviews per day. */

@@ -149,6 +149,7 @@ describe.each(['SQLite', 'Postgres'])('a 2.0 database on %s', (engine) => {
       "update meetings set stage = 'half', ended = 'missed'",
       "update attempts set property = 'at most three calls each'",
       'update slots set graded = null, calls = null',
+      `update interviews set state = replace(state, '"messages":2', '"messages":5')`,
       "insert into learners (name, since) values ('Erased', 0)",
       "delete from learners where name = 'Erased'",
     );
