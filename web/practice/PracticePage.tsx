@@ -54,9 +54,9 @@ export default function PracticePage() {
       description={selected?.description ?? 'Puzzles take three minutes, and design problems about forty.'}
       actions={
         kind === 'problem' && (
-<Link href={getEditorPath()} className="button">
-              <Plus /> New problem
-            </Link>
+          <Link href={getEditorPath()} className="button">
+            <Plus /> New problem
+          </Link>
         )
       }
     >

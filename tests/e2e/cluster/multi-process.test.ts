@@ -31,7 +31,7 @@ async function startInterviewAs(name: string, platform: 'slack' | 'discord') {
   const findThread = async () =>
     (
       await cluster.database.query<{ thread?: string }>(
-        `select place::json->>'thread' as thread ${fromClause}`,
+        `select "channelRef"::json->>'thread' as thread ${fromClause}`,
       )
     )[0]?.thread;
   await user.command('/mock start problem=ticket-sales');
