@@ -1,6 +1,8 @@
 import type { Store } from '../app/store/index.ts';
-import { openStore } from '../app/store/index.ts';
+import { createStore } from '../app/store/index.ts';
+import { migrateIdleDatabase } from '../app/store/migrate.ts';
 import { DatabaseOpenError } from '../infra/db/index.ts';
+import { openDatabase } from '../infra/db/open.ts';
 import { readConfig } from '../lib/config.ts';
 import { UsageError } from './command-line.ts';
 
@@ -29,7 +31,8 @@ export async function withConfiguredStore<T>(use: (store: Store) => Promise<T>):
 
 async function openConfiguredStore(): Promise<Store> {
   try {
-    return await openStore(readDatabaseUrl());
+    const url = readDatabaseUrl();
+    return createStore(await openDatabase(url, (database) => migrateIdleDatabase(database, url)));
   } catch (error) {
     if (error instanceof DatabaseOpenError) throw new UsageError(`DATABASE_URL: ${error.message}`);
     throw error;

@@ -17,15 +17,12 @@ export function restrictDataFilesToOwner(databaseUrl: string): string[] {
   const folder = getDataFolder(databaseUrl);
   // If the bot was started in `/`, this would be the machine's own `/data`.
   if (folder === resolve('data') && dirname(folder) !== '/') return restrictPath(`${folder}/`);
-  const databases = [
-    'page.db',
-    ...(databaseUrl.startsWith('file:') ? [basename(databaseUrl.slice('file:'.length))] : []),
-  ];
+  const databases = databaseUrl.startsWith('file:') ? [basename(databaseUrl.slice('file:'.length))] : [];
   const files = databases.flatMap((name) =>
     ['', '-wal', '-shm', '-journal', '.lock'].map((suffix) => join(folder, name + suffix)),
   );
   return [
-    ...[...files, join(folder, 'page-secret')].flatMap((file) => restrictPath(file, false)),
+    ...files.flatMap((file) => restrictPath(file, false)),
     ...restrictPath(join(folder, 'certificate-keys')),
   ];
 }

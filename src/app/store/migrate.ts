@@ -1,5 +1,15 @@
-import type { Database } from '../../infra/db/sql/index.ts';
-import { applyPendingMigrations, type RowConversions } from '../../infra/db/sql/migrations.ts';
+import { sql } from 'drizzle-orm';
+import { DatabaseOpenError, redactDatabaseUrl } from '../../infra/db/index.ts';
+import { toSqlitePath } from '../../infra/db/open.ts';
+import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS } from '../../infra/db/sql/errors.ts';
+import { type Database, hasRows } from '../../infra/db/sql/index.ts';
+import {
+  applyPendingMigrations,
+  listPendingMigrations,
+  type RowConversions,
+} from '../../infra/db/sql/migrations.ts';
+import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
+import { retry } from '../../lib/retry.ts';
 
 const ROW_CONVERSIONS: RowConversions = {
   1: async (tx) => (await import('./upgrade-2.0/index.ts')).convertRows(tx),
@@ -8,3 +18,41 @@ const ROW_CONVERSIONS: RowConversions = {
 /** Brings a database's schema and rows up to date. See `applyPendingMigrations`. */
 export const migrateDatabase = (database: Database): Promise<void> =>
   applyPendingMigrations(database, ROW_CONVERSIONS);
+
+/**
+ * Migrates for a maintenance command, which may run beside a bot of the previous version that needs the old schema.
+ *
+ * @throws DatabaseOpenError if a migration is pending while the database is in use.
+ */
+export async function migrateIdleDatabase(database: Database, url: string): Promise<void> {
+  if ((await database.read(listPendingMigrations)).length === 0) return;
+  await assertNotInUse(database, url);
+  await migrateDatabase(database);
+}
+
+export const createInUseError = (url: string): DatabaseOpenError =>
+  new DatabaseOpenError(
+    `${redactDatabaseUrl(url)} is in use; stop all bot processes and any other migration first`,
+  );
+
+/** @throws DatabaseOpenError if a bot is running on the database. */
+export async function assertNotInUse(database: Database, url: string): Promise<void> {
+  const inUseError = createInUseError(url);
+  if (database.dialect === 'sqlite') {
+    if (isSqliteFileInUse(toSqlitePath(url))) throw inUseError;
+    return;
+  }
+  const selectOtherClients = sql`select 1 from pg_stat_activity
+    where datname = current_database() and application_name like 'quorum%' and pid <> pg_backend_pid()`;
+  // The connections of a process that has just exited take a moment to disappear.
+  await retry(
+    async () => {
+      if (await database.read((db) => hasRows(db.execute(selectOtherClients)))) throw inUseError;
+    },
+    {
+      maxAttempts: DATABASE_RETRY_ATTEMPTS,
+      delayMs: DATABASE_RETRY_DELAY_MS,
+      shouldRetry: (error) => error === inUseError,
+    },
+  );
+}

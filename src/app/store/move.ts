@@ -8,8 +8,8 @@ import { sql } from 'drizzle-orm';
 import { getDatabaseUnwritableReason } from '../../chat/index.ts';
 import { DatabaseOpenError, isPostgresUrl, redactDatabaseUrl } from '../../infra/db/index.ts';
 import { openDatabase, toSqlitePath } from '../../infra/db/open.ts';
-import { DATABASE_RETRY_ATTEMPTS, DATABASE_RETRY_DELAY_MS, getErrorCode } from '../../infra/db/sql/errors.ts';
-import { type Database, fetchFirstRowOrThrow, hasRows, type Transaction } from '../../infra/db/sql/index.ts';
+import { getErrorCode } from '../../infra/db/sql/errors.ts';
+import { type Database, fetchFirstRowOrThrow, type Transaction } from '../../infra/db/sql/index.ts';
 import {
   COPY_IN_PROGRESS_MARKER_TABLE,
   listTableNames,
@@ -25,8 +25,7 @@ import {
   readTableRowsInPages,
   type TableChecksumSummary,
 } from '../../infra/db/table-copy.ts';
-import { retry } from '../../lib/retry.ts';
-import { migrateDatabase } from './migrate.ts';
+import { assertNotInUse, createInUseError, migrateIdleDatabase } from './migrate.ts';
 import { allTables } from './schema.ts';
 
 /** The move was started but is not finished. The message explains how to continue. */
@@ -66,14 +65,14 @@ export async function copyStoreToDatabase(
     source = await openDatabase(sourceUrl, async (database) => {
       if (!(await database.read(listTableNames)).includes(MIGRATIONS_TABLE))
         throw new DatabaseOpenError(`${redactDatabaseUrl(sourceUrl)} is not a Quorum database`);
-      await migrateDatabase(database);
+      await migrateIdleDatabase(database, sourceUrl);
     });
     await requireExclusiveUse(source, sourceUrl);
     target = await openDatabase(targetUrl, async (database) => {
       const names = await database.read(listTableNames);
       const isStore = names.includes(MIGRATIONS_TABLE) && names.includes('learners');
       if (names[0] !== undefined && !isStore) throw createNotEmptyError(names[0]);
-      if (!names.includes(COPY_IN_PROGRESS_MARKER_TABLE)) await migrateDatabase(database);
+      if (!names.includes(COPY_IN_PROGRESS_MARKER_TABLE)) await migrateIdleDatabase(database, targetUrl);
     });
     await requireExclusiveUse(target, targetUrl);
     return await copyAndVerify(source, target, onProgress);
@@ -185,30 +184,12 @@ const listDifferences = (
  * write would be left behind. An SQLite file stays locked until it is closed.
  */
 async function requireExclusiveUse(database: Database, url: string): Promise<void> {
-  const inUseError = new DatabaseOpenError(
-    `${redactDatabaseUrl(url)} is in use; stop all bot processes and any other migration first`,
-  );
-  if (database.dialect === 'sqlite') {
-    try {
-      await database.write((db) => db.execute(sql`pragma locking_mode = exclusive`));
-      // In this mode, the first write transaction takes a lock that is never released.
-      await database.transaction(async () => {});
-    } catch (error) {
-      throw isSqliteBusyError(error) ? inUseError : error;
-    }
-    return;
+  if (database.dialect === 'postgres') return assertNotInUse(database, url);
+  try {
+    await database.write((db) => db.execute(sql`pragma locking_mode = exclusive`));
+    // In this mode, the first write transaction takes a lock that is never released.
+    await database.transaction(async () => {});
+  } catch (error) {
+    throw isSqliteBusyError(error) ? createInUseError(url) : error;
   }
-  const selectOtherClients = sql`select 1 from pg_stat_activity
-    where datname = current_database() and application_name like 'quorum%' and pid <> pg_backend_pid()`;
-  // The connections of a process that has just exited take a moment to disappear.
-  await retry(
-    async () => {
-      if (await database.read((db) => hasRows(db.execute(selectOtherClients)))) throw inUseError;
-    },
-    {
-      maxAttempts: DATABASE_RETRY_ATTEMPTS,
-      delayMs: DATABASE_RETRY_DELAY_MS,
-      shouldRetry: (error) => error === inUseError,
-    },
-  );
 }

@@ -3,6 +3,7 @@
  * right after migration 1. It uses no table definitions, since later migrations will change those.
  */
 import { sql } from 'drizzle-orm';
+import { DatabaseOpenError } from '../../../infra/db/index.ts';
 import { replaceUnstorableCharacters } from '../../../infra/db/sql/encoding.ts';
 import { fetchFirstRowOrThrow, joinSqlWithCommas, type Transaction } from '../../../infra/db/sql/index.ts';
 import { convertEach, convertJson } from './converters.ts';
@@ -95,7 +96,7 @@ async function convertTable(
       where ${last ? sql`(${key}) > ${getKey(last)}` : sql`true`} order by ${key} limit ${PAGE_SIZE}`);
     for (const row of rows) {
       const changes = Object.entries(columns).flatMap(([name, convert]) => {
-        const value = convert(row[name], row);
+        const value = convertOrExplain(`${tableName}.${name}`, getKey(row), () => convert(row[name], row));
         return value === row[name] ? [] : sql`${sql.identifier(name)} = ${value}`;
       });
       if (changes.length > 0)
@@ -110,18 +111,31 @@ async function convertTable(
 /** A room's design was once saved with its interview. It joins the candidate's drafts, unless those have a newer text. */
 async function copyInterviewDrafts(tx: Transaction): Promise<void> {
   // Postgres cannot extract a text that contains U+0000 or a lone surrogate, so the JSON is parsed here.
-  const ids = await tx.execute<Row>(sql`select id from interviews where draft is not null`);
+  const ids = await tx.execute<Row>(sql`select id from interviews where draft <> 'null'`);
   for (const { id } of ids) {
     const { learner, at, draft } = await fetchFirstRowOrThrow(
       tx.execute<Row>(sql`select learner, at, draft from interviews where id = ${id}`),
     );
-    const text = replaceUnstorableCharacters(JSON.parse(String(draft)).text);
+    const text = convertOrExplain('interviews.draft', [id], () =>
+      replaceUnstorableCharacters(JSON.parse(String(draft)).text),
+    );
     const name = `whiteboard/interview/${id}`;
     const isDraft = sql`learner = ${learner} and name = ${name}`;
     await tx.execute(sql`insert into drafts (learner, name, version, at, size)
       select ${learner}, ${name}, 'migrated', ${at}, 0 where not exists (select 1 from drafts where ${isDraft})`);
     await tx.execute(
       sql`update drafts set text = ${text}, size = size + ${text.length} where ${isDraft} and text is null`,
+    );
+  }
+}
+
+/** @throws DatabaseOpenError that says where a damaged value is, but not what it holds, which may be personal. */
+function convertOrExplain<Value>(column: string, key: readonly unknown[], convert: () => Value): Value {
+  try {
+    return convert();
+  } catch {
+    throw new DatabaseOpenError(
+      `the upgrade changed nothing, because ${column} is damaged in the row with the key ${key.join(', ')}; repair or delete that row, and start again`,
     );
   }
 }

@@ -26,7 +26,6 @@ export const designSubmissionTables = defineTables((schema) => {
       id: permanentId(),
       learner: defineLearnerForeignKey(schema).notNull(),
       problem: text().notNull(),
-      /** The column got its name when a problem had only one follow-up, which is now number 1. */
       followUp: smallInteger().notNull(),
       /** The key of the request that delivered it. */
       event: text().notNull(),

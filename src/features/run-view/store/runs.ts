@@ -43,7 +43,7 @@ export function createRunConfigRepository(database: Database) {
   });
 
   return {
-    /** Saves a run config and returns its short id. The same config always gets the same id. */
+    /** Saves a run config and returns its short id. The id is derived from the config, so saving it twice adds one row. */
     async save(config: RunConfig, at: number): Promise<string> {
       const json = toCanonicalJson(config);
       // No lock is needed, because the primary key decides between two runs that want the same ID.

@@ -13,7 +13,8 @@ import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
 import { createBackup, createDeploymentStorage, restoreBackup } from '../../../../src/cli/backup/index.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
 import { isCompletedInterview } from '../../../../src/features/interview/interview.ts';
-import { MIGRATIONS_TABLE, readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
+import { openDatabase } from '../../../../src/infra/db/open.ts';
+import { listTableNames, MIGRATIONS_TABLE, readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
 import {
   createTestDatabase,
   isPrivatePostgresUnavailable,
@@ -223,6 +224,30 @@ describe.each(['SQLite', 'Postgres'])('a 2.0 database on %s', (engine) => {
       expect.objectContaining({ table: 'daily_posts', rowCount: 1 }),
     );
     expect(statSync(`${source.file}.before-upgrade`).mode & 0o077).toBe(0);
+  });
+
+  it('is not upgraded by a maintenance command while a bot is using it', async () => {
+    const [{ url, file, folder }, target] = [
+      await createUsedDatabase(engine),
+      await createEmptyDatabase(engine),
+    ];
+    const bot =
+      engine === 'SQLite'
+        ? new Database(`${file}.lock`).exec('begin exclusive')
+        : await openDatabase(url, async (database) => void (await database.read(listTableNames)));
+    onTestFinished(async () => void (await bot.close()));
+    await expect(copyStoreToDatabase(url, target.url)).rejects.toThrow('is in use');
+    // An idle connection to Postgres would be closed after a while, so only SQLite's lock outlasts a process's start.
+    if (engine === 'SQLite')
+      expect((await runCliAsync('reports', [], { DATABASE_URL: url }, folder)).stderr).toContain('is in use');
+    expect(await readTables(url)).toHaveProperty('slots');
+  });
+
+  it('says which row is too damaged to convert', async () => {
+    const { url } = await createUsedDatabase(engine);
+    await query(url, "update learners set rhythm = '{' where id = 2");
+    await expect(openStore(url)).rejects.toThrow('learners.preferences is damaged in the row with the key 2');
+    expect(await readTables(url)).toHaveProperty('slots');
   });
 
   it('is refused and left untouched if it lacks the last migration of 2.0', async () => {
