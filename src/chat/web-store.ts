@@ -59,12 +59,6 @@ export interface WebChatStore<Block = unknown> {
    * private files.
    */
   deleteUserData(userId: string): Promise<void>;
-  /**
-   * Imports messages from another history, oldest first, preserving their ids. Existing messages are skipped.
-   */
-  importMessages(
-    messages: readonly (StoredWebMessage<Block> & Pick<WebMessageDraft, 'idempotencyKey' | 'dedupeKey'>)[],
-  ): Promise<void>;
 }
 
 /**

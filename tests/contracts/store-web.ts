@@ -78,16 +78,10 @@ export function describeWebStoreContract(getFixture: () => StoreFixture): void {
 
     it('evicts the oldest messages along with their threads', async () => {
       const { webChat } = getFixture().store;
-      await webChat.importMessages(
-        range(WEB_RETENTION_LIMITS.messages).map((seq) => ({
-          ...createDraft('ana', ''),
-          id: `m${seq}`,
-          seq,
-          rev: 1,
-        })),
-      );
-      const threadReply = await webChat.append(createDraft('ana', 'below', { thread: 'm1' }));
-      while (await webChat.get('m1')) await webChat.append(createDraft('ana', 'more'));
+      const oldest = await webChat.append(createDraft('ana', 'first'));
+      for (let i = 1; i < WEB_RETENTION_LIMITS.messages; i++) await webChat.append(createDraft('ana', ''));
+      const threadReply = await webChat.append(createDraft('ana', 'below', { thread: oldest.id }));
+      while (await webChat.get(oldest.id)) await webChat.append(createDraft('ana', 'more'));
       expect(await webChat.get(threadReply.id)).toBeUndefined();
       const { messages } = await webChat.listRecentMessages({
         channel: 'general',

@@ -105,7 +105,12 @@ it('gives every stream the same events in order, whichever server it resumes on,
     .toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9]);
   await expect.poll(reconnecting.entries).toEqual(steady.entries());
   // Simulate more events than the log retains.
-  await store.webChat.importMessages([]);
+  const { readLogSince } = store.webChat;
+  const head = await store.webChat.getLogHead();
+  vi.spyOn(store.webChat, 'readLogSince').mockImplementation(async (position) =>
+    position.sequence > head.sequence ? readLogSince(position) : undefined,
+  );
+  await store.webChat.addChannel('missed');
   await expect.poll(() => steady.getEventData('hello').map(({ missed }) => missed)).toEqual([true, true]);
 });
 

@@ -95,12 +95,6 @@ export async function appendToWebChangeLog(
   }
 }
 
-/** Empties the log and continues it after `head`, so that browsers notice they have missed changes and reload. */
-export async function resetWebChangeLog(tx: Transaction, head: number): Promise<void> {
-  await tx.delete(webChatTables(tx).webChangeLog);
-  await appendToWebChangeLog(tx, head, [{ event: 'blank', data: '' }]);
-}
-
 /** Returns the entry that shows a new or changed message to its audience, or only to `onlyUserId`. */
 export const toWebChangeLogEntry = (
   message: StoredWebMessage,

@@ -15,7 +15,6 @@ import {
   appendToWebChangeLog,
   lockWebChangeLogAndGetHead,
   type NewWebChangeLogEntry,
-  resetWebChangeLog,
   toWebChangeLogEntry,
 } from './log.ts';
 import {
@@ -29,7 +28,7 @@ import { webChatTables } from './tables.ts';
 
 export function createWebChatWriteMethods(
   database: Database,
-): Pick<WebChatStore, 'append' | 'update' | 'addChannel' | 'importMessages'> {
+): Pick<WebChatStore, 'append' | 'update' | 'addChannel'> {
   const { webChannels, webChangeLog, webMessages } = webChatTables(database);
   const mutableValues = placeholdersFor(webMessages, 'rev', 'onlyUserId', 'dedupeKey', 'replies', 'body');
   const fixedValues = placeholdersFor(
@@ -151,25 +150,13 @@ export function createWebChatWriteMethods(
         await tx.insert(webChannels).values({ name, position: channels.length });
         await appendToWebChangeLog(tx, head, [{ event: 'channel', data: JSON.stringify({ name }) }]);
       }),
-    importMessages: (messages) =>
-      database.transaction(async (tx) => {
-        let head = await lockWebChangeLogAndGetHead(tx);
-        for (const message of messages) {
-          const { id, seq, rev, replies } = message;
-          // A message's number never decreases, because an open browser sorts new messages among those it already has.
-          head = Math.max(head + 1, seq);
-          const row = toRow(id, head, { ...message, title: replies?.title });
-          await insertMessage(tx, { ...row, rev, replies: replies?.count ?? 0 });
-        }
-        await resetWebChangeLog(tx, head);
-      }),
   };
 }
 
-function toRow(id: string, seq: number, draft: WebMessageDraft & { edited?: boolean }): WebMessageRow {
+function toRow(id: string, seq: number, draft: WebMessageDraft): WebMessageRow {
   const { channel, thread = '', to: onlyUserId = null, idempotencyKey = null, dedupeKey = null } = draft;
-  const { from, at, blocks, event, typed, title, edited } = draft;
-  const body = { from, at, blocks, event, typed, title, edited };
+  const { from, at, blocks, event, typed, title } = draft;
+  const body = { from, at, blocks, event, typed, title };
   return {
     id,
     seq,
