@@ -3,14 +3,7 @@
 import { stripMarkdown } from '@quorum/util';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import {
-  footnote,
-  formatUtcDateTime,
-  type MessageBlock,
-  privateReply,
-  type Reply,
-  toPlainText,
-} from '../../../chat/index.ts';
+import { footnote, formatUtcDateTime, privateReply, type Reply, toPlainText } from '../../../chat/index.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import {
   getDebriefInterviewId,
@@ -25,13 +18,7 @@ import { loadInterviewDisplayNames } from '../display-names.ts';
 import { getModelReview, isInterviewOver } from '../interview.ts';
 import { computeModelReview } from '../interviewer/reply.ts';
 import type { InterviewContext } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
 import { saveMove, saveSlowUpdate } from '../turn.ts';
-
-const buildResultBlocks = async (
-  record: InterviewRecord,
-  context: InterviewContext,
-): Promise<MessageBlock[]> => buildDebriefBlocks(record, requireInterviewProblem(record), context);
 
 /** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */
 export async function showDebrief(
@@ -41,12 +28,12 @@ export async function showDebrief(
   const finished = await loadFinishedInterview(getDebriefInterviewId(interaction), context);
   const { interviewer, messageCount } = finished.state;
   if (interviewer.kind !== 'model' || messageCount === 0)
-    return privateReply(...(await buildResultBlocks(finished, context)));
+    return privateReply(...(await buildDebriefBlocks(finished, context)));
   const { record } = await saveSlowUpdate(finished.id, 'review', context, (latest) =>
     computeModelReview(latest, requireInterviewProblem(latest), context),
   );
   return privateReply(
-    ...(await buildResultBlocks(record, context)),
+    ...(await buildDebriefBlocks(record, context)),
     ...(getModelReview(record.state)
       ? []
       : [footnote('The language model gave no assessment. Open the debrief again to retry.')]),
@@ -62,7 +49,7 @@ export async function showTopicReview(
     ({ id }) => id === (selectedValues[0] ?? args.topic),
   );
   return privateReply(
-    ...(topic ? buildTopicReview(record, topic) : await buildResultBlocks(record, context)),
+    ...(topic ? buildTopicReview(record, topic) : await buildDebriefBlocks(record, context)),
   );
 }
 
@@ -76,7 +63,7 @@ export async function assessFromDebrief(
     { type: 'assess', topic, indexes: selectedValues.map(Number) },
     context,
   );
-  return privateReply(...(await buildResultBlocks(record, context)));
+  return privateReply(...(await buildDebriefBlocks(record, context)));
 }
 
 export async function saveInterviewStarRating(
@@ -119,7 +106,7 @@ export async function exportInterviewTranscript(
     interview.learner === context.learner.id &&
     getProblemCatalog().find(state.problem)
   ) {
-    const results = (await buildResultBlocks(interview, context)).filter(
+    const results = (await buildDebriefBlocks(interview, context)).filter(
       ({ kind }) => kind === 'heading' || kind === 'text',
     );
     entries.push(`${stripMarkdown(toPlainText(results))}\n`);

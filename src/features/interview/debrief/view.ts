@@ -17,6 +17,7 @@ import {
 } from '../../../chat/index.ts';
 import type { Problem, RubricPoint } from '../../../content/problems/index.ts';
 import { buildJudgeText, type DesignSubmission } from '../../design/index.ts';
+import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
 import {
   describeExpectations,
@@ -60,9 +61,9 @@ export function describeOutcome(record: InterviewRecord): string {
 
 export async function buildDebriefBlocks(
   record: InterviewRecord,
-  problem: Problem,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
+  const problem = requireInterviewProblem(record);
   const { id, learner, state } = record;
   const loaded = await Promise.all(
     state.design.submissions.map((one) => context.store.designSubmissions.get(learner, one.id)),

@@ -185,7 +185,7 @@ const end = {
       return writeDebrief.run(input, copy);
     };
     const { record } = (await runAction(endAndAssess, input, context)).turn;
-    return buildDebriefBlocks(record, requireInterviewProblem(record), context);
+    return buildDebriefBlocks(record, context);
   },
 } satisfies AssistantAction<z.infer<typeof writeDebrief.input>>;
 
