@@ -68,9 +68,11 @@ it('sends at most 64 posts at once', async () => {
   );
   const tick = clock.tick();
   await expect.poll(() => store.schedules.listDue('page', TEST_NOON_MS, 1), { timeout: 30_000 }).toEqual([]);
-  await expect.poll(() => beforePost.mock.calls.length).toBe(64);
+  await expect.poll(() => beforePost.mock.calls.length, { timeout: 30_000 }).toBeGreaterThanOrEqual(64);
+  const concurrentPosts = beforePost.mock.calls.length;
   throttle.resolve();
   await tick;
+  expect(concurrentPosts).toBe(64);
   expect(platform.posts).toHaveLength(90);
 });
 
