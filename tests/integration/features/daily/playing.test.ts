@@ -43,18 +43,31 @@ it('gives simultaneous presses the verdict of one answer', async () => {
   expect(await listReviews(ana)).toHaveLength(1);
 });
 
-it('credits an answer once if its request fails halfway', async () => {
+/** Ana's request fails before her answer is credited, and Ben's fails afterward. */
+async function failAnswersHalfway(): Promise<void> {
   const { answers, dailyPosts } = group.site.store;
   vi.spyOn(answers, 'record').mockRejectedValueOnce(new Error('died'));
   vi.spyOn(dailyPosts, 'claimGradingSession').mockRejectedValueOnce(new Error('died'));
   for (const member of [ana, ben])
     await group.attempt(member, { kind: 'press', action: `daily:answer:1:${CORRECT_CHOICE_KEY}` });
   expect(group.site.errors.splice(0)).toHaveLength(2);
+}
+
+it('credits an answer once if its request fails halfway', async () => {
+  await failAnswersHalfway();
   await group.advanceMinutes(1);
   for (const member of [ana, ben]) {
     expect(await listReviews(member)).toMatchObject([{ points: 20 }]);
     expect(await group.perform(member, '/daily now')).toContain('20 points');
   }
+});
+
+it('credits ungraded answers once, for their own day, if the post closed during an outage', async () => {
+  await failAnswersHalfway();
+  for (const minutes of [DAY_MINUTES, 1]) await group.advanceMinutes(minutes);
+  for (const member of [ana, ben])
+    expect(await listReviews(member)).toMatchObject([{ points: 20, day: '2026-12-17' }]);
+  expect(readPosts()[1]).toMatch(inOrder('2 of 2 got it: Ana, Ben.', '20 points each'));
 });
 
 it('edits the post once for a burst of answers, and counts a large tie', async () => {
@@ -81,6 +94,23 @@ it('removes members who hide, erase their data or leave, even if they never play
   await group.advanceMinutes(1);
   expect(readPosts().join()).not.toMatch(/Ana|Ben|Cy/);
   expect(group.platform.posts).toHaveLength(3);
+});
+
+it('removes a hidden name from a result that was posted separately', async () => {
+  const { messageId } = await group.platform.post(ana.channelRef, { blocks: [] });
+  // Only upgraded databases have such results, so the store has no method that records one.
+  const { dailyPosts } = group.site.store;
+  const { listDueToClose } = dailyPosts;
+  vi.spyOn(dailyPosts, 'listDueToClose').mockImplementation(async (...args) =>
+    (await listDueToClose(...args)).map((post) => ({ ...post, resultMessageId: messageId })),
+  );
+  for (const member of [ana, ben]) await answer(member);
+  await group.advanceMinutes(DAY_MINUTES);
+  expect(readPosts()[1]).toMatch(inOrder('Results for 2026-12-17', 'got it: Ana, Ben.'));
+  await group.perform(ben, '/settings public=off');
+  await group.advanceMinutes(1);
+  expect(readPosts()[1]).toContain('got it: Ana.');
+  expect(readPosts()[1]).not.toContain('Ben');
 });
 
 it('leaves a hidden member out of the tally', async () => {

@@ -68,6 +68,20 @@ it('finishes an exam that an earlier version had taken past the current maximum'
   expect(await ana.answerQuestion(5)).toMatch(/Knowledge exam: passed.*on 41 questions/s);
 });
 
+it('replaces a withdrawn question without a penalty, and keeps the earlier answers', async () => {
+  const { createExaminee, store } = await createExamFixture();
+  const ana = createExaminee('Ana');
+  await ana.beginExam();
+  await ana.answerQuestion(5);
+  const before = await store.exams.updateAttempt((await ana.getAttempt()).id, ({ items }) => ({
+    items: [items[0]!, { ...items[1]!, id: 'withdrawn', instanceId: 'withdrawn' }],
+  }));
+  expect(await ana.answerQuestion(0)).toMatch(/no longer open.*Question 2/s);
+  const { items } = await ana.getAttempt();
+  expect(items).toEqual([before.items[0], expect.not.objectContaining({ id: 'withdrawn' })]);
+  expect(items[1]!.answer).toBeUndefined();
+});
+
 it('still offers a full exam to a learner who has seen every question', { tags: 'slow' }, async () => {
   const { createExaminee, store, tools } = await createExamFixture();
   const { bank, generators } = tools.learning;
