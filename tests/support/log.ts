@@ -7,5 +7,5 @@ export const silentLog: AppLogger = { debug() {}, info() {}, warn() {}, error() 
  */
 export const createErrorCollectingLog = (stacks: string[]): AppLogger => ({
   ...silentLog,
-  error: (details) => stacks.push(String((details as { err?: Error }).err?.stack)),
+  error: (details, message) => stacks.push((details as { err?: Error }).err?.stack ?? message),
 });

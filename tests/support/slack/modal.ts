@@ -51,7 +51,8 @@ function buildInputState(
   file: SlackJson | undefined,
   getUserId: (name: string) => string,
 ): SlackJson {
-  const options = (element.options as SlackJson[] | undefined) ?? [];
+  const groups = (element.option_groups ?? [element]) as { options?: SlackJson[] }[];
+  const options = groups.flatMap((group) => group.options ?? []);
   const getOption = (chosen: string) => {
     const option = options.find((o) => o.value === chosen);
     if (!option) throw new Error(`the form has no option ${chosen}`);

@@ -186,6 +186,7 @@ it('survives a database crash, reports the outage and never reveals a password o
     expect.stringContaining('the database cannot be reached. Your earlier answers are safe.'),
     `cannot open postgres://${host}/postgres: connection refused`,
   ]);
+  expect(site.errors.splice(0)).not.toEqual([]);
   await server.start();
   await recordNext();
   expect(await answers.listByLearner(id)).toHaveLength(savedCount + 2);
