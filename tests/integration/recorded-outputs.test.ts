@@ -3,9 +3,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { formatRecording, RECORDINGS_FOLDER, readRecording } from '../support/recorded-outputs.ts';
+import { sampleSweep } from '../support/sweep.ts';
 import { computeJobOutput } from '../support/workers.ts';
 
-it.each(readdirSync(RECORDINGS_FOLDER))('the engine still produces %s', async (name) => {
+it.each(sampleSweep(readdirSync(RECORDINGS_FOLDER), 10))('the engine still produces %s', async (name) => {
   const file = join(RECORDINGS_FOLDER, name);
   const { job, input } = readRecording(file);
   const output = await computeJobOutput(job, input);

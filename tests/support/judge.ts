@@ -26,7 +26,7 @@ import {
 } from '../../src/content/problems/judged.ts';
 import { chooseSweepSize } from './sweep.ts';
 
-/** Judges a design with a sample of the random runs in `npm test`, and with all of them in `npm run test:full`. */
+/** Judges a design with a sample of the random runs, or with all of them in `npm run test:full`. */
 export const judgeSampled = (specification: Specification, text: string) =>
   judgeDesign(specification, text, { effort: chooseSweepSize({ quick: 0.02, full: 1 }) });
 
@@ -38,14 +38,20 @@ export const loadAllJudgedProblems = (): Promise<JudgedProblem[]> =>
 /** A replacement in a design's text, in which `$&` stands for what is replaced. */
 export type Edit = readonly [from: string, to: string];
 
-/** Judges a listed design with some of its text replaced. */
-export async function judgeEdited(problem: string, name: string, ...edits: Edit[]) {
+/** Loads a listed design with some of its text replaced. */
+export async function loadEdited(problem: string, name: string, ...edits: Edit[]) {
   const { specification, designs } = (await loadJudgedProblem(problem))!;
   let { text } = designs.find((design) => design.name === name)!;
   for (const [from, to] of edits) {
     if (!text.includes(from)) throw new Error(`${problem}/${name} does not contain: ${from}`);
     text = text.replace(from, to);
   }
+  return { specification, text };
+}
+
+/** Judges an edited design as `judgeSampled` does. */
+export async function judgeEdited(problem: string, name: string, ...edits: Edit[]) {
+  const { specification, text } = await loadEdited(problem, name, ...edits);
   return judgeSampled(specification, text);
 }
 

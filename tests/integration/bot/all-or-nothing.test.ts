@@ -250,6 +250,8 @@ it
     const reply = await act();
     hasFailed = disk.writesLeft < 0;
     disk.writesLeft = Number.POSITIVE_INFINITY;
+    // The failed write is logged.
+    if (hasFailed) site.errors.splice(0);
 
     // The scheduler's next tick finishes the follow-up work. It has nothing to post.
     await advanceWeeks({ ...site.services, outbox: () => ({}) as Outbox });

@@ -140,6 +140,7 @@ describe('a Discord attachment', () => {
     expect(await submitFile(createUpload('slow.txt', 'x'))).toMatch(
       /did not download from Discord within 0.5 s/,
     );
+    beforeSubmit = () => {};
     const before = getDownloads().length;
     const { cdn } = server.world;
     server.world.cdn = cdn.replace('127.0.0.1', 'localhost');

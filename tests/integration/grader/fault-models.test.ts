@@ -139,7 +139,7 @@ class FaultCensus {
 
 it.each(listExerciseIds())(
   'a grading of %s brings each promised fault to each message type, and no other fault',
-  { tags: 'slow' },
+  { tags: 'large' },
   async (id) => {
     const runner = await createRunner(id);
     const stages = Object.keys(runner.grader.stages);

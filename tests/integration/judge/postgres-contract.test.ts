@@ -8,8 +8,9 @@ import { compareWithServer } from '../../support/servers/compare.ts';
 import { compareFailover, POSTGRES_COPIES } from '../../support/servers/failover.ts';
 import { JudgeSession } from '../../support/servers/judge-session.ts';
 import { POSTGRES_UNDER_TEST } from '../../support/servers/postgres.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
-const SEQUENCES = 3000;
+const SEQUENCES = chooseSweepSize({ quick: 800, full: 3000 });
 
 beforeEach(({ skip }) => {
   skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);

@@ -5,8 +5,9 @@ import { sum } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
 import { compareTexts } from '../../support/servers/compare-texts.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
-const TEXTS = 10_000;
+const TEXTS = chooseSweepSize({ quick: 2000, full: 10_000 });
 
 it('agrees with the server on random texts, and would not with a wrong meaning', async ({ skip }) => {
   skip(isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE);

@@ -70,9 +70,13 @@ describe('the puzzles', () => {
     expect(JSON.stringify([attack, lastFix])).not.toMatch(/"mistake"|"lesson"|idempoten/i);
   });
 
-  it.each(puzzles)('$id has the answer that the judge computes', { tags: 'slow' }, (puzzle) => {
-    expect(solvePuzzle(puzzle)).toEqual(puzzle.answer);
-  });
+  it.each(sampleSweep(puzzles, 12))(
+    '$id has the answer that the judge computes',
+    { tags: 'slow' },
+    (puzzle) => {
+      expect(solvePuzzle(puzzle)).toEqual(puzzle.answer);
+    },
+  );
 
   it.each(sampleSweep(puzzles, 4))('$id has the same moves after a restart', (puzzle) => {
     const { moves, view } = new PuzzleGame(puzzle).getShortestAttack();

@@ -3,13 +3,15 @@
  * and late retries. Each case changes a listed design, so that it either forgets one of them or comes close to doing so.
  */
 
+import { judgeDesign } from '@quorum/judge';
 import { describe, expect, it } from 'vitest';
-import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { type Edit, judgeSampled, loadEdited } from '../../support/judge.ts';
 
 /** Judges a design that is named as `problem/design`. */
-function judgeCase(design: string, edits: readonly Edit[]) {
+async function judgeCase(design: string, edits: readonly Edit[], judge = judgeSampled) {
   const [problem = '', name = ''] = design.split('/');
-  return judgeEdited(problem, name, ...edits);
+  const { specification, text } = await loadEdited(problem, name, ...edits);
+  return judge(specification, text);
 }
 
 const CHAT = 'chat/1-counter-in-transaction';
@@ -160,7 +162,8 @@ describe('a design that forgets an input', () => {
       ['quota = :quota where', 'quota = :quota where quota < :quota and'],
     ],
   ])('is rejected if it %s', { tags: 'slow' }, async (_, headline, design, ...edits) => {
-    expect(await judgeCase(design, edits)).toMatchObject({
+    // Only the random runs find some of these bugs.
+    expect(await judgeCase(design, edits, judgeDesign)).toMatchObject({
       verdict: 'rejected',
       test: 'Races',
       headline: expect.stringContaining(headline),

@@ -10,6 +10,7 @@ import {
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 const { specification, designs } = (await loadJudgedProblem('payments'))!;
 const brief = createBrief(specification);
@@ -89,7 +90,7 @@ describe('mistakes', () => {
         judgeDesign({ ...specification, faults: [] }, text, { effort: 0.05 });
         listCompletions(brief, text, Math.min(offset, text.length));
       }),
-      { numRuns: 600 },
+      { numRuns: chooseSweepSize({ quick: 60, full: 600 }) },
     );
   });
 });

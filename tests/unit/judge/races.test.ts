@@ -7,6 +7,7 @@ import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { createRandomDesign, searchRaces } from '../../../tests/support/judge.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const { specification: tutorial } = (await loadJudgedProblem('tutorial-3-transactions'))!;
 /** Only the scenarios about counting once are kept, so that a design may add a deposit in the background. */
@@ -223,7 +224,7 @@ it.each(['payments', 'ticket-sales', 'inventory'])(
     const random = createRandomStream(1, id);
     const randomDesigns = Array.from({ length: 300 }, () => createRandomDesign(specification, text, random));
     const mutants = listMutants(createBrief(specification), text).map((mutant) => mutant.text);
-    for (const variant of [text, ...mutants, ...randomDesigns])
+    for (const variant of sampleSweep([text, ...mutants, ...randomDesigns], 30))
       expect(searchRaces(specification, variant)?.outcome, variant).toBe(
         searchRaces(specification, variant, false)?.outcome,
       );

@@ -4,6 +4,7 @@ import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
+import { chooseSweepSize } from '../../support/sweep.ts';
 
 const { specification } = (await loadJudgedProblem('ticket-sales'))!;
 const brief = createBrief(specification);
@@ -108,7 +109,7 @@ describe('a design in SQL', () => {
           replacements.reduce((edited, [index, word]) => edited.with(index, word), words).join(''),
         );
       }),
-      { numRuns: 1000 },
+      { numRuns: chooseSweepSize({ quick: 100, full: 1000 }) },
     );
   });
 });

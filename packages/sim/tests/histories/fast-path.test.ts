@@ -16,6 +16,7 @@ import {
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { chooseSweepSize } from '../support/sweep.ts';
 
 /**
  * Generates histories too long for brute force but short enough to search. Some are valid, and some have
@@ -80,7 +81,7 @@ describe('the linear-time checks agree with the search', () => {
 it('the register sweep agrees with the search when it cannot track every configuration', () => {
   const model = createSequentialSpec('cas-register');
   const verdicts = new Set<boolean | undefined>();
-  for (let seed = 0; seed < 3000; seed++) {
+  for (let seed = 0; seed < chooseSweepSize({ quick: 300, full: 3000 }); seed++) {
     const options = {
       count: 60,
       processes: 4 + (seed % 8),
@@ -108,7 +109,7 @@ it('the register sweep agrees with the search when it cannot track every configu
 it('rounding timestamps to a coarse clock keeps a valid history linearizable', () => {
   for (const model of ['register', 'queue', 'map'] as const)
     for (const values of [undefined, 5])
-      for (let seed = 0; seed < 20; seed++) {
+      for (let seed = 0; seed < chooseSweepSize({ quick: 3, full: 20 }); seed++) {
         const ops = generateSyntheticHistory({ model, count: 200, processes: 10, keys: 3, seed, values }).map(
           (op) => ({
             ...op,

@@ -7,12 +7,15 @@ import {
   generateSyntheticTransactions,
 } from '@quorum/sim/testing';
 import { describe, expect, it } from 'vitest';
+import { chooseSweepSize } from '../support/sweep.ts';
+
+const SEEDS = chooseSweepSize({ quick: 4000, full: 40_000 });
 
 it('decides histories of up to eight transactions as brute force does', {
   tags: 'slow',
   timeout: 300_000,
 }, () => {
-  const count = 10_000;
+  const count = chooseSweepSize({ quick: 2000, full: 10_000 });
   const { disagreeingSeeds, countsByStrongestLevel } = compareWithBruteForce(count);
   expect(disagreeingSeeds).toEqual([]);
   // Agreement means little unless the sample separates each pair of levels.
@@ -26,7 +29,7 @@ describe.each(TRANSACTION_MODELS)('checkTransactions on generated %s histories',
     timeout: 300_000,
   }, () => {
     const levelCounts = new Set<number>();
-    for (let seed = 0; seed < 40_000; seed++) {
+    for (let seed = 0; seed < SEEDS; seed++) {
       const { history, versionOrders } = generateSmallHistory(model, seed, {
         maxCount: 5,
         repeatsValues: false,

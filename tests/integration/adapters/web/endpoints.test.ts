@@ -128,6 +128,7 @@ it('explains bad requests and hides the details of internal errors [API-6]', asy
   const failure = await describeResponse(await call('probe/fail'));
   expect(failure).toMatch(/^500 .*incident/);
   expect(failure).not.toContain('an internal detail');
+  expect(app.errors.splice(0)).toEqual([expect.stringContaining('an internal detail')]);
 });
 
 it('streams progress, limits one user without blocking another, and cancels work when the browser leaves [API-6]', async () => {

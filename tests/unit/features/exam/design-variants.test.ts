@@ -83,7 +83,7 @@ describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond vot
 
   // If this is the highest load that a design passes, the variants with its limit just below are the only other candidates.
   it('needs instances that cost more than the budget of all but a tenth of the variants', {
-    tags: 'slow',
+    tags: 'large',
   }, () => {
     const tooFew = setInstances(solveVariant(variant), countFewestInstances(variant) - 1);
     expect(judgeExamDesign(createTask(variant), tooFew)).toMatchObject({

@@ -15,6 +15,7 @@ import { listPuzzles } from '../../../../src/content/puzzles.ts';
 import type { Part, Wording } from '../../../../src/features/puzzles/actions.ts';
 import { CODE_COLUMNS, wrapCode, wrapDiffLine } from '../../../../src/features/puzzles/chat/layout.ts';
 import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 
 /** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */
 function listViews(puzzle: Puzzle): PuzzleView[] {
@@ -109,24 +110,28 @@ it('shows the row go wrong before it asks for a fix', () => {
   expect(shown).not.toContain('Which change');
 });
 
-it.each(listPuzzles())('fits every turn of $id in one message on a phone', { tags: 'slow' }, (puzzle) => {
-  for (const view of listViews(puzzle))
-    for (const platform of ['discord', 'slack'] as const)
-      for (const wording of ['notation', 'english'] as const) {
-        const pages = listPages(view, wording, platform);
-        const ending =
-          view.stage === 'fix' && !view.lastFix ? listPages(view, wording, platform, 'ending') : [];
-        for (const blocks of [...pages, ...ending]) {
-          expect(ENCODERS[platform](blocks), toPlainText(blocks)).toHaveLength(1);
-          expect(blocks.flatMap(listTooWide)).toEqual([]);
+it.each(sampleSweep(listPuzzles(), 4))(
+  'fits every turn of $id in one message on a phone',
+  { tags: 'slow' },
+  (puzzle) => {
+    for (const view of listViews(puzzle))
+      for (const platform of ['discord', 'slack'] as const)
+        for (const wording of ['notation', 'english'] as const) {
+          const pages = listPages(view, wording, platform);
+          const ending =
+            view.stage === 'fix' && !view.lastFix ? listPages(view, wording, platform, 'ending') : [];
+          for (const blocks of [...pages, ...ending]) {
+            expect(ENCODERS[platform](blocks), toPlainText(blocks)).toHaveLength(1);
+            expect(blocks.flatMap(listTooWide)).toEqual([]);
+          }
+          if (wording === 'notation') expectChoicesOnFirstPage(view, pages[0]!);
+          const shown = toPlainText(pages.flat());
+          expect(shown.includes(puzzle.takeaway)).toBe(view.stage === 'done');
+          for (const { label } of view.attack?.choices ?? []) expect(toPlainText(pages[0]!)).toContain(label);
+          for (const { text } of view.lastFix?.verdict.counterexample ?? []) expect(shown).toContain(text);
         }
-        if (wording === 'notation') expectChoicesOnFirstPage(view, pages[0]!);
-        const shown = toPlainText(pages.flat());
-        expect(shown.includes(puzzle.takeaway)).toBe(view.stage === 'done');
-        for (const { label } of view.attack?.choices ?? []) expect(toPlainText(pages[0]!)).toContain(label);
-        for (const { text } of view.lastFix?.verdict.counterexample ?? []) expect(shown).toContain(text);
-      }
-});
+  },
+);
 
 it('wraps code without losing any, even without spaces or with a deep indent', () => {
   for (const line of ['x'.repeat(100), `${' '.repeat(60)}return ok`, '  select a from b '.repeat(9)]) {
