@@ -1,5 +1,5 @@
 /**
- * A sweep repeats one check over many seeds or inputs. `npm test` runs a fixed sample of each sweep, and
+ * A sweep repeats one check over many seeds or inputs. `npm test` and CI run a fixed sample of each sweep, and
  * `npm run test:full` runs all of it. Both must pass the same assertions.
  */
 export const IS_FULL_SWEEP = process.env.TEST_SWEEPS === 'full';

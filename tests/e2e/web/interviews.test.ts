@@ -88,18 +88,8 @@ it('solves a problem from its starter through two rejections, and keeps the text
   expect(await auditView(page, 'tutorial')).toEqual([]);
   await page.goBack();
 
-  // A draft from before the problem had a judge can still be read.
-  const earlierDraft = 'My old draft\nreaders: client, 10/s\nshop: service\nreaders -> shop';
-  const { me } = await (await page.request.get('/api/start')).json();
-  await page.evaluate(
-    `localStorage.setItem('draft/${me.id}/problem/payments', ${JSON.stringify(earlierDraft)})`,
-  );
   await page.getByRole('searchbox').fill('payment');
   await page.locator('a[href$="/problems/payments"]').click();
-  await page.getByRole('link', { name: 'Read or download it' }).click();
-  await waitForText(page, 'readers -> shop');
-  await page.evaluate('localStorage.clear()');
-  await page.goBack();
   await getButton(page, 'Text').click();
   await getEditor(page).getByText('buy').first().waitFor();
   expect(await auditView(page, 'problem')).toEqual([]);

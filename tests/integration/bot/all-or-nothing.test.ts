@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import SqliteClient from 'better-sqlite3';
 import { omit } from 'es-toolkit';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
 import { publishedSolutionJob } from '../../../src/features/exercises/jobs.ts';
@@ -19,7 +19,6 @@ import { loadOwnInterview, skipToTopic, startMockInterview } from '../../support
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
 import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
-import { sampleSweep } from '../../support/sweep.ts';
 import { createTestApp, TestUser } from '../../support/test-app.ts';
 
 const disk = { writesLeft: Number.POSITIVE_INFINITY };
@@ -225,12 +224,7 @@ const describeEffects = (tables: Readonly<Record<string, readonly object[]>>): u
     return value;
   });
 
-it
-  .skipIf(process.env.TEST_ENGINE === 'postgres')
-  .each([
-    ...sampleSweep(Object.entries(WEB_FLOWS), 1).map(([name, flow]) => [name, 'page', flow] as const),
-    ...sampleSweep(Object.entries(ASSISTANT_FLOWS), 1).map(([name, flow]) => [name, 'mcp', flow] as const),
-  ])('saves all or nothing, and only once, when %s (%s)', async (_name, platform, flow) => {
+async function expectAllOrNothing(flow: Flow, platform: Platform): Promise<void> {
   const reference = await prepare(flow, platform);
   const nothing = describeEffects(await reference.readTables());
   await reference.act();
@@ -266,4 +260,14 @@ it
     await site.store.close();
     subject = undefined;
   }
+}
+
+describe.skipIf(process.env.TEST_ENGINE === 'postgres').each([
+  ['page', WEB_FLOWS],
+  ['mcp', ASSISTANT_FLOWS],
+] as const)('on the platform %s', (platform, flows) => {
+  for (const [index, [name, flow]] of Object.entries(flows).entries())
+    it(`saves all or nothing, and only once, when ${name}`, { tags: index === 0 ? [] : 'slow' }, () =>
+      expectAllOrNothing(flow, platform),
+    );
 });

@@ -10,7 +10,6 @@ import { createRecordingLog, FakePlatform } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { platformStarters } from '../../../support/platforms.ts';
-import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 
 /** It is Thursday, 07:00 in New York, three days before daylight saving time begins. */
@@ -140,9 +139,10 @@ async function setUpPlanInChat(user: TestChatUser) {
   await waitForText(user, 'I’ll remind you at 12:02');
 }
 
-it.each(IS_FULL_SWEEP ? ['Discord', 'Slack'] : ['Discord'])(
-  'lists today’s tasks two minutes after a plan is set up on %s, and starts the first',
-  async (platform) => {
+for (const platform of ['Discord', 'Slack'])
+  it(`lists today’s tasks two minutes after a plan is set up on ${platform}, and starts the first`, {
+    tags: platform === 'Slack' ? 'slow' : [],
+  }, async () => {
     const chat = await platformStarters[platform]!(core.bot);
     onTestFinished(() => chat.close());
     connect(chat.adapter);
@@ -156,8 +156,7 @@ it.each(IS_FULL_SWEEP ? ['Discord', 'Slack'] : ['Discord'])(
     expect(reminder.text).toContain('How to run a design interview');
     await ana.press(reminder, firstTask);
     await waitForText(ana, 'How to run a design interview · page 1 of');
-  },
-);
+  });
 
 it('tries closed direct messages once a day, and tells the learner once', async () => {
   const server = await startFakeDiscord();
