@@ -224,7 +224,7 @@ const describeEffects = (tables: Readonly<Record<string, readonly object[]>>): u
     return value;
   });
 
-async function expectAllOrNothing(flow: Flow, platform: Platform): Promise<void> {
+async function expectAllOrNothing(flow: Flow, platform: 'page' | 'mcp'): Promise<void> {
   const reference = await prepare(flow, platform);
   const nothing = describeEffects(await reference.readTables());
   await reference.act();
