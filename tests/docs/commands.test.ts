@@ -250,10 +250,11 @@ async function runShellCommand(line: string, home: string) {
 /** The commands that exit with status 1 for a verdict. For any other, it means that something went wrong. */
 const GIVES_VERDICT = /\b(?:check-history|design|grade|simulate) /;
 
-// A page's commands run in order, because one may write the input of the next.
+// A page's commands run in order, because one may write the input of the next. So the long lists of the reference
+// pages can't be sampled.
 for (const [page, pageCommands] of Map.groupBy(runnable, (command) => command.page))
   for (const { text } of pageCommands.filter(({ kind }) => kind === 'shell'))
-    it(`${page}: ${text}`, async () => {
+    it(`${page}: ${text}`, page.startsWith('docs/reference/') ? { tags: 'large' } : {}, async () => {
       expect(isProjectCommand(text)).toBe(true);
       const home = join(folder, page);
       if (!existsSync(home)) await createHome(home);

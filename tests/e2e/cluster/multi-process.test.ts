@@ -97,7 +97,7 @@ describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
   it('answers once when a frozen process is declared dead, and lets that process rejoin', async () => {
     const dan = await startInterviewAs('Dan', 'slack');
     await dan.sendMessage();
-    const [frozen] = await cluster.findOwner(`${EVENT_OWNER_QUERY} where passed = 1`);
+    const [frozen] = await cluster.findOwner(`${EVENT_OWNER_QUERY} where "isNonBlocking" = 1`);
     process.kill(frozen.pid!, 'SIGSTOP');
     await dan.expectCompleteTranscript().finally(() => process.kill(frozen.pid!, 'SIGCONT'));
     cluster.balance(frozen);
@@ -139,7 +139,7 @@ describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
     await gil.getOpenForm();
     await cluster.waitForEmptyInbox();
     await gil.submit({}, { file: createUpload('clock.ts', await createUnpublishedSolution('vector-clock')) });
-    await (await cluster.findOwner(`${EVENT_OWNER_QUERY} where passed = 1`))[0].kill(signal);
+    await (await cluster.findOwner(`${EVENT_OWNER_QUERY} where "isNonBlocking" = 1`))[0].kill(signal);
     await cluster.waitForEmptyInbox();
     await waitForOnlyMessage(gil, /solved.*attempt 1/s);
   });

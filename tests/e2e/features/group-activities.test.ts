@@ -15,6 +15,7 @@ import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/ada
 import { createDailySchedule, createRecordingLog, FakePlatform } from '../../support/daily.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web-driver.ts';
 import { createFakeWorkers } from '../../support/workers.ts';
 
@@ -184,7 +185,7 @@ describe('newcomers to a busy channel', () => {
     await openUserPage(browser.browser, url, 'Zed');
     for (let i = 0; i < 3; i++)
       await sendComposerMessage(existingUser, 'We have been talking for a while.\n\n'.repeat(15));
-    for (const name of NAMES) {
+    for (const name of sampleSweep(NAMES, 2)) {
       const page = await openUserPage(browser.browser, url, name);
       await page.getByText('We have been talking').last().waitFor();
       const title = page.getByRole('heading', { name: `Welcome, ${name}` });

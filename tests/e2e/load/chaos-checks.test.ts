@@ -34,7 +34,7 @@ it('the audit of `npm run task -- chaos` accepts tolerated faults and detects ev
 
     // The first question is still being retried when the user clicks its answer.
     discord.fail({ method: 'PATCH', path: /original/, status: 500, afterwards: true, times: 3 });
-    for (const method of ['response_url', 'chat.postMessage', 'views.open'])
+    for (const method of ['response_url', 'chat.postMessage'])
       for (const status of [500, 'closed'] as const) slack.failNext(method, { status, done: false });
     const episodes = [
       ...(await playOnBothPlatforms(review)),
@@ -83,6 +83,8 @@ it('the audit detects lost or duplicated submissions, disputes, drafts and sessi
     const pairs = createUserPairs([deployment.platforms[1]], 2);
     const flows = [submission, createGuestFlow(deployment)];
     await deployment.start(1, GUEST_SETTINGS);
+    for (const status of [500, 'closed'] as const)
+      deployment.slack.failNext('views.open', { status, done: false });
     const episodes = await Promise.all(
       pairs.map((pair, i) => runEpisode(flows[i]!, { ...pair, isNew: true }, setting, random)),
     );

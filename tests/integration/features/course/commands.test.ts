@@ -19,6 +19,7 @@ import { createStudyPlanAdvisor } from '../../../../src/features/plan/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
 
@@ -129,7 +130,7 @@ describe('course commands', () => {
     let pageCount = 0;
     const search = await getLessonSearch(core.services);
     const course = getCurriculum(core.services);
-    for (const lesson of course.lessons) {
+    for (const lesson of sampleSweep(course.lessons, 8)) {
       for (const { id } of lesson.pages) {
         const dev = pageCount++ % pagesPerDrawnDiagram === 0 ? withPixels : withoutPixels;
         expect(await dev.sendEvent({ kind: 'press', action: `learn:read:${lesson.id}:${id}` })).toContain(
@@ -397,7 +398,7 @@ describe('course endpoints', () => {
         page.design ? { lessonId: id, figureId: page.id, theme: 'light' as const } : [],
       ),
     );
-    for (const figure of figures.toReversed()) {
+    for (const figure of sampleSweep(figures.toReversed(), 2)) {
       const { alt, trafficFactors } = await call('Lee', 'learn/figure', figure);
       const busiest = await call('Lee', 'learn/figure', { ...figure, traffic: trafficFactors!.at(-1) });
       expect(busiest.alt, figure.figureId).not.toBe(alt);

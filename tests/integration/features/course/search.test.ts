@@ -60,7 +60,7 @@ describe('lesson search', () => {
   });
 
   it('answers nearly every on-topic question in the tuning sets, including chatty ones', {
-    tags: 'slow',
+    tags: 'large',
   }, async () => {
     const cases = ['chatty', 'model-written'].flatMap((name) =>
       readAskCases(`tests/fixtures/search-queries/${name}.tsv`),
@@ -148,7 +148,7 @@ describe('lesson search', () => {
   });
 
   it('declines off-topic questions that share words with a lesson, given the model', {
-    tags: 'slow',
+    tags: 'large',
   }, async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
     const offTopic = ['where do I start?', 'regex for an email address', 'my printer is offline'];
@@ -161,7 +161,7 @@ describe('lesson search', () => {
     expect(accuracy.top1 / accuracy.answerable).toBeGreaterThanOrEqual(0.85);
   });
 
-  it('quotes only a clear answer, given the model', { tags: 'slow' }, async ({ skip }) => {
+  it('quotes only a clear answer, given the model', { tags: 'large' }, async ({ skip }) => {
     skip(isModelUnavailable, MODEL_REQUIRED_MESSAGE);
     const model = await getRealModel();
     await search.prepare(model);

@@ -13,6 +13,7 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import { checkDiscordMessage } from '../../../support/discord/rules.ts';
 import { findRequestSchemaErrors } from '../../../support/discord/schema.ts';
 import { findBlockErrors } from '../../../support/slack/blockkit.ts';
+import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/workers.ts';
 
@@ -42,7 +43,7 @@ const toLetters = (text: string): string => text.replace(/\P{L}/gu, '');
 /** Lists a page's lines, except code fences and tables, which chat rewrites. */
 const listLines = (markdown: string) => markdown.split('\n').filter((line) => !/^(?:\||```)/.test(line));
 
-it.each(getProblemCatalog().problems)(
+it.each(sampleSweep(getProblemCatalog().problems, 6))(
   'fits every page of $id within the limits of Discord and Slack',
   async ({ id, modelAnswer }) => {
     const reader = new TestUser(() => site, `Reader of ${id}`);
