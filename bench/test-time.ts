@@ -6,8 +6,8 @@ import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { listProcesses } from './processes.ts';
 
-/** The target is relative to version 1.1.0. */
-const MAX_CPU_RATIO = 0.3;
+/** The target is relative to version 2.0.0. */
+const MAX_CPU_RATIO = 1;
 /** Whatever a process uses after it was last sampled goes uncounted, so the interval is short. */
 const SAMPLE_INTERVAL_MS = 25;
 

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { generateRunQuestion } from '@quorum/sim';
 import Database from 'better-sqlite3';
-import pg from 'pg';
 import { loadQuestionBank } from '../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../src/content/questions/generated.ts';
 import { getOptionKeys } from '../src/content/questions/option-keys.ts';
@@ -63,7 +62,6 @@ export class Candidate extends WebUser {
     return Number(await this.#queryValue('select min(id) from learners'));
   }
 
-  /** The design exam is left to the caller, because version 1.0 has a different one. */
   async passAllButDesignExam(): Promise<void> {
     await this.#solveBugHunts();
     await this.#passExercises();
@@ -121,19 +119,13 @@ export class Candidate extends WebUser {
       const keys = getOptionKeys(question).filter((_, i) => question.options[i]?.isCorrect);
       if (keys.every((key) => input.options.some((one) => one.key === key))) return { type: 'options', keys };
     }
-    // An older server may ask a question that has since been reworded or retired.
     return { type: 'skip' };
   }
 
-  /** This avoids the store, which would migrate an older server's database. */
   async #queryValue(text: string): Promise<unknown> {
-    if (this.#databaseUrl.startsWith('file:')) {
-      const db = new Database(this.#databaseUrl.slice('file:'.length), { readonly: true });
-      const value = db.prepare(text).pluck().get();
-      db.close();
-      return value;
-    }
-    const pool = new pg.Pool({ connectionString: this.#databaseUrl });
-    return (await pool.query({ text, rowMode: 'array' }).finally(() => pool.end())).rows[0]?.[0];
+    const db = new Database(this.#databaseUrl.slice('file:'.length), { readonly: true });
+    const value = db.prepare(text).pluck().get();
+    db.close();
+    return value;
   }
 }

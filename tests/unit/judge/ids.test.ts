@@ -137,7 +137,7 @@ describe('codes', () => {
     }
   });
 
-  it('collide unless they are long enough for the problem’s data', () => {
+  it('collide unless they are long enough for the problem’s data', { tags: 'slow' }, () => {
     const { generates: _, ...shorten } = codes.operations.shorten!;
     const anyLength = { ...codes, operations: { ...codes.operations, shorten }, traffic: [] };
     const judgeBlindWrite = (value: string) =>

@@ -175,7 +175,9 @@ it('asks more of a higher level', async () => {
 });
 
 describe('shortcuts', () => {
-  it('give nothing for pages, tutorials, copied answers or interviews that end at once', async () => {
+  it('give nothing for pages, tutorials, copied answers or interviews that end at once', {
+    tags: 'slow',
+  }, async () => {
     const user = await createUser();
     await user.runCommand('/learn caching');
     for (const id of listTutorialIds()) await saveAcceptedDesign(user, id);
