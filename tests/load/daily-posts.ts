@@ -16,7 +16,7 @@ import { createCpuTimeReader, getMaxResidentMb, queryDeployment } from './resour
 /** The number of servers. Set `POSTS=1000` for a shorter run. */
 const SERVERS = Number(process.env.POSTS ?? 10_000);
 const MINUTE_MS = 60_000;
-/** If no post arrives for this long, the remaining ones count as missing. */
+/** If no post arrives for this long, the benchmark fails. */
 const WAIT = { timeoutMs: 4 * MINUTE_MS, intervalMs: 200 };
 
 /**
