@@ -97,9 +97,10 @@ describe.each([2, 5, 30])('beside the endless jobs of %i accounts', (count) => {
     // The first verdict comes while nothing is known about those accounts.
     for (let round = 0; finished.size < count; round++) {
       await advance(round < 3 ? 200 : 2000);
-      // The first of them gets a whole turn, and so does one that has been passed over 20 times.
+      // The first of them gets a whole turn. In a crowd, so does one that has waited until its demotion expired.
+      const laterWaitMs = count > 20 ? 1650 : STEP_MS;
       expect(await time('ana', ms), `round ${round}`).toBeLessThanOrEqual(
-        ms + Math.ceil(count / 20) * 1650 + (round === 0 ? count * 250 : 0),
+        ms + (round === 0 ? 1650 + count * 250 : laterWaitMs),
       );
       expect(round).toBeLessThan(20 * count);
     }
