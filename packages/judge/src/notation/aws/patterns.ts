@@ -12,16 +12,20 @@ const SHORTHANDS = {
   ' ': String.raw`[\s_-]?`,
 };
 
-export const compilePattern = memoize(
-  (words: string) =>
-    new RegExp(
-      Object.entries(SHORTHANDS).reduce((text, [name, pattern]) => text.replaceAll(name, pattern), words),
-      'gi',
-    ),
-);
+const BRACKETS: Readonly<Record<string, string>> = { '(': '(?:', '{': '(', '}': ')' };
+/** An escape, a character class and the `(?` of a lookaround are each one symbol, so that their brackets stay. */
+const SYMBOL = /\\.|\[.*?\]|\(\?|./g;
+
+export const anyOf = (...patterns: string[]): string => patterns.join('|');
+
+export const compilePattern = memoize((words: string) => {
+  let source = words.replace(SYMBOL, (symbol) => BRACKETS[symbol] ?? symbol);
+  for (const [name, pattern] of Object.entries(SHORTHANDS)) source = source.replaceAll(name, pattern);
+  return new RegExp(source, 'gi');
+});
 
 const compileStart = memoize(
-  (words: string) => new RegExp(compilePattern(`^(?:${words})(?:~(?:enabled|true))?(?!(?<=\\w)\\w)`), 'i'),
+  (words: string) => new RegExp(compilePattern(`^(${words})(~(enabled|true))?(?!(?<=\\w)\\w)`), 'i'),
 );
 
 /** Matches whole words at the start of a text, together with any `enabled` after them. */
