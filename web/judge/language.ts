@@ -29,9 +29,18 @@ function readDesignToken(stream: StringStream): string | null {
   return tag === 'variable' ? 'variableName.special' : tag;
 }
 
+/** The words after `on` that name a source of events, in the notation or as AWS has them. */
+const EVENT_SOURCE =
+  /(?:(?:sqs|sns|kinesis|dynamo ?db|ddb) ?)?(?:message|record|event|stream)s?|insert|modify|change|schedule/;
+
+const TOP_LEVEL_STARTS = [
+  /on (?!(?:conflict|replica)\b)\w+(?:,.*[\w')])?:/.source,
+  String.raw`(?:on (?:${EVENT_SOURCE.source}) (?=\w)|on rate ?\(|every |workflow |state ?machine |steps ).*[\w')]:`,
+  /table \w+ in|cache \w+ of|create table/.source,
+];
+
 /** Matches an indented line as soon as enough is typed to tell that it starts a flow or a declaration. */
-const INDENTED_TOP_LEVEL =
-  /^\s+(?:on (?!(?:conflict|replica)\b)\w+(?:,.*[\w')])?:|(?:on (?:message|insert|change|change or delete) in |every |workflow |steps ).*[\w')]:|table \w+ in|cache \w+ of|create table)$/i;
+const INDENTED_TOP_LEVEL = new RegExp(String.raw`^\s+(?:${TOP_LEVEL_STARTS.join('|')})$`, 'i');
 
 /** After such a line, `on id:` is the beginning of a condition with a cast, such as `on id::text = code`. */
 const UNFINISHED_JOIN = /^[^#]*\bjoin(?: +\w+){1,3}\s*$/i;

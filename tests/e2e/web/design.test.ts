@@ -220,6 +220,10 @@ it('unindents a flow that is typed below another, but not a clause', async () =>
   await page.keyboard.type('\nreturn ok\n\non message in q:\non conflict do nothing else:');
   await pollText(page).toBe('on buy:\n  return ok\n\non message in q:\n  on conflict do nothing else:');
   await writeText(page, 'on buy:');
+  const headers = '\non stream t:\non SQS message from q:\non rate(1 min):';
+  await page.keyboard.type(headers);
+  await pollText(page).toBe(`on buy:${headers}`);
+  await writeText(page, 'on buy:');
   const joins = ['join b', 'on a.id::text = b.id', 'join c', 'on id::text = code;'];
   await page.keyboard.type(`\n${joins.join(' \n')}`);
   await pollText(page).toBe(`on buy:\n  ${joins.join(' \n  ')}`);
