@@ -40,8 +40,9 @@ function describeRace({ scenario = '', summary, counterexample }: Verdict): stri
       ? `Right after \`${previous.label}\`, ${text.replace(/^[A-Z](?=[a-z])/, (letter) => letter.toLowerCase())}`
       : text;
   });
+  // A wrong answer needs no overlap, but its story may still have requests that come at once, so their order is left out.
   const calm = summary?.isWrongAnswer
-    ? 'The requests come one at a time.'
+    ? 'Nothing fails.'
     : 'Nothing fails, but the steps can happen in any order.';
   return [summary?.story ?? scenario, ...(disturbances.length > 0 ? disturbances : [calm])].join(' ');
 }

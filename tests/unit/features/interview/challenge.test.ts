@@ -1,0 +1,10 @@
+import { expect, it } from 'vitest';
+import tutorial from '../../../../content/tutorials/tutorial-4-background-work/judge.ts';
+import { formatChallenge } from '../../../../src/features/interview/design/challenge.ts';
+import { judgeSampled } from '../../../support/judge.ts';
+
+it('doesn’t contradict the story of a wrong answer', () => {
+  const verdict = judgeSampled(tutorial, 'on sign_up:\n  call welcome\n  call welcome');
+  const summary = { ...verdict.summary!, story: 'A and B sign up at once.' };
+  expect(formatChallenge({ ...verdict, summary }, '')).toContain('at once. Nothing fails. Walk me through');
+});
