@@ -500,5 +500,5 @@ describe('a cached read', () => {
 it('states in an accepted verdict what the design added to the search', { tags: 'slow' }, async () => {
   expect(formatVerdict(await judgeCase(SHORTENER, []))).toContain('with one more reader of `recent`');
   const verdict = await judgeCase(WALLET, [[':amount, :details)', '$& ttl 90 days']]);
-  expect(formatVerdict(verdict)).toContain('It waited up to 90 days');
+  expect(formatVerdict(verdict)).toContain('The longest covered 90 days');
 });

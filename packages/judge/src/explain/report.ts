@@ -192,7 +192,7 @@ export function describeBounds({ verdict, bounds }: Verdict): string | undefined
   ];
   const sentences = [
     `The Races test searched ${formatCountWithNoun(scenarios, 'scenario')}, with ${joinWithAnd(limits)}.`,
-    `It waited up to ${formatSpokenDuration(horizonSeconds)} for timers.`,
+    `The longest covered ${formatSpokenDuration(horizonSeconds)} of simulated time.`,
     variants.length > 0 && `It also searched with ${joinWithAnd(variants)}.`,
     simulation &&
       `Then it made ${formatCountWithNoun(simulation.runs, 'random run')}, with ${formatCountWithNoun(simulation.requests, 'request')} in all from up to ${formatCountWithNoun(simulation.clients, 'client')}.`,

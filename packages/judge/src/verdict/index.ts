@@ -132,7 +132,7 @@ export interface SearchBounds {
   readonly faults: number;
   /** The length of a run's one pause, or 0 if no scenario allows a pause. */
   readonly pauseSeconds: number;
-  /** How long the search waits for timers, delays and expirations. */
+  /** The simulated time that the longest scenario covers, with its own waits and those for timers, delays and expirations. */
   readonly horizonSeconds: number;
   /** The further searches that the design called for, as phrases such as `a reader racing with the cache`. */
   readonly variants?: readonly string[];
