@@ -1,6 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { listEntries, replaceEntry } from '@quorum/judge/forms';
-import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
+import {
+  buildArchitectureGraph,
+  createBrief,
+  formatFlowDesign,
+  parseFlowDesign,
+  readFlowDesign,
+} from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { expect, it } from 'vitest';
@@ -50,6 +56,7 @@ it.each([
 it.each([
   ['PutItem t (:user) if attribute_not_exists(user)', 'insert into t (:user) on conflict do nothing'],
   ['PutItem t (:user)\n  update t set n = 1', 'insert into t (:user, n = null) on conflict do update'],
+  ['UpdateItem t set n = 1 where user = :user', 'insert into t (:user, n = 1) on conflict do update'],
   ['PutItem t (:user, v = 2) condition v = 1', 'update t set v = 2 where user = :user and v = 1'],
   [
     'UpdateItem t ADD n 1 where user = :user',
@@ -227,6 +234,35 @@ on message in q:
   select 1 from c where user = :user else return
   call welcome idempotency key :user`;
   expect(searchRaces({ ...tutorial, scenarios }, text)?.outcome).toBe(outcome);
+});
+
+it.each([
+  'PutItem t (:user) if attribute_not_exists(user)',
+  'UpdateItem t ADD n 1 where user = :user',
+  'GetItem t where user = :user',
+  'Query n from t where user = :user, ScanIndexForward = false',
+  'SendMessage to q',
+])('keeps the text of %j for a verdict to quote', (text) => {
+  const { design } = parseFlowDesign(
+    `${TABLE}on stream t, batch size 5:\n  TransactWriteItems:\n    ${text}\n  PutItem t (:user) on ConditionalCheckFailed ${text}; return`,
+  );
+  expect(design.flows[0]).toMatchObject({
+    text: 'on stream t',
+    statements: [
+      { text: 'TransactWriteItems', statements: [{ text }] },
+      { text: 'PutItem t (:user)', exit: [{ text }, { text: 'return' }] },
+    ],
+  });
+});
+
+it('uses the learner’s words in the bill and the diagram', () => {
+  const text = `worker: Lambda\nm: DAX\n${TABLE}cache c of t in m, ttl 1 h${FLOWS}  PutItem t (:user)`;
+  const verdict = JSON.stringify(judgeSampled(tutorial, text));
+  expect(verdict).toContain('Lambda, priced as EC2, ');
+  expect(verdict).toContain('DAX, priced as ElastiCache, 1 GB');
+  const { components, calls } = buildArchitectureGraph(brief, readFlowDesign(brief, text).design);
+  expect(components).toContainEqual({ name: 'm', kind: 'redis', definition: 'DAX: c' });
+  expect(calls).toContainEqual({ from: 'worker', to: 'dynamodb', label: 'PutItem' });
 });
 
 it('keeps the spellings when a menu renames a table', () => {

@@ -23,7 +23,7 @@ it('writes every listed design as text that parses to the same tree', { tags: 's
   const describeTree = (text: string) =>
     JSON.parse(
       JSON.stringify(parseFlowDesign(text).design, (key, value) =>
-        ['text', 'line', 'keyNames'].includes(key) ? undefined : value,
+        ['text', 'awsRequest', 'line', 'keyNames'].includes(key) ? undefined : value,
       ),
     );
   for (const { text } of problems.flatMap(({ designs }) => designs))

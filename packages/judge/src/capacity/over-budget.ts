@@ -83,6 +83,17 @@ function blameBusiestStatement(
   return { ...cause, facts: [{ text, line }, ...(cause.facts ?? [])] };
 }
 
+function describeCharge({
+  component: { name, product },
+  description,
+  quantity,
+  unit,
+  dollars,
+}: Charge): string {
+  const price = product?.pricedAs ? `${product.written}, priced as ${description}` : description;
+  return `\`${name}\` (${price}) costs $${formatAmount(dollars)} for ${formatAmount(quantity)} ${unit}.`;
+}
+
 export function describeOverBudget(
   { design, specification: { monthlyBudget, peakToAverage } }: Program,
   demand: Demand,
@@ -116,10 +127,7 @@ export function describeOverBudget(
     requirement: describeBudget(monthlyBudget),
     mistake: 'sizing',
     ...markCause(
-      charges.map(({ component, description, quantity, unit, dollars }) => ({
-        text: `\`${component.name}\` (${description}) costs $${formatAmount(dollars)} for ${formatAmount(quantity)} ${unit}.`,
-        line: component.line,
-      })),
+      charges.map((charge) => ({ text: describeCharge(charge), line: charge.component.line })),
       (waste ?? charges[0])?.cause ?? charges.find(({ cause }) => cause)?.cause,
     ),
   };

@@ -12,6 +12,7 @@ import {
   findFixedDelay,
   findLease,
   flattenStatements,
+  getWrittenVerb,
   receivesFrom,
   STORE_TYPES,
   type Statement,
@@ -117,7 +118,7 @@ export const listAccesses = (demand: Demand, store: Component): (Use & { readonl
 /** Names a statement at the start of a sentence. */
 export const describeStatement = (statement: Statement): string =>
   'table' in statement && !statement.text.startsWith('for each')
-    ? `The \`${statement.verb}\` on \`${statement.table}\``
+    ? `The \`${getWrittenVerb(statement)}\` on \`${statement.table}\``
     : `\`${statement.text}\``;
 
 /** A read through caches has several accesses. The first is the lookup, and the others follow a miss. */

@@ -7,7 +7,7 @@ import type { Program } from '../interpreter/program.ts';
 import { getTableName } from '../interpreter/storage.ts';
 import { listLookupColumns } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';
-import { listColumns, listStatements } from '../notation/names.ts';
+import { findStore, listColumns, listStatements } from '../notation/names.ts';
 import {
   type FlowDesign,
   findTtl,
@@ -61,7 +61,8 @@ export function findLostRecord(
   for (const [field, days] of Object.entries(specification.retentionDays ?? {})) {
     const findLoss = ({ name, newest }: Table) => {
       const contract = findContract(design, name);
-      if (contract?.memory) return `is in ${contract.title}, which is not durable`;
+      if (contract?.memory)
+        return `is in ${findStore(design, name)?.product?.written ?? contract.title}, which is not durable`;
       const columns = listColumns(design, name).filter((column) =>
         lineage.listColumnContents(name, column).includes(field),
       );

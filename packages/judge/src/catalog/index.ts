@@ -10,7 +10,12 @@ import { S3_LIMITS } from '@quorum/sim/aws/s3';
 import { SQS_QUOTAS } from '@quorum/sim/aws/sqs';
 import { STANDARD_WORKFLOW_LIMITS } from '@quorum/sim/aws/step-functions';
 import { mapValues } from 'es-toolkit';
-import type { Component, ComponentSize, ComponentType } from '../notation/syntax.ts';
+import {
+  type Component,
+  type ComponentSize,
+  type ComponentType,
+  getWrittenType,
+} from '../notation/syntax.ts';
 
 export interface CatalogFigure {
   readonly value: number;
@@ -267,13 +272,14 @@ export const COMPONENT_SIZES: Record<
 export const getSize = ({ type, size }: Component, name: SizeName): number =>
   size[name] ?? COMPONENT_SIZES[type][name]?.min ?? 0;
 
-/** Returns text such as `postgres, 8 vCPUs, 1 shard, standby`, including the sizes that were left out. */
+/** Returns text such as `postgres, 8 vCPUs, 1 shard, standby` or `Lambda, priced as EC2, 3 instances`, including the sizes that were left out. */
 export function describeComponent(component: Component): string {
+  const { title, pricedAs } = component.product ?? {};
   const sizes = (Object.keys(COMPONENT_SIZES[component.type]) as SizeName[]).flatMap((name) => {
     const count = getSize(component, name);
     const { singular, plural } = SIZE_UNITS[name];
-    if (count === 0) return [];
+    if (count === 0 || singular === title?.toLowerCase()) return [];
     return plural ? `${count} ${count === 1 ? singular : plural}` : singular;
   });
-  return [component.type, ...sizes].join(', ');
+  return [getWrittenType(component), ...(pricedAs ? [`priced as ${pricedAs}`] : []), ...sizes].join(', ');
 }

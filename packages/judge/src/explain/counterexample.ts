@@ -17,6 +17,7 @@ import {
   type Flow,
   findLease,
   flattenStatements,
+  getWrittenVerb,
   isTableStatement,
   LEASES_TABLE,
 } from '../notation/syntax.ts';
@@ -267,7 +268,7 @@ class Narrator {
       }
       case 'wait':
         return {
-          text: `${name} starts its \`${event.statement.verb}\` on \`${event.statement.table}\` and waits for a lock. It will not see rows that are added meanwhile.`,
+          text: `${name} starts its \`${getWrittenVerb(event.statement)}\` on \`${event.statement.table}\` and waits for a lock. It will not see rows that are added meanwhile.`,
         };
       case 'begin read':
         return {
@@ -275,7 +276,7 @@ class Narrator {
         };
       case 'generate ids':
         return {
-          text: `For its next \`${event.statement.verb === 'compute' ? 'select' : event.statement.verb}\`, ${name} gets ${formatFields(event.values)}.`,
+          text: `For its next \`${event.statement.verb === 'compute' ? 'select' : getWrittenVerb(event.statement)}\`, ${name} gets ${formatFields(event.values)}.`,
         };
       case 'timestamp':
         return {
@@ -491,7 +492,7 @@ class Narrator {
       event: {
         kind: verb === 'select' ? 'read' : 'write',
         to: this.#getStoreName(table),
-        label: `${verb} ${table}`,
+        label: `${getWrittenVerb(statement)} ${table}`,
         hasFailed: !isFound,
       },
     };

@@ -4,7 +4,14 @@ import { getElementOrThrow } from '@quorum/util';
 import { groupBy, uniq } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { findSequenceStore } from './ids.ts';
-import { type ComponentType, type Flow, type FlowDesign, flattenStatements } from './syntax.ts';
+import {
+  type ComponentType,
+  type Flow,
+  type FlowDesign,
+  flattenStatements,
+  getWrittenType,
+  getWrittenVerb,
+} from './syntax.ts';
 
 /** The parser lowercases every name, so this never collides with one of the learner's. */
 export const CLIENTS_BOX = 'Clients';
@@ -46,7 +53,7 @@ export function listFlowArrows(brief: Brief, design: FlowDesign, flow: Flow): Gr
     arrows.push({ from: findStoreName(design, trigger.table), to: service, label: 'changes', async: true });
   if (forEachRow) add(findStoreName(design, forEachRow.table), 'select');
   for (const statement of flattenStatements(statements)) {
-    if ('table' in statement) add(findStoreName(design, statement.table), statement.verb);
+    if ('table' in statement) add(findStoreName(design, statement.table), getWrittenVerb(statement));
     if (statement.verb === 'compute') add(findSequenceStore(design, statement)?.name ?? '', 'nextval');
     if (statement.verb === 'send') add(statement.queue, statement.command ?? 'send');
     if (statement.verb === 'call') add(brief.calls[statement.name]?.party ?? '', statement.name);
@@ -57,9 +64,11 @@ export function listFlowArrows(brief: Brief, design: FlowDesign, flow: Flow): Gr
 /** It also works on a design that has mistakes, so that an editor can draw every change. */
 export function buildArchitectureGraph(brief: Brief, design: FlowDesign): ArchitectureGraph {
   const stored = [...design.tables, ...design.caches];
-  const own = design.components.map(({ name, type }): GraphBox => {
+  const own = design.components.map((component): GraphBox => {
+    const { name, type } = component;
+    const word = getWrittenType(component);
     const tables = stored.filter(({ store }) => store === name).map((table) => table.name);
-    return { name, kind: type, definition: tables.length > 0 ? `${type}: ${tables.join(', ')}` : type };
+    return { name, kind: type, definition: tables.length > 0 ? `${word}: ${tables.join(', ')}` : word };
   });
   const parties = uniq(Object.values(brief.calls).flatMap(({ party }) => party ?? []))
     .filter((party) => !own.some(({ name }) => name === party))

@@ -247,7 +247,7 @@ function readFlow(
     trigger,
     service: trigger.kind === 'operation' ? 'api' : 'worker',
     statements: [],
-    text: reader.getTextFrom(0),
+    text: reader.line.tokens[0]?.original?.text ?? reader.getTextFrom(0),
     line: reader.line.number,
   };
   while (reader.accept(',')) {

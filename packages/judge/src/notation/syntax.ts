@@ -61,12 +61,24 @@ export interface AwsNote {
 /** The AWS product as which a component was declared. */
 export interface AwsProduct {
   readonly title: string;
+  /** The learner's word for it, such as `Valkey` for ElastiCache. */
+  readonly written: string;
+  /** The other product whose prices stand in for its own. */
+  readonly pricedAs?: string;
   /** The settings that no other part of the tree has, as written. */
   readonly settings: readonly string[];
   /** The timeout of a function, or the visibility timeout of a queue. */
   readonly timeoutSeconds?: number;
   /** The names by which a FIFO queue recognizes a repeated message. */
   readonly deduplicationId?: readonly string[];
+}
+
+/** A statement that was written with words of AWS, and rewritten in the notation. */
+export interface AwsRequest {
+  /** As written, such as `GetItem`. */
+  readonly verb: string;
+  /** It has the meaning of `PutItem` or `UpdateItem`: see `aws/items.ts`. */
+  readonly isItemWrite: boolean;
 }
 
 /** Statements that several flows share. They behave as if they were written where they are run. */
@@ -108,6 +120,12 @@ export interface Component {
   /** The line that declares it, or else the first line that uses it. */
   readonly line: number;
 }
+
+/** Returns the word by which a verdict calls a component's type, such as `DAX` or `redis`. */
+export const getWrittenType = ({ product, type }: Component): string => product?.written ?? type;
+
+/** Returns the word by which a verdict calls a statement, such as `PutItem` or `insert`. */
+export const getWrittenVerb = ({ awsRequest, verb }: Statement): string => awsRequest?.verb ?? verb;
 
 export interface Table {
   readonly name: string;
@@ -244,6 +262,7 @@ export type Statement = StatementBody & {
   /** The statement as written, without its exit. */
   readonly text: string;
   readonly line: number;
+  readonly awsRequest?: AwsRequest;
   /** If it is a copy of a named step, the line of the `run` in its flow. */
   readonly runLine?: number;
   /** It is a DynamoDB write whose `where` had `key is not null`, which stands for `attribute_exists`: see `normalize.ts`. */

@@ -1,6 +1,6 @@
 /** Splits a design into nested lines of tokens, and reads the tokens of one line. */
 import { findClosestMatch, formatTruncatedInlineCode, joinWithOr } from '@quorum/util';
-import type { Condition, Expression } from './syntax.ts';
+import type { AwsRequest, Condition, Expression } from './syntax.ts';
 
 export interface Token {
   /** A `name` starts with a colon, which `value` leaves out. Only a problem's text has sentences. */
@@ -14,6 +14,8 @@ export interface Token {
   readonly column: number;
   /** The white space before it, if it is the first on its line. */
   readonly margin?: string;
+  /** On the first token of a statement or a trigger whose words of AWS were rewritten, what the learner wrote. */
+  readonly original?: { readonly text: string; readonly awsRequest?: AwsRequest };
   /** The parser sets this if it reads the token as a spelling that only SQL has. */
   isSql?: true;
   /** On the last token of a read or a cache, the parser notes the keyword that would make it consistent. */

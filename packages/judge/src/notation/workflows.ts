@@ -46,7 +46,7 @@ export const WORKFLOW_READERS: Record<keyof typeof WORKFLOW_FORMS, (reader: Toke
 /** Reads the heading of a workflow, after its first word. */
 export function readWorkflow(reader: TokenReader): Omit<Flow, 'statements'> {
   const queue = reader.readWord('a new name');
-  const text = reader.getTextFrom(0);
+  const text = reader.line.tokens[0]?.original?.text ?? reader.getTextFrom(0);
   if (reader.isAt(':'))
     reader.fail(`A workflow needs the names that identify it, as in \`workflow ${queue}, id (:order_id):\`.`);
   reader.expect(', id');

@@ -47,6 +47,8 @@ import {
   findTtl,
   flattenStatements,
   getPartitionKey,
+  getWrittenType,
+  getWrittenVerb,
   isTableStatement,
   LEASES_TABLE,
   listAssignments,
@@ -562,7 +564,10 @@ function findUnsupportedTransaction(
 
 /** Lists what a design asks of its stores that their contracts refuse. */
 export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure> {
-  const describe = ({ name, type }: Component) => (name === type ? `\`${name}\`` : `\`${name}\` (${type})`);
+  const describe = (store: Component) => {
+    const type = getWrittenType(store);
+    return store.name === type.toLowerCase() ? `\`${store.name}\`` : `\`${store.name}\` (${type})`;
+  };
   for (const table of design.tables) {
     const store = getComponent(design, table.store);
     const reason = findUnsupportedTable(table, store);
@@ -606,7 +611,7 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
         isTableStatement(statement) && store && findUnsupportedAccess(design, flow, statement, store);
       if (reason)
         yield reject(
-          `${describe(store)} cannot run this \`${statement.verb}\`.`,
+          `${describe(store)} cannot run this \`${getWrittenVerb(statement)}\`.`,
           reason.text,
           statement.line,
           reason.kind,

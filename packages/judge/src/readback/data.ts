@@ -35,7 +35,7 @@ const SIZE_FLAGS: Partial<Record<keyof ComponentSize, string>> = {
 
 export const joinColumns = (columns: readonly string[]) => joinWithAnd(columns.map(quote));
 
-export function describeKind({ type, size }: Component, title = ''): string {
+export function describeKind({ type, size, product }: Component, title = ''): string {
   switch (type) {
     case 'postgres':
     case 'dynamodb':
@@ -43,7 +43,7 @@ export function describeKind({ type, size }: Component, title = ''): string {
     case 'cassandra':
     case 's3':
     case 'opensearch':
-      return title;
+      return product?.pricedAs ? product.written : title;
     case 'cdn':
       return 'a CDN';
     case 'local':

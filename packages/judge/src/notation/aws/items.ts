@@ -5,7 +5,6 @@
  */
 import { cloneDeepWith, partition } from 'es-toolkit';
 import { findStatementPath } from '../access.ts';
-import { formatStep } from '../format.ts';
 import { findTable, listColumns } from '../names.ts';
 import {
   type Assignment,
@@ -117,7 +116,7 @@ function resolveOrder(table: Table, select: StatementOf<'select'>): Statement {
   return { ...select, orderBy: first && { ...first, ...(thenBy.length > 0 && { thenBy }) } };
 }
 
-/** Each statement that changes gets the text of what it was taken for, which is what a verdict then quotes. */
+/** Each statement keeps its text, which is what a verdict quotes. */
 export function resolveItemRequests(design: FlowDesign): FlowDesign {
   const asFlows = design.namedSteps.map((steps) => ({
     ...steps,
@@ -126,21 +125,18 @@ export function resolveItemRequests(design: FlowDesign): FlowDesign {
     text: '',
   }));
   const whole = { ...design, flows: [...asFlows, ...design.flows] };
-  function resolve(one: Statement): Statement | undefined {
+  function resolve(one: Statement): Statement {
     const table = isTableStatement(one) && findTable(design, one.table);
-    if (!table) return undefined;
-    if (one.verb === 'insert' && one.text.startsWith('PutItem')) return resolvePut(whole, table, one);
-    if (one.verb === 'update' && /^UpdateItem/i.test(one.text)) return resolveUpdate(table, one);
+    if (!table) return one;
+    if (one.verb === 'insert' && one.awsRequest?.isItemWrite) return resolvePut(whole, table, one);
+    if (one.verb === 'update' && one.awsRequest?.isItemWrite) return resolveUpdate(table, one);
     const isInKeyOrder =
       one.verb === 'select' &&
       one.orderBy?.column === 'sortkey' &&
       !listColumns(whole, one.table).includes('sortkey');
-    return isInKeyOrder ? resolveOrder(table, one) : undefined;
+    return isInKeyOrder ? resolveOrder(table, one) : one;
   }
-  const { flows } = mapStatements(whole, (one) => {
-    const resolved = resolve(one);
-    return resolved ? { ...resolved, text: formatStep(resolved) } : one;
-  });
+  const { flows } = mapStatements(whole, resolve);
   return {
     ...design,
     flows: flows.slice(asFlows.length),

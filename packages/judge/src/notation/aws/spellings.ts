@@ -23,6 +23,8 @@ export interface Product {
   readonly words: string;
   /** Without one, the product holds no data and runs no flow, so it is left out. */
   readonly type?: ComponentType;
+  /** The other product whose prices stand in for its own. */
+  readonly pricedAs?: string;
   /** Completes "It is taken for", including the price. */
   readonly takenFor?: string;
   readonly refusal?: string;
@@ -32,15 +34,16 @@ const A_SERVICE = 'a service, and priced as EC2 instances with 4 vCPUs each';
 
 // biome-ignore format: A table is easier to read with a row on each line.
 export const PRODUCTS: readonly Product[] = [
-  { title: 'Lambda', words: raw`(api gateway \+ )?lambda`, type: 'service', takenFor: `${A_SERVICE}, not by the request. Cold starts and the account’s concurrency quota are not judged` },
-  { title: 'Fargate', words: '((ecs|eks) (on )?|application load balanced )?fargate( service)?', type: 'service', takenFor: A_SERVICE },
-  { title: 'ECS', words: 'ecs', type: 'service', takenFor: A_SERVICE },
-  { title: 'EKS', words: 'eks', type: 'service', takenFor: A_SERVICE },
-  { title: 'EC2', words: anyOf('ec2', 'app runner', '(elastic )?beanstalk'), type: 'service', takenFor: A_SERVICE },
+  { title: 'Lambda', words: raw`(api gateway \+ )?lambda`, type: 'service', pricedAs: 'EC2', takenFor: `${A_SERVICE}, not by the request. Cold starts and the account’s concurrency quota are not judged` },
+  { title: 'Fargate', words: '((ecs|eks) (on )?|application load balanced )?fargate( service)?', type: 'service', pricedAs: 'EC2', takenFor: A_SERVICE },
+  { title: 'ECS', words: 'ecs', type: 'service', pricedAs: 'EC2', takenFor: A_SERVICE },
+  { title: 'EKS', words: 'eks', type: 'service', pricedAs: 'EC2', takenFor: A_SERVICE },
+  { title: 'EC2', words: 'ec2', type: 'service', takenFor: A_SERVICE },
+  { title: 'EC2', words: anyOf('app runner', '(elastic )?beanstalk'), type: 'service', pricedAs: 'EC2', takenFor: A_SERVICE },
   { title: 'RDS Proxy', words: 'rds proxy' },
-  { title: 'Aurora', words: 'aurora', type: 'postgres', takenFor: 'PostgreSQL, with the limits and prices of RDS. If it has a reader, it also pays for a standby, because its failover loses nothing' },
+  { title: 'Aurora', words: 'aurora', type: 'postgres', pricedAs: 'RDS', takenFor: 'PostgreSQL, with the limits and prices of RDS. If it has a reader, it also pays for a standby, because its failover loses nothing' },
   { title: 'RDS', words: 'rds', type: 'postgres', takenFor: 'PostgreSQL, and priced as RDS on m6g instances' },
-  { title: 'DAX', words: anyOf('dax', 'dynamo db accelerator'), type: 'redis', takenFor: 'a cache with the speed and price of ElastiCache. Every write goes through it, so an item that is read by its whole key is up to a second behind. Any other query’s result stays until its TTL ends, even an empty one' },
+  { title: 'DAX', words: anyOf('dax', 'dynamo db accelerator'), type: 'redis', pricedAs: 'ElastiCache', takenFor: 'a cache with the speed and price of ElastiCache. Every write goes through it, so an item that is read by its whole key is up to a second behind. Any other query’s result stays until its TTL ends, even an empty one' },
   { title: 'DynamoDB', words: anyOf('dynamo db', 'dynamo', 'ddb'), type: 'dynamodb', takenFor: 'DynamoDB in one Region, and priced on demand' },
   { title: 'ElastiCache', words: anyOf('elasticache', 'valkey'), type: 'redis', takenFor: 'Redis, and priced as ElastiCache for Valkey on r7g nodes' },
   { title: 'MemoryDB', words: 'memory db', type: 'redis', refusal: 'The judge has no durable Redis. Write `ElastiCache` for data that can be rebuilt, and keep the rest in `DynamoDB`.' },
@@ -48,7 +51,7 @@ export const PRODUCTS: readonly Product[] = [
   { title: 'OpenSearch', words: 'open search', type: 'opensearch', takenFor: 'OpenSearch, and priced as m6g nodes' },
   { title: 'CloudFront', words: 'cloud front', type: 'cdn', takenFor: 'a CDN, and priced by the request' },
   { title: 'SQS', words: 'sqs', type: 'queue', takenFor: 'a queue that delivers a message until a run finishes, and priced by the request' },
-  { title: 'SNS', words: 'sns', type: 'queue', takenFor: 'a queue from which `worker` copies each message to any subscribed queues, and priced as SQS' },
+  { title: 'SNS', words: 'sns', type: 'queue', pricedAs: 'SQS', takenFor: 'a queue from which `worker` copies each message to any subscribed queues, and priced as SQS' },
   { title: 'Firehose', words: '(kinesis )?(data )?firehose', type: 'stream', refusal: 'Write `Kinesis`, and a flow with `batch 60 s` that inserts into a table in S3.' },
   { title: 'Kinesis', words: 'kinesis( data)?', type: 'stream', takenFor: 'a stream, and priced by the provisioned shard' },
   { title: 'MSK', words: 'msk', type: 'stream', takenFor: 'a Kafka stream, and priced as MSK Express brokers' },

@@ -22,11 +22,12 @@ const OWN_SETTING =
   /^(?:[\d,.]+ ?(?:vcpu|gb|shard|replica|node|partition|instance|at a time|\W*$)|(?:standby|shield|kinesis|key|primary|unique|index|where|starts|loaded|newest|split|ttl|leases?|for|routed|batch|at|in|after)\b|\W)/i;
 const UNKNOWN_SETTING =
   'The judge doesn’t know this setting here, so it can’t tell whether it hides a bug. Remove it, or put it in a comment after `#`.';
-/** These keep their spelling in a statement's text, by which `items.ts` knows them. */
+/** The parser reads these as SQL's verbs, and `items.ts` then gives them their own meaning. */
 const ITEM_VERBS = new Map([
   ['putitem', 'insert'],
   ['updateitem', 'update'],
 ]);
+const isItemVerb = ({ source }: Token) => ITEM_VERBS.has(source.trim().toLowerCase());
 
 const listGroups = (match: RegExpExecArray) => match.slice(1).filter((group) => group !== undefined);
 
@@ -68,6 +69,16 @@ function toKeySchema(kind: KeySchema['kind'], text: string): KeySchema {
 function formatKeySchema({ kind, partition, sort, where = '' }: KeySchema): string {
   const columns = [...(partition.length > 1 ? [`(${partition.join(', ')})`] : partition), ...sort];
   return `${kind === 'key' ? 'key' : 'index'} (${columns.join(', ')}) ${where}`;
+}
+
+/** Notes on a rewritten statement or trigger what the learner wrote, since that is what a verdict must quote. */
+function keepOriginal(kind: 'statement' | 'trigger', written: Token[], rewritten: Token[]): Token[] {
+  const [first, ...rest] = rewritten;
+  if (!first || rewritten === written) return rewritten;
+  const text = joinTokens(written).replace(/ ?:$/, '');
+  if (kind === 'trigger') return [{ ...first, original: { text: takeClause(text) } }, ...rest];
+  const [verb = text] = /^(?:batch |condition )?[\w-]+/i.exec(text) ?? [];
+  return [{ ...first, original: { text, awsRequest: { verb, isItemWrite: isItemVerb(first) } } }, ...rest];
 }
 
 const isComponentLine = ({ tokens }: Line) => isWord(tokens[1], ':') && tokens.length > 2;
@@ -126,7 +137,7 @@ export class AwsTranslation {
     if (!first || tokens.length > MAX_TOKENS_PER_LINE || text.length > MAX_LINE_LENGTH) return tokens;
     this.#line = first.line;
     const result = translate(text);
-    if (result.toLowerCase() === text.toLowerCase() && !ITEM_VERBS.has(first.value)) return tokens;
+    if (result.toLowerCase() === text.toLowerCase() && !isItemVerb(first)) return tokens;
     this.hasChanges = true;
     return (splitIntoLines(result)[0]?.tokens ?? []).map((token, index) => {
       const { line, column } = (index > 0 && tokens.find(({ value }) => value === token.value)) || first;
@@ -194,7 +205,7 @@ export class AwsTranslation {
     const type = product ? product.type : COMPONENT_TYPES.find((one) => matchStart(one, rest));
     const word = (product || type) && matchStart(product?.words ?? type ?? '', rest)?.[0];
     if (!word) return text;
-    const { title = word, takenFor, refusal } = product ?? {};
+    const { title = word, takenFor, pricedAs, refusal } = product ?? {};
     if (refusal) {
       this.#refuse(word, refusal);
       return `${name}: ${type}`;
@@ -229,6 +240,8 @@ export class AwsTranslation {
     if (timeout && type === 'queue') this.notes.push({ line, written: `visibility timeout ${timeout} s` });
     this.products.set(name, {
       title,
+      written: word,
+      ...(pricedAs && { pricedAs }),
       settings: [...unjudged, ...checked],
       ...(deduplicationId && { deduplicationId }),
       ...(timeout && { timeoutSeconds: Number(timeout) }),
@@ -334,11 +347,13 @@ export class AwsTranslation {
   }
 
   #translateTopLevel(line: Line): Line {
-    const tokens = this.#change(line.tokens, (text) =>
-      isWord(line.tokens[0], 'table', 'cache')
-        ? this.#translateDeclaration(text)
-        : this.#translateTrigger(text),
-    );
+    const tokens = isWord(line.tokens[0], 'table', 'cache')
+      ? this.#change(line.tokens, (text) => this.#translateDeclaration(text))
+      : keepOriginal(
+          'trigger',
+          line.tokens,
+          this.#change(line.tokens, (text) => this.#translateTrigger(text)),
+        );
     return { ...line, tokens, block: line.block.map((one) => this.#translateSteps(one)) };
   }
 
@@ -364,8 +379,11 @@ export class AwsTranslation {
     const whole = joinTokens(all);
     const tokens: Token[] = [];
     const step: Token[] = [];
-    const endStep = () =>
-      tokens.push(...this.#change(step.splice(0), (text) => this.#translateStep(text, whole)));
+    const endStep = () => {
+      const written = step.splice(0);
+      const rewritten = this.#change(written, (text) => this.#translateStep(text, whole));
+      tokens.push(...keepOriginal('statement', written, rewritten));
+    };
     for (const token of all) {
       const endsHeading = isWord(token, ':') && (!step[0] || isWord(step[0], 'if', 'compensate'));
       const opensQuery = isWord(token, '(') && isWord(step[0], 'for');

@@ -115,9 +115,10 @@ export class StatementReader extends TokenReader {
     this.usesOutcome = false;
   }
 
-  /** Gives a statement the text that has been read since its start. */
+  /** Gives a statement the text that has been read since its start, or else the text that was rewritten to that. */
   finish<Body extends StatementBody>(body: Body): Body & Pick<Statement, 'text' | 'line'> {
-    return { ...body, text: this.getTextFrom(this.start), line: this.firstLine };
+    const { original } = this.line.tokens[this.start] ?? {};
+    return { ...body, text: this.getTextFrom(this.start), line: this.firstLine, ...original };
   }
 
   get firstLine(): number {
