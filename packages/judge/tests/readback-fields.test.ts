@@ -11,7 +11,7 @@ type Words<List> = List extends `${infer Word} ${infer Rest}` ? Word | Words<Res
 /** The fields of a node that a list, separated by spaces, lacks. */
 type Unlisted<Node, List> = Exclude<
   keyof Node,
-  Words<List> | Words<'line runLine text verb exit otherwise needsOneRow isSubquery requiresRow'>
+  Words<List> | Words<'line runLine text awsRequest verb exit otherwise needsOneRow isSubquery requiresRow'>
 >;
 
 /** No text sets these. */
