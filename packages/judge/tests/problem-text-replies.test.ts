@@ -66,7 +66,7 @@ on follow:
       `"A sends \`append\`. C's \`follow\` for log-A returned entry-A and entry-C1, but it should be entry-C1."`,
     );
     expect(judge(problem, design.replace('  transaction:\n', ''))).toMatchInlineSnapshot(
-      `"B follows a log to which both append. B's \`follow\` for log-1 returned nothing, but it should be entry-A."`,
+      `"B follows a log to which both append. B's \`follow\` for log-1 returned no \`entry\`, but it should be entry-A."`,
     );
   });
 

@@ -180,8 +180,17 @@ it('names a timer that is too slow for a deadline', () => {
 });
 
 it('says that a store is at its limit if both figures round to the same number', async () => {
-  const { headline } = await judgeEdited('tutorial-5-sizes', '1-cache', [', 8 shards', '']);
+  const { headline, counterexample } = await judgeEdited('tutorial-5-sizes', '1-cache', [', 8 shards', '']);
   expect(headline).toBe('The CPU of `memory` is at its limit, with nothing to spare.');
+  expect(counterexample[0]?.text).toMatch(/That is 1 core\.$/);
+});
+
+it.each([
+  ['on open:\n  return 404', 'To refuse it, return `missing` instead of an HTTP status.'],
+  ['events: Kinesis\non events:\n  return', 'To read it, write `on message in events:`.'],
+])('says what to write instead of %j', (text, advice) => {
+  const { specification } = problems.find(({ id }) => id === 'url-shortener')!;
+  expect(JSON.stringify(judgeDesign(specification, text).errors)).toContain(advice);
 });
 
 const tutorials = problems.filter(({ tutorial }) => tutorial);

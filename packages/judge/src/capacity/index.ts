@@ -28,6 +28,7 @@ export interface CapacityResult extends Pick<Verdict, 'monthlyCost' | 'component
 export function describeOverload(resource: Resource): TestFailure {
   const { name, unit, capacity, parts, isStorage } = resource;
   const needed = sumBy(parts, ({ amount }) => amount);
+  const formatWithUnit = (amount: number) => `${formatAmount(amount)} ${unit}`.replace(/^1 cores/, '1 core');
   const largest = orderBy(parts, ['amount'], ['desc']).filter(
     ({ amount }, index) => index === 0 || (index < MAX_PARTS && amount > needed / 20),
   );
@@ -35,14 +36,14 @@ export function describeOverload(resource: Resource): TestFailure {
     headline:
       formatAmount(needed) === formatAmount(capacity)
         ? `${capitalize(name)} is at its limit, with nothing to spare.`
-        : `${capitalize(name)} needs ${formatAmount(needed)} ${unit}, and the limit is ${formatAmount(capacity)}.`,
+        : `${capitalize(name)} needs ${formatWithUnit(needed)}, and the limit is ${formatAmount(capacity)}.`,
     requirement: isStorage
       ? 'The design holds all the data that must be kept.'
       : 'The design carries the peak load.',
     mistake: isStorage ? 'sizing' : 'overload',
     ...markCause(
       largest.map(({ amount, description, line }) => ({
-        text: `${description}. That is ${formatAmount(amount)} ${unit}.`,
+        text: `${description}. That is ${formatWithUnit(amount)}.`,
         line,
       })),
       largest[0] && findOverloadCause(resource, largest[0]),

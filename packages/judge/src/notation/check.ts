@@ -75,6 +75,10 @@ function describeOptions(name: string, options: readonly string[], prefix = ''):
   return options.length > 0 ? ` You can use ${joinWithOr(quoteAll(options, prefix))}.` : '';
 }
 
+/** It leaves out 400, which is as likely to be an amount. */
+const isHttpClientError = (value: Expression | undefined) =>
+  value?.kind === 'literal' && typeof value.value === 'number' && value.value > 400 && value.value < 430;
+
 /** Each function yields the mistakes of one line. */
 type Messages = Generator<string | Finding>;
 
@@ -350,7 +354,10 @@ class ReferenceChecker {
     yield* this.#checkComponent(flow.service, ['service']);
     if (trigger.kind === 'operation') {
       const { operation } = trigger;
-      if (!known)
+      const type = this.#design.components.find(({ name }) => name === operation)?.type;
+      if (!known && (type === 'queue' || type === 'stream'))
+        yield `\`${operation}\` is a ${type}. To read it, write \`on message in ${operation}:\`.`;
+      else if (!known)
         yield {
           kind: 'not in the problem',
           subject: operation,
@@ -480,12 +487,15 @@ class ReferenceChecker {
       yield* this.#checkNames(known, call?.fields ?? [], `, which \`call ${name}\` needs`);
     } else if (statement.verb === 'return' && flow.trigger.kind === 'operation') {
       const { operation } = flow.trigger;
-      const replies = ['ok', ...(this.#brief.operations[operation]?.refusals ?? []), RETRY_STATUS];
+      const refusals = this.#brief.operations[operation]?.refusals ?? [];
+      const replies = ['ok', ...refusals, RETRY_STATUS];
       if (known && !replies.includes(statement.status))
         yield {
           subject: statement.status,
           message: `\`${operation}\` has no reply \`${statement.status}\`. It can return ${joinWithOr([...quoteAll(replies), 'values such as `:name`'])}.`,
         };
+      if (refusals.length > 0 && isHttpClientError(statement.values[0]))
+        yield `A number is returned as a result, so this request would succeed. To refuse it, return ${joinWithOr(quoteAll(refusals))} instead of an HTTP status.`;
     }
   }
 
