@@ -47,7 +47,7 @@ describe('a problem file', () => {
   it.each([
     ['judge ./names.problem ./wrong.design', 1, /^Rejected by the Races.*A username has one owner/s],
     ['judge ./names.problem ./right.design --deep', 0, /^Accepted/],
-    ['judge ./names.problem ./wrong.design --format json', 1, /"trigger": "It takes nothing unusual/],
+    ['judge ./names.problem ./wrong.design --format json', 1, /"trigger": "It takes no fault/],
     ['starter ./names.problem', 0, /on claim:/],
     ['explain ./names.problem ./right.design', 0, /replies “taken”/],
     ['stress ./names.problem ./right.design --traffic 10x --format json', 0, /"utilization"/],

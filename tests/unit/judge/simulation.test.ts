@@ -42,7 +42,7 @@ on bid:
       verdict: 'rejected',
       requirement: 'A bid is refused only if it is too low.',
     });
-    expect(verdict.trigger).toContain('nothing unusual');
+    expect(verdict.trigger).toContain('no fault');
     expect(countRequests(verdict)).toBe(3);
     expect(judge(AUCTION, createDesign('too_low'))).toEqual(verdict);
   });
@@ -200,7 +200,7 @@ on status:
   select passed from petitions where petition = :petition
   return :passed`,
   );
-  expect(verdict).toMatchObject({ verdict: 'rejected', trigger: expect.stringContaining('nothing unusual') });
+  expect(verdict).toMatchObject({ verdict: 'rejected', trigger: expect.stringContaining('no fault') });
 });
 
 it('scales a page together with its limit, and so rejects a filter that comes after that', async () => {

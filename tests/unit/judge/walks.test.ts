@@ -90,7 +90,7 @@ describe('random walks', () => {
 });
 
 it.each([
-  ['nothing unusual', {}, DURABLE.replace('if found', 'if not found')],
+  ['no fault', {}, DURABLE.replace('if found', 'if not found')],
   ['one failover', {}, copyTo('redis')],
   [
     'one crash',
@@ -107,6 +107,6 @@ it.each([
   const verdict = judgeDesign(createSpecification(changes), design);
   expect(verdict.trigger).toBe(`It takes ${phrase} to trigger this bug.`);
   expect(describeVerdict(verdict).paragraphs[0]).toContain(
-    phrase === 'nothing unusual' ? 'one request at a time' : verdict.trigger,
+    phrase === 'no fault' ? 'one request at a time' : verdict.trigger,
   );
 });

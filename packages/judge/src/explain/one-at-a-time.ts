@@ -7,7 +7,7 @@ import { findUsefulTick, getEndTime, isUndecidable } from '../interpreter/sequen
 import type { Violation } from '../search/index.ts';
 import { setUpScenario } from '../search/legal-moves.ts';
 import { Referee } from '../search/referee.ts';
-import { describeTrigger, hasOnlyReplyLeft, NOTHING_UNUSUAL } from './trigger.ts';
+import { describeTrigger, hasOnlyReplyLeft, NO_FAULT } from './trigger.ts';
 
 /** A run that is longer than this would explain less than the one that the search found. */
 const MAX_MOVES = 200;
@@ -15,7 +15,7 @@ const MAX_MOVES = 200;
 /** Whether nothing failed or lagged, and each request and its background work finished before the next began. */
 export function isWrongAnswer(violation: Violation): boolean {
   const { machine, moves } = violation;
-  if (describeTrigger(violation) !== NOTHING_UNUSUAL) return false;
+  if (describeTrigger(violation) !== NO_FAULT) return false;
   return moves.every(({ events }, index) =>
     events.every((event) => {
       if (event.kind === 'time') return !event.delay;
@@ -77,7 +77,7 @@ function replayInTurn(violation: Violation): Violation | undefined {
  */
 export function removeNeedlessOverlap(violation: Violation): Violation {
   const requirement = violation.broken?.rule.requirement;
-  if (!requirement || describeTrigger(violation) !== NOTHING_UNUSUAL || isWrongAnswer(violation))
+  if (!requirement || describeTrigger(violation) !== NO_FAULT || isWrongAnswer(violation))
     return violation;
   try {
     const replayed = replayInTurn(violation);

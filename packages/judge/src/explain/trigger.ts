@@ -7,7 +7,8 @@ import { getInstruction, type Program } from '../interpreter/program.ts';
 import type { Run } from '../interpreter/run.ts';
 import type { Violation } from '../search/index.ts';
 
-export const NOTHING_UNUSUAL = 'nothing unusual';
+/** The judge knows that such an order of steps is possible, but not how likely it is. */
+export const NO_FAULT = 'no fault';
 
 const RETRY = 'retry';
 
@@ -64,7 +65,7 @@ function countFault(name: string, count: number): string {
   return formatCountWithNoun(count, name, name.replace(/y$/, 'ie').replace(/sh$/, 'she').concat('s'));
 }
 
-/** Returns a phrase such as `nothing unusual`, `a retry` or `one crash and a long pause`. */
+/** Returns a phrase such as `no fault`, `a retry` or `one crash and a long pause`. */
 export function describeTrigger({
   scenario,
   machine,
@@ -83,5 +84,5 @@ export function describeTrigger({
     ...uniq(faults).map((name) => countFault(name, faults.filter((one) => one === name).length)),
     ...uniq(events.flatMap((event) => nameAccident(event, pauseCount, pauseSeconds) ?? [])),
   ];
-  return phrases.length > 0 ? joinWithAnd(phrases) : NOTHING_UNUSUAL;
+  return phrases.length > 0 ? joinWithAnd(phrases) : NO_FAULT;
 }
