@@ -5,7 +5,7 @@ import { range } from 'es-toolkit';
 const listOffers = (history: History, client: Client) =>
   history.listCalls('offer', history.getFields(client).ride_id);
 
-/** A scenario can't tell who will get an offer, so it may send an `accept` that no driver would. That one doesn't count. */
+/** An `accept` that is sent at a set time may have had no offer. No driver would send that one, so it doesn't count. */
 const hasOwnOffer = (history: History, client: Client) =>
   listOffers(history, client).some(({ fields }) => fields.driver === history.getFields(client).driver);
 const isMatched = (history: History, client: Client) =>
@@ -98,7 +98,12 @@ const noOffer = (requirement: string, message: string) =>
 const ONLY_NEARBY =
   'A ride is offered only to a driver who has no trip, and has reported from one of the nearby cells in the last minute.';
 
-const acceptOffer: Request = { operation: 'accept', afterCall: 'offer' };
+/** The driver waits for this very offer, or another ride's would prompt the `accept`. */
+const acceptOffer = (ride: string, driver = 'driver-1'): Request => ({
+  operation: 'accept',
+  afterCall: 'offer',
+  callFields: { ride_id: ride, driver },
+});
 const bothRequest: Script[] = [
   ['A', 'request'],
   ['B', 'request'],
@@ -277,9 +282,9 @@ const rideHailing = {
     {
       title: 'The only driver accepts a ride, and another rider asks for one later.',
       ...oneDriver,
-      clients: [['A', 'request', acceptOffer]],
+      clients: [['A', 'request', acceptOffer('ride-A')]],
       later: [
-        ['B', 'locate', 'request', acceptOffer],
+        ['B', 'locate', 'request', acceptOffer('ride-B')],
         ['A', 'trip'],
         ['B', 'trip'],
       ],
@@ -302,7 +307,7 @@ const rideHailing = {
       ...oneDriver,
       clients: [['A', 'request']],
       later: [
-        ['B', 'locate', 'request', acceptOffer],
+        ['B', 'locate', 'request', acceptOffer('ride-B')],
         ['A', 'accept'],
         ['A', 'trip'],
         ['B', 'trip'],
@@ -334,10 +339,11 @@ const rideHailing = {
     },
     {
       title: 'Two riders want the only driver, who accepts every offer.',
+      isSymmetric: true,
       ...oneDriver,
       clients: [
-        ['A', 'request', acceptOffer],
-        ['B', 'request', acceptOffer],
+        ['A', 'request', acceptOffer('ride-A')],
+        ['B', 'request', acceptOffer('ride-B')],
       ],
       later: [
         ['A', 'trip'],
@@ -350,8 +356,8 @@ const rideHailing = {
       ...twoDrivers,
       shared: ['ride_id', 'cell', 'city'],
       clients: [
-        ['A', 'request', acceptOffer],
-        ['B', acceptOffer],
+        ['A', 'request', acceptOffer('ride-1', 'driver-A')],
+        ['B', acceptOffer('ride-1', 'driver-B')],
       ],
       rules: [oneDriverPerRide],
     },
@@ -370,7 +376,7 @@ const rideHailing = {
       name: 'rides',
       perSecond: 2300,
       before: [['A', 'locate']],
-      clients: [['A', 'request', acceptOffer, 'trip']],
+      clients: [['A', 'request', { operation: 'accept', afterCall: 'offer' }, 'trip']],
       hottest: { cell: 0.005, city: 0.05 },
       withinSeconds: 60,
       deadlineSeconds: 4,
