@@ -40,6 +40,8 @@ it.each([
   ['q: SQS, deadLetterQueue: dead, maxReceiveCount: 5', 'q: SQS, DLQ'],
   ['q: SQS FIFO\non a:\n  send to q, group :a, deduplication id :b', 'key (a), deduplication id (b)'],
   ['q: SQS, redrive to dead after 5 receives', 'q: SQS, DLQ'],
+  ['on ObjectCreated in t:', 'on change in t:'],
+  ['on s3:ObjectCreated:* in t:', 'on change in t:'],
   ['on INSERT in t:', 'on insert in t:'],
   ['q: SQS, subscribed to n\nr: SQS, subscribed to n', 'on message in n:\n  send to q\n  send to r'],
   [

@@ -100,10 +100,10 @@ describe('statements', () => {
     expect(run(`${store}, key (id, k)`, write)).toBe(n);
   });
 
-  it('follows the changes of S3 objects only if they are written once', () => {
+  it('follows the changes of S3 objects even if they are replaced', () => {
     const consumer = '\non change in t:\n  return';
     expect(run('s3, key (id)', `insert into t (:id, n = 1) on conflict do nothing${consumer}`)).toBe(1);
-    expect(run('s3, key (id)', `${put('n = 1')}${consumer}`)).toContain('out of order');
+    expect(run('s3, key (id)', `${put('n = 1')}${consumer}`)).toBe(1);
   });
 
   it.each([

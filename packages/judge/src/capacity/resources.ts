@@ -2,9 +2,8 @@
 
 import { formatCountWithNoun } from '@quorum/util';
 import { groupBy, maxBy, orderBy, sumBy, uniq } from 'es-toolkit';
-import { getContract, type KeyQuota } from '../catalog/contracts.ts';
+import { getContract, isOrdered, type KeyQuota } from '../catalog/contracts.ts';
 import { type Catalog, getSize, VCPUS } from '../catalog/index.ts';
-import { isOrdered } from '../notation/names.ts';
 import {
   type Component,
   type Flow,

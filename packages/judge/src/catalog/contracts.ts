@@ -7,10 +7,11 @@
 
 import { findStatementPath, isConditionalWrite, isGlobalIndex } from '../notation/access.ts';
 import { findTransaction, listInTransaction } from '../notation/branches.ts';
-import { findStore, getTable, listCacheChain, listStatements } from '../notation/names.ts';
+import { findStore, getTable, hasOffset, listCacheChain, listStatements } from '../notation/names.ts';
 import {
   type Component,
   type ComponentType,
+  type Flow,
   type FlowDesign,
   isTableStatement,
   type Statement,
@@ -61,8 +62,7 @@ export type TransactionFeature =
   | 'unhandled unique violation'
   | 'fencing check'
   | 'transaction across partitions';
-type ChangeFeature = 'change stream' | 'order of changes';
-export type Feature = TableFeature | StatementFeature | CacheFeature | TransactionFeature | ChangeFeature;
+export type Feature = TableFeature | StatementFeature | CacheFeature | TransactionFeature | 'change stream';
 
 /** If the judge is stricter, the real store runs some such statements, which may or may not do what their author meant. */
 type Refusal = Rule<{ isStricter?: boolean }>;
@@ -125,7 +125,7 @@ export interface Contract {
   readonly arbitraryOrder?: Clause;
   /** A read of several rows outside a transaction is not a snapshot. */
   readonly tornReads?: Clause;
-  readonly changeStream?: Clause;
+  readonly changeStream?: Rule<{ isUnordered?: boolean }>;
   /** What one row, partition or index key can hold and run at once. The limits are figures of the catalog. */
   readonly partition?: Rule<{
     locksRows?: boolean;
@@ -595,11 +595,6 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       'write to several rows': ONE_ROW_PER_WRITE,
       'short TTL': { ...LATE_EXPIRY, url: `${S3}/lifecycle-expire-general-considerations.html` },
       transaction: NO_TRANSACTIONS,
-      'order of changes': {
-        isStricter: true,
-        text: 'S3’s event notifications can arrive out of order, so `on change` needs objects that are written once and never replaced or deleted. Put a version in the key.',
-        url: `${S3}/notification-content-structure.html`,
-      },
     },
     failover: {
       hasOwnCopies: true,
@@ -607,8 +602,9 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       url: `${S3}/DataDurability.html`,
     },
     changeStream: {
-      text: '`on change` gets each new object, at least once.',
-      url: `${S3}/NotificationHowTo.html`,
+      isUnordered: true,
+      text: '`on change` gets each object that was created or replaced, and `on change or delete` also each deleted one. Events arrive at least once and in any order, even for one key. `:offset` stands for their `sequencer`. Unlike in S3, writing the same content again sends no event.',
+      url: `${S3}/notification-content-structure.html`,
     },
     partition: {
       quota: { keyName: 'prefix', isInUnits: false, read: 's3KeyReads', write: 's3KeyWrites' },
@@ -800,6 +796,12 @@ export function findLag(
   if (!eventualReads || (cache ?? read).isConsistent) return undefined;
   return design.flows.some(({ statements }) => findTransaction(statements, read)) ? undefined : 'plain read';
 }
+
+/** Whether a flow's runs arrive in order for each key, and one at a time. */
+export const isOrdered = (design: FlowDesign, flow: Flow): boolean =>
+  flow.trigger.kind === 'change'
+    ? !findContract(design, flow.trigger.table)?.changeStream?.isUnordered
+    : hasOffset(design, flow);
 
 export const canLag = (design: FlowDesign, statement: Statement): boolean =>
   statement.verb === 'select' && findLag(design, statement) !== undefined;

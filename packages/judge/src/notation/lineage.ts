@@ -3,7 +3,7 @@ import { intersection, memoize, union } from 'es-toolkit';
 import type { Specification } from '../problem/specification.ts';
 import { listFieldsOfSameKind } from '../problem/values.ts';
 import { isId } from './ids.ts';
-import { COPY_NUMBER_COLUMN, findTable, isOrdered, listColumns } from './names.ts';
+import { COPY_NUMBER_COLUMN, findTable, hasOffset, listColumns } from './names.ts';
 import {
   type Expression,
   type Flow,
@@ -132,7 +132,7 @@ export function traceLineage(specification: Specification, design: FlowDesign): 
     const { trigger, forEachRow } = flow;
     const getNode = (name: string) => getNameNode(flow, name);
     // Anywhere else, these two are ordinary names.
-    if (isOrdered(design, flow)) link(getNode('offset'), [GENERATED]);
+    if (hasOffset(design, flow)) link(getNode('offset'), [GENERATED]);
     if (findLease(flow)) link(getNode('token'), [GENERATED]);
     if (trigger.kind === 'operation')
       for (const field of specification.operations[trigger.operation]?.fields ?? [])

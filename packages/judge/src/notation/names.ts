@@ -111,8 +111,8 @@ export function listNewNames(brief: Pick<Brief, 'calls'>, statement: Statement):
   return 'outputs' in statement ? statement.outputs.map(({ name }) => name) : [];
 }
 
-/** Whether a flow's runs arrive in order for each key, in which case each has an `:offset` that rises. */
-export const isOrdered = (design: FlowDesign, { trigger }: Flow): boolean =>
+/** Whether each of a flow's runs has an `:offset`, which rises for each key in the order of sending. */
+export const hasOffset = (design: FlowDesign, { trigger }: Flow): boolean =>
   trigger.kind === 'change' ||
   (trigger.kind === 'message' && design.components.some(({ name, key }) => name === trigger.queue && key));
 
@@ -165,7 +165,7 @@ export function findKnownNames(
     for (const flow of design.flows) {
       const names = listTriggerNames(flow);
       if (!names) continue;
-      const triggerNames = [...names, ...(isOrdered(design, flow) ? ['offset'] : [])];
+      const triggerNames = [...names, ...(hasOffset(design, flow) ? ['offset'] : [])];
       fromTrigger.set(flow, new Set(triggerNames));
       const rowNames = flow.forEachRow ? listColumns(design, flow.forEachRow.table) : [];
       visit(flow.statements, new Set([...triggerNames, ...rowNames, ...(flow.lease ? ['token'] : [])]));

@@ -223,6 +223,11 @@ function readTrigger(reader: TokenReader): Trigger {
       ...(isInsertOnly && { isInsertOnly }),
     };
   }
+  if (!isOperation && reader.isAt('in', 1))
+    reader.failUnexpected(
+      [],
+      'The judge has no such event. Write `on message in QUEUE:`, `on change in TABLE:`, `on change or delete in TABLE:` or `on insert in TABLE:`. For a request, write `on OPERATION:` or `on OPERATION, in SERVICE:`.',
+    );
   return { kind: 'operation', operation: reader.readWord('an operation') };
 }
 

@@ -594,15 +594,6 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
     const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
     const reason = store && findRefusal(store, { 'change stream': true });
     if (reason) yield reject(`${describe(store)} has no change stream.`, reason.text, line, reason.kind);
-    const isRewritten = (one: Statement) =>
-      trigger.kind === 'change' &&
-      isTableStatement(one) &&
-      one.table === trigger.table &&
-      (one.verb === 'insert' ? typeof one.onConflict === 'object' : one.verb !== 'select');
-    const orderReason =
-      store && findRefusal(store, { 'order of changes': listStatements(design).some(isRewritten) });
-    if (orderReason)
-      yield reject(`${describe(store)} doesn't report changes in order.`, orderReason.text, line);
   }
   for (const flow of design.flows)
     for (const statement of flattenStatements(flow.statements)) {

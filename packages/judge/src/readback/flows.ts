@@ -1,7 +1,7 @@
 /** Tells a flow as numbered steps. What it says about order and atomicity must agree with `interpreter/program.ts`. */
 import { capitalize, formatCountWithNoun, joinWithAnd } from '@quorum/util';
 import { lowerFirst, uniq } from 'es-toolkit';
-import { type Contract, getContract } from '../catalog/contracts.ts';
+import { type Contract, getContract, isOrdered } from '../catalog/contracts.ts';
 import {
   endsFlow,
   endsTransaction,
@@ -204,8 +204,9 @@ export class FlowNarrator {
         const condition =
           trigger.where &&
           ` and ${describeCondition(trigger.where, { ...this.#triggerScope, hasRow: true })}`;
+        const order = isOrdered(this.#design, this.#flow) ? 'one at a time and in order for each row' : 'concurrently and in any order';
         const writes = trigger.isInsertOnly ? 'inserted' : 'inserted or changed';
-        return `After a row of ${quote(trigger.table)} is ${trigger.hasDeletes ? 'inserted, changed or deleted' : writes}${condition ?? ''} (at least once, one at a time and in order for each row)`;
+        return `After a row of ${quote(trigger.table)} is ${trigger.hasDeletes ? 'inserted, changed or deleted' : writes}${condition ?? ''} (at least once, ${order})`;
       }
       case 'timer':
         if (!runsOnEveryInstance(this.#design, this.#flow)) this.#addNote(NOTES.timer, line);

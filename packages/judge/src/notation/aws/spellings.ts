@@ -544,6 +544,11 @@ export const TRIGGERS: readonly Spelling[] = [
   },
   { example: 'on INSERT in orders:', words: raw`^on\sinsert\s(in|into|on)\s`, means: 'on new row in ' },
   {
+    example: 'on ObjectCreated in uploads:',
+    words: raw`^on\s(s3:? )?object created(:(\*|put))?( event)?\s(in|from|on)\s`,
+    means: 'on change in ',
+  },
+  {
     example: 'on MODIFY in orders:',
     words: raw`^on\smodify\s(in|into|on)\s{NAME}`,
     means: 'on change in $1',
