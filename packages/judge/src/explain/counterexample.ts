@@ -33,6 +33,7 @@ import { findRepeatedError } from './causes/faults.ts';
 import { findCause, listDecisiveEvents, listSuspects } from './causes/index.ts';
 import { describeKind } from './causes/kinds.ts';
 import { findPlainRead } from './causes/stale-reads.ts';
+import { describeGap, type EqualTimes, findEqualTimes } from './equal-times.ts';
 import {
   findRelevantEvents,
   listIdleFlows,
@@ -639,7 +640,7 @@ class Narrator {
 }
 
 /** Says when the requests that observe the result begin. */
-function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWindow }: Scenario): ToldStep[] {
+function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWindow }: Scenario, equalTimes?: EqualTimes): ToldStep[] {
   const first = steps.find(({ events }) => events[0]?.phase === 'later');
   if (first?.step.event?.kind !== 'request') return [...steps];
   if (withinSeconds === undefined && steps[steps.indexOf(first) - 1]?.step.event?.kind === 'time')
@@ -648,7 +649,7 @@ function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWind
     !isWindow && steps.some(({ events }) => events.some(({ event }) => event.kind === 'time' && event.delay));
   const time =
     withinSeconds === undefined
-      ? 'Later'
+      ? describeGap(equalTimes)
       : `${formatSpokenDuration(withinSeconds)} after the start${isExtended ? ' (not counting the delay)' : ''}`;
   return steps.map((told) =>
     told === first ? { ...told, step: { ...told.step, text: `${time}, ${told.step.text}` } } : told,
@@ -678,7 +679,7 @@ function mentionElapsedLag(
   const opening = `Once the allowed lag of ${formatSpokenDuration(lag.seconds)} is over, `;
   return steps.with(index, {
     ...told,
-    step: { ...told.step, text: told.step.text.replace(/^(Later, )?/, opening) },
+    step: { ...told.step, text: told.step.text.replace(/^((Later|Immediately afterward), )?/, opening) },
   });
 }
 
@@ -828,8 +829,9 @@ export function describeViolation(violation: Violation): TestFailure {
     ...kept,
     ...(observed.length > MAX_UNFOLDED_OBSERVATIONS ? [] : observed),
   ]);
+  const equalTimes = findEqualTimes(machine, shown);
   const story = mentionElapsedLag(
-    introduceLaterSteps(narrator.describeAll(shown, repeats), scenario),
+    introduceLaterSteps(narrator.describeAll(shown, repeats), scenario, equalTimes),
     machine,
     broken.finding?.elapsedLag,
   );
@@ -853,7 +855,7 @@ export function describeViolation(violation: Violation): TestFailure {
     disturbances.length === 0 && (lateTimers.length > 0 || hasLateBatch(violation, relevance));
   return {
     trigger,
-    ...summarizeViolation(violation, broken, trace, shown, [...summaries]),
+    ...summarizeViolation(violation, broken, trace, shown, [...summaries], equalTimes),
     scenario: scenario.title,
     requirement: broken.rule.requirement,
     ...describeKind(cause?.kind ?? (isOnlyLate ? 'long-interval' : undefined)),

@@ -11,6 +11,7 @@ import { getPlaceholderName } from '../problem/text/syntax.ts';
 import type { Violation } from '../search/index.ts';
 import type { BrokenRule } from '../search/referee.ts';
 import type { TestFailure } from '../verdict/index.ts';
+import { describeGap, type EqualTimes } from './equal-times.ts';
 import { isWrongAnswer } from './one-at-a-time.ts';
 import { getArguments } from './step-values.ts';
 import { isStatementEvent, type TraceEvent } from './trace.ts';
@@ -155,22 +156,23 @@ export function summarizeViolation(
   trace: readonly TraceEvent[],
   shown: readonly TraceEvent[],
   disturbances: readonly string[],
+  equalTimes?: EqualTimes,
 ): Pick<TestFailure, 'headline' | 'summary'> {
   const { machine } = violation;
   const requests = listRequests(machine, trace, shown);
-  const story = tellStory(violation, requests, shown).join(' ');
+  const story = tellStory(violation, requests, shown).join(' ').replace('Later,', `${describeGap(equalTimes)},`);
   const expected = finding?.expected ?? rule.expected;
   const clients = describeClients(machine.program.specification, requests);
   // The faults are told after the story, but they come before its later requests.
   const conditions =
-    disturbances.length > 0 && /\blater, /i.test(story) ? ['Along the way:', ...disturbances] : disturbances;
+    disturbances.length > 0 && /\b(later|afterward), /i.test(story) ? ['Along the way:', ...disturbances] : disturbances;
   return {
     headline: [story, ...disturbances, message].join(' ').trim(),
     summary: {
       ...(expected && { expected }),
       happened: finding?.happened ?? message,
       story,
-      conditions: conditions.join(' '),
+      conditions: conditions.concat(equalTimes?.explanation ?? []).join(' '),
       ...(clients && { clients }),
       isWrongAnswer: isWrongAnswer(violation),
     },

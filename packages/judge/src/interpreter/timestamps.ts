@@ -59,7 +59,7 @@ const listComparedColumns = (condition: Condition | undefined): string[] =>
 /** Whether it matters to some key or statement whether two values in a column differ, or which is the later. */
 function isOrderedColumn(design: FlowDesign, name: string, column: string): boolean {
   const table = findTable(design, name);
-  if (!table || !findContract(design, name)?.clock?.isFixedInTransaction) return false;
+  if (!table) return false;
   const accesses = listStatements(design)
     .filter(isTableStatement)
     .filter((one) => findTable(design, one.table) === table);
@@ -87,9 +87,9 @@ function listMoments(
   return [value.left, value.right].flatMap((part) => listMoments(part, named));
 }
 
-/** Returns each `now` that is a timestamp. Those of timers are not, or a timer that writes the time would never be done. */
-export function findTimestamps(design: FlowDesign): Set<Expression> {
-  const timestamps = new Set<Expression>();
+/** Lists each `now` that puts rows in order, with its write. Timers are left out, or one that writes the time would never be done. */
+export function listOrderingTimes(design: FlowDesign) {
+  const times: { moment: Expression; statement: TableStatement; column: string }[] = [];
   for (const { statements } of design.flows.filter(({ trigger }) => trigger.kind !== 'timer')) {
     const named = new Map<string, readonly Expression[]>();
     for (const statement of flattenStatements(statements)) {
@@ -98,11 +98,19 @@ export function findTimestamps(design: FlowDesign): Set<Expression> {
       if (!isTableStatement(statement)) continue;
       for (const { column, value } of listAssignments(statement))
         for (const moment of listMoments(value, named))
-          if (isOrderedColumn(design, statement.table, column)) timestamps.add(moment);
+          if (isOrderedColumn(design, statement.table, column)) times.push({ moment, statement, column });
     }
   }
-  return timestamps;
+  return times;
 }
+
+/** Returns each `now` that is a timestamp. Other stores' times stay equal until the clock moves, as a coarse clock's do. */
+export const findTimestamps = (design: FlowDesign): Set<Expression> =>
+  new Set(
+    listOrderingTimes(design)
+      .filter(({ statement }) => findContract(design, statement.table)?.clock?.isFixedInTransaction)
+      .map(({ moment }) => moment),
+  );
 
 /** The counter of the timestamps so far. */
 export const TIMESTAMP_COUNT = 'timestamps';

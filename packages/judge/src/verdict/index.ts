@@ -93,7 +93,7 @@ export interface FailureSummary {
   readonly happened: string;
   /** What the clients do. It doesn't give the result away. */
   readonly story: string;
-  /** The faults and delays, and anything that the judge scaled down. It is empty if there are none. */
+  /** The faults, delays and equal times, and anything that the judge scaled down. It is empty if there are none. */
   readonly conditions: string;
   /** Whom the letters in the steps stand for, if the problem says. */
   readonly clients?: string;
