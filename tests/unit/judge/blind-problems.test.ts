@@ -28,17 +28,18 @@ const EASILY_MISSED = [
   'parcel-tracking/right-2.design',
 ];
 
-/** It has a statement that its store can't run. */
+/** It has a statement that the judge doesn't model. */
 const UNSUPPORTED = join('comments', 'rejected', 'wrong-2.design');
 
 it.each(IS_FULL_SWEEP ? globSync('**/*.design', { cwd: FOLDER }) : EASILY_MISSED)('%s', (path) => {
   const [name] = path.split(/[\\/]/);
   const { problem } = parseProblem(readFileSync(`${FOLDER}/${name}/${name}.problem`, 'utf8'));
-  const test = path === UNSUPPORTED ? 'Paths' : 'Races';
+  const failure =
+    path === UNSUPPORTED ? { verdict: 'not-judged', test: 'Paths' } : { verdict: 'rejected', test: 'Races' };
   const isWrong = path.includes('rejected');
   // A right design never ends the random runs early, so most get only a sample of them.
   const effort = isWrong || EASILY_MISSED.includes(path) ? 1 : 0.2;
   expect(
     judgeDesign(problem!.specification, readFileSync(`${FOLDER}/${path}`, 'utf8'), { effort }),
-  ).toMatchObject(isWrong ? { verdict: 'rejected', test } : { verdict: 'accepted' });
+  ).toMatchObject(isWrong ? failure : { verdict: 'accepted' });
 });

@@ -2,6 +2,7 @@
 
 import { requireDefined } from '@quorum/util';
 import { groupBy, memoize, sumBy, uniqBy } from 'es-toolkit';
+import { isOrdered } from '../catalog/contracts.ts';
 import type { Catalog } from '../catalog/index.ts';
 import type { Program } from '../interpreter/program.ts';
 import { findEnclosingLoop, findLoopQuery } from '../notation/branches.ts';
@@ -390,6 +391,7 @@ function getOrderedRate(
   rate: Pick<Usage, 'perSecond' | 'pace'>,
 ): number {
   const { trigger } = flow;
+  if (!isOrdered(context.program.design, flow)) return 0;
   if (trigger.kind === 'change')
     // A row changes only as often as it is written, which a batch may have reduced far more than the average.
     return Math.min(

@@ -64,7 +64,7 @@ export type TransactionFeature =
   | 'transaction across partitions';
 export type Feature = TableFeature | StatementFeature | CacheFeature | TransactionFeature | 'change stream';
 
-/** If the judge is stricter, the real store runs some such statements, which may or may not do what their author meant. */
+/** If the judge is stricter, the real store runs some such statements, which may or may not do what their author meant, so the design is not judged. */
 type Refusal = Rule<{ isStricter?: boolean }>;
 
 /** What a failover can lose: the latest commit, or everything that was written. */
@@ -166,7 +166,8 @@ const ONE_ROW_PER_WRITE = {
   text: 'It changes one row at a time, so the condition must give one value for each column of the key, with `=`.',
 };
 const LATE_EXPIRY = {
-  text: 'It removes expired rows in the background, up to days late, so its TTL is good only for retention of a day or more.',
+  isStricter: true,
+  text: 'The store removes expired rows in the background, up to days late, so a TTL is no timer. For cleanup, write `ttl 1 day` or more. For a deadline, store it in a column and compare that with `now`.',
 };
 const FILTERED_EXPIRY = {
   text: 'A row with a TTL disappears on time here. On the real store, that takes a column with the expiry time, which every read and condition must check until the row has been removed.',
@@ -188,7 +189,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       },
       'shift of a unique column': {
         isStricter: true,
-        text: 'PostgreSQL checks a unique constraint after each row, so an update that computes such a column in several rows can fail halfway, depending on their order.',
+        text: 'PostgreSQL checks a unique constraint after each row, so an update that computes such a column in several rows can fail halfway, depending on their order. Update one row at a time.',
         url: `${POSTGRES}/sql-createtable.html`,
       },
       'unhandled unique violation': {
@@ -510,7 +511,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       'isolation level': NO_ISOLATION_LEVELS,
       'transaction across partitions': {
         isStricter: true,
-        text: 'Cassandra has no transactions beyond a conditional batch, which stays in one partition of one table.',
+        text: 'Cassandra has no transactions beyond a conditional batch, which stays in one partition of one table. Give the rows one partition, or write them separately.',
         url: CQL,
       },
       'query in a transaction': {
@@ -524,7 +525,7 @@ export const CONTRACTS: Readonly<Record<Exclude<ComponentType, 'service'>, Contr
       },
       'row twice in a transaction': {
         isStricter: true,
-        text: 'The statements of a Cassandra batch share a timestamp, so two on the same row don’t apply in order.',
+        text: 'The statements of a Cassandra batch share a timestamp, so two on the same row don’t apply in order. Combine them into one.',
         url: CQL,
       },
     },

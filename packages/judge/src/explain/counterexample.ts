@@ -640,7 +640,11 @@ class Narrator {
 }
 
 /** Says when the requests that observe the result begin. */
-function introduceLaterSteps(steps: readonly ToldStep[], { withinSeconds, isWindow }: Scenario, equalTimes?: EqualTimes): ToldStep[] {
+function introduceLaterSteps(
+  steps: readonly ToldStep[],
+  { withinSeconds, isWindow }: Scenario,
+  equalTimes?: EqualTimes,
+): ToldStep[] {
   const first = steps.find(({ events }) => events[0]?.phase === 'later');
   if (first?.step.event?.kind !== 'request') return [...steps];
   if (withinSeconds === undefined && steps[steps.indexOf(first) - 1]?.step.event?.kind === 'time')

@@ -12,18 +12,30 @@ export interface EqualTimes {
 }
 
 /** Finds two requests that write the same time to a column that puts rows in order. */
-export function findEqualTimes({ program, layout }: Machine, shown: readonly TraceEvent[]): EqualTimes | undefined {
+export function findEqualTimes(
+  { program, layout }: Machine,
+  shown: readonly TraceEvent[],
+): EqualTimes | undefined {
   // A tie between timestamps has a step of its own.
   const times = listOrderingTimes(program.design).filter(({ moment }) => !program.timestamps.has(moment));
   const writes = shown.filter(isStatementEvent).flatMap(({ event, world, phase, attempt }) =>
     times
       .filter(({ statement }) => statement === event.statement)
       // A write that was refused, perhaps because of the tie, may have no values.
-      .map((one) => ({ ...one, phase, origin: attempt?.origin, time: event.values?.[one.column] ?? layout.describe(world).now })),
+      .map((one) => ({
+        ...one,
+        phase,
+        origin: attempt?.origin,
+        time: event.values?.[one.column] ?? layout.describe(world).now,
+      })),
   );
   for (const { statement, column, time, origin, phase } of writes) {
     const other = writes.findLast(
-      (one) => one.origin !== origin && one.statement.table === statement.table && one.column === column && one.time === time,
+      (one) =>
+        one.origin !== origin &&
+        one.statement.table === statement.table &&
+        one.column === column &&
+        one.time === time,
     );
     if (!other) continue;
     const skew = findSharedClock(program.design, statement) ? '' : ', or run on servers whose clocks differ';
@@ -36,4 +48,5 @@ export function findEqualTimes({ program, layout }: Machine, shown: readonly Tra
 }
 
 /** Returns the words that introduce the later requests. */
-export const describeGap = (equalTimes?: EqualTimes): string => (equalTimes?.spansPhases ? 'Immediately afterward' : 'Later');
+export const describeGap = (equalTimes?: EqualTimes): string =>
+  equalTimes?.spansPhases ? 'Immediately afterward' : 'Later';

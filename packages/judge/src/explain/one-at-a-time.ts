@@ -77,8 +77,7 @@ function replayInTurn(violation: Violation): Violation | undefined {
  */
 export function removeNeedlessOverlap(violation: Violation): Violation {
   const requirement = violation.broken?.rule.requirement;
-  if (!requirement || describeTrigger(violation) !== NO_FAULT || isWrongAnswer(violation))
-    return violation;
+  if (!requirement || describeTrigger(violation) !== NO_FAULT || isWrongAnswer(violation)) return violation;
   try {
     const replayed = replayInTurn(violation);
     return replayed?.broken?.rule.requirement === requirement && isWrongAnswer(replayed)

@@ -160,12 +160,16 @@ export function summarizeViolation(
 ): Pick<TestFailure, 'headline' | 'summary'> {
   const { machine } = violation;
   const requests = listRequests(machine, trace, shown);
-  const story = tellStory(violation, requests, shown).join(' ').replace('Later,', `${describeGap(equalTimes)},`);
+  const story = tellStory(violation, requests, shown)
+    .join(' ')
+    .replace('Later,', `${describeGap(equalTimes)},`);
   const expected = finding?.expected ?? rule.expected;
   const clients = describeClients(machine.program.specification, requests);
   // The faults are told after the story, but they come before its later requests.
   const conditions =
-    disturbances.length > 0 && /\b(later|afterward), /i.test(story) ? ['Along the way:', ...disturbances] : disturbances;
+    disturbances.length > 0 && /\b(later|afterward), /i.test(story)
+      ? ['Along the way:', ...disturbances]
+      : disturbances;
   return {
     headline: [story, ...disturbances, message].join(' ').trim(),
     summary: {

@@ -5,6 +5,7 @@ import { isEqual, partition, uniq, uniqWith } from 'es-toolkit';
 import {
   type CacheFeature,
   type Feature,
+  findContract,
   findLag,
   getContract,
   needsCopies,
@@ -82,7 +83,19 @@ const reject = (headline: string, text: string, line?: number, causeKind?: Cause
 interface Reason {
   readonly text: string;
   readonly kind?: CauseKind;
+  /** The real store may run it, and the design may be right, so it gets no verdict. The text says what to write. */
+  readonly isUnmodeled?: boolean;
 }
+
+const refuse = (headline: string, { line }: Statement, { text, kind, isUnmodeled }: Reason): TestFailure =>
+  isUnmodeled
+    ? {
+        isUndecided: true,
+        headline:
+          'The judge doesn’t model this statement as it is written, so it can’t tell whether the design is right.',
+        counterexample: [{ text, line }],
+      }
+    : reject(headline, text, line, kind);
 
 /** The limits that follow from what kind of store it is, unlike the details of one product's query language. */
 const BASIC_FEATURES: readonly Feature[] = [
@@ -92,7 +105,6 @@ const BASIC_FEATURES: readonly Feature[] = [
   'partial update',
   'write to several rows',
   'sort outside the key',
-  'short TTL',
   'transaction',
   'transaction across partitions',
   'query in a transaction',
@@ -199,16 +211,25 @@ function* findIdsUsedAsTimes(design: FlowDesign, lineage: Lineage): Generator<Te
       }
 }
 
-/** Returns the reason that a store's contract gives for refusing the first of the used features that it refuses. */
+/**
+ * Returns the reason that a store's contract gives for refusing the first of the used features that it refuses.
+ *
+ * @param certain The features that the real store refuses too as they are used here, although the judge is stricter elsewhere.
+ */
 function findRefusal<Used extends Feature>(
   store: Component,
   uses: Record<Used, boolean>,
+  certain: readonly Feature[] = [],
 ): Reason | undefined {
   const refusals = getContract(store)?.refusals ?? {};
   const feature = (Object.keys(uses) as Used[]).find((one) => uses[one] && refusals[one]);
   const text = feature && refusals[feature]?.text;
   return text
-    ? { text, kind: BASIC_FEATURES.includes(feature) ? 'unsupported-access' : undefined }
+    ? {
+        text,
+        kind: BASIC_FEATURES.includes(feature) ? 'unsupported-access' : undefined,
+        isUnmodeled: refusals[feature]?.isStricter && !certain.includes(feature),
+      }
     : undefined;
 }
 
@@ -396,7 +417,11 @@ function findUnsupportedAccess(
     });
   }
   const table = getTable(design, statement.table);
-  const refusal = findRefusal(store, recognizeStatement(design, statement));
+  const refusal = findRefusal(
+    store,
+    recognizeStatement(design, statement),
+    verb === 'select' ? ['inequality'] : [],
+  );
   if (refusal) return refusal;
   if (
     verb === 'select' &&
@@ -418,7 +443,8 @@ function findUnsupportedAccess(
     (verb === 'select' && statement.outputs.some(({ aggregate }) => aggregate && aggregate !== 'max'));
   if (table.newest && needsEveryRow)
     return {
-      text: `\`${table.name}\` drops all but its newest rows, so it can serve as a list, but not for counting, updating or detecting duplicates.`,
+      text: `\`${table.name}\` drops all but its newest rows, so the judge takes it as a list, but not for counting, updating or detecting duplicates. Leave out \`newest\`, or use a second table for that.`,
+      isUnmodeled: true,
     };
   if (
     verb !== 'select' &&
@@ -518,6 +544,15 @@ function findUnsupportedTransaction(
     (one: Statement) =>
       one.verb === 'call' || one.verb === 'send' || (isTableStatement(one) && findCache(design, one.table)),
   );
+  const isInteractive = statements.some(
+    (one) => isTableStatement(one) && findContract(design, one.table)?.transactions?.isInteractive,
+  );
+  // A service can make a call while it holds locks, without expecting the call to roll back.
+  if (outside?.verb === 'call' && isInteractive)
+    return {
+      text: `\`${outside.text}\` happens outside the database, and would not roll back. Move it before or after the transaction.`,
+      isUnmodeled: true,
+    };
   if (outside)
     return {
       text: `\`${outside.text}\` happens outside the database, so it can neither commit nor roll back with the transaction.`,
@@ -534,7 +569,12 @@ function findUnsupportedTransaction(
       text: `It uses both \`${store.name}\` and \`${other.name}\`, and a transaction stays in one store.`,
       kind: 'dual-write',
     };
-  const refusal = findRefusal(store, recognizeTransaction(design, flow, transaction));
+  const isPlainBatch = accesses.every((one) => one.verb !== 'select' && !one.exit);
+  const refusal = findRefusal(
+    store,
+    recognizeTransaction(design, flow, transaction),
+    isPlainBatch ? [] : ['transaction across partitions', 'query in a transaction'],
+  );
   if (refusal) return refusal;
   if (statements.some(({ verb }) => verb === 'wait') && !getContract(store)?.transactions?.isInteractive)
     return { text: `A transaction in \`${store.name}\` is one atomic step, so it cannot \`wait\`.` };
@@ -601,24 +641,17 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
       const reason =
         isTableStatement(statement) && store && findUnsupportedAccess(design, flow, statement, store);
       if (reason)
-        yield reject(
+        yield refuse(
           `${describe(store)} cannot run this \`${getWrittenVerb(statement)}\`.`,
-          reason.text,
-          statement.line,
-          reason.kind,
+          statement,
+          reason,
         );
       const transactionReason =
         statement.verb === 'transaction' &&
         listTransactionPaths(statement.statements)
           .map((path) => findUnsupportedTransaction(design, flow, { ...statement, statements: path }))
           .find(Boolean);
-      if (transactionReason)
-        yield reject(
-          'No store can run this transaction.',
-          transactionReason.text,
-          statement.line,
-          transactionReason.kind,
-        );
+      if (transactionReason) yield refuse('No store can run this transaction.', statement, transactionReason);
     }
 }
 
@@ -627,11 +660,11 @@ export function testPaths(
   design: FlowDesign,
   lineage: Lineage,
 ): TestFailure | undefined {
-  const [failure] = [
+  const failures = [
     ...findMissingWork(specification, design, lineage),
     ...findUnsupportedUses(design),
     ...findUnfitCodes(specification, design, lineage),
     ...findIdsUsedAsTimes(design, lineage),
   ];
-  return failure;
+  return failures.find(({ isUndecided }) => !isUndecided) ?? failures[0];
 }

@@ -204,7 +204,9 @@ export class FlowNarrator {
         const condition =
           trigger.where &&
           ` and ${describeCondition(trigger.where, { ...this.#triggerScope, hasRow: true })}`;
-        const order = isOrdered(this.#design, this.#flow) ? 'one at a time and in order for each row' : 'concurrently and in any order';
+        const order = isOrdered(this.#design, this.#flow)
+          ? 'one at a time and in order for each row'
+          : 'concurrently and in any order';
         const writes = trigger.isInsertOnly ? 'inserted' : 'inserted or changed';
         return `After a row of ${quote(trigger.table)} is ${trigger.hasDeletes ? 'inserted, changed or deleted' : writes}${condition ?? ''} (at least once, ${order})`;
       }
