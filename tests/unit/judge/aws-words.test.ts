@@ -191,7 +191,7 @@ it('says what each word was taken for, and what was not judged', () => {
     verdict: 'accepted',
     notJudged: [
       'storing the account',
-      '`lb: ALB, Cognito authorizer`',
+      '`lb: ALB, Cognito authorizer` (not priced)',
       '`arm64`',
       '`KMS encryption`',
       '`encrypted with KMS`',
