@@ -4,6 +4,7 @@
  */
 
 import { isCopyOf } from '@quorum/judge/notation';
+import { JUDGE_VERSION } from '@quorum/judge/verdict';
 import { InvalidInputError } from '@quorum/util';
 import { minBy, uniqBy } from 'es-toolkit';
 import { isGuest } from '../../chat/guest-sessions.ts';
@@ -98,6 +99,7 @@ async function enterSubmission(
     monthlyCost,
     origin,
     hadHelp: isAssisted || (await hasSeenAnswer(week, learner, at, services)),
+    ...(verdict.judgeVersion < JUDGE_VERSION && { predatesUpgrade: true as const }),
   };
   await services.store.weekEntries.update(week.id, learner, (entry) => ({
     hasSubmitted: true,
@@ -175,8 +177,8 @@ function ignorePermanentFailure(error: unknown): undefined {
 
 /**
  * Gives an entry from before an upgrade the cost that a later entrant would get for the same words, or for the same
- * meaning if that is cheaper or the words no longer pass. It was accepted in good faith, so it never loses its rank, and
- * it keeps its cost if the judge can no longer work one out.
+ * meaning if that is cheaper or the words no longer pass. If neither passes, it is marked as outdated.
+ * It keeps its cost if the judge can no longer work one out.
  *
  * @param writtenText The text before the upgrade rewrote it.
  */
@@ -187,23 +189,25 @@ async function repriceDesign(
   { store, workers }: EntryServices,
 ): Promise<EnteredDesign> {
   const own = isOwnProblemId(problem) ? await store.ownProblems.get(problem) : undefined;
-  const priced = [];
+  const target = { problem, followUp: 0, problemText: own?.text };
+  const passing = [];
   for (const text of new Set([entered.text, writtenText])) {
-    const input = { problem, followUp: 0, text, problemText: own?.text };
-    if (text !== entered.text) {
-      const verdict = await workers.run(judgeJob, input).catch(ignorePermanentFailure);
-      if (verdict?.verdict !== 'accepted') continue;
-    }
-    const monthlyCost = await workers.run(rightSizeJob, input).catch(ignorePermanentFailure);
-    if (monthlyCost !== undefined) priced.push({ ...entered, text, monthlyCost });
+    const verdict = await workers.run(judgeJob, { ...target, text }).catch(ignorePermanentFailure);
+    if (verdict?.verdict === 'accepted') passing.push(text);
   }
-  return minBy(priced, ({ monthlyCost }) => monthlyCost) ?? entered;
+  const design: EnteredDesign = passing.length > 0 ? entered : { ...entered, isOutdated: true };
+  const priced = [];
+  for (const text of passing.length > 0 ? passing : [entered.text]) {
+    const monthlyCost = await workers.run(rightSizeJob, { ...target, text }).catch(ignorePermanentFailure);
+    if (monthlyCost !== undefined) priced.push({ ...design, text, monthlyCost });
+  }
+  return minBy(priced, ({ monthlyCost }) => monthlyCost) ?? design;
 }
 
 async function toEnteredDesign(
   week: Week,
   learner: number,
-  { text, monthlyCost, hadHelp, origin, at }: PendingDesign,
+  { text, monthlyCost, hadHelp, origin, at, predatesUpgrade }: PendingDesign,
   { store, workers }: EntryServices,
 ): Promise<EnteredDesign> {
   const { problem } = week;
@@ -231,5 +235,6 @@ async function toEnteredDesign(
   for (const { followUp, text } of answers)
     published.push(await workers.run(outlineJob, { problem, followUp, text }));
   const isCopy = published.some((original) => isCopyOf(outline, original));
-  return { ...design, unrankedReason: hadHelp ? 'help' : isCopy ? 'copy' : undefined };
+  if (hadHelp || isCopy) return { ...design, unrankedReason: hadHelp ? 'help' : 'copy' };
+  return predatesUpgrade ? repriceDesign(week, design, text, { store, workers }) : design;
 }

@@ -35,10 +35,12 @@ const UNRANKED_REASONS = {
 };
 
 /** Gives a design's cost, and says why it has no rank if it has none. */
-export const formatResult = ({ monthlyCost, unrankedReason }: EnteredDesign): string =>
-  unrankedReason === 'no-load'
-    ? 'accepted'
-    : `${formatDollars(monthlyCost)} a month${unrankedReason ? ` (${UNRANKED_REASONS[unrankedReason]})` : ''}`;
+export function formatResult({ monthlyCost, unrankedReason, isOutdated }: EnteredDesign): string {
+  if (unrankedReason === 'no-load') return 'accepted';
+  const cost = `${formatDollars(monthlyCost)} a month`;
+  if (unrankedReason) return `${cost} (${UNRANKED_REASONS[unrankedReason]})`;
+  return isOutdated ? `${cost} (passed only before the judge was updated)` : cost;
+}
 
 const formatMembers = (count: number): string => formatCountWithNoun(count, 'member');
 

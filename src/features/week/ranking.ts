@@ -14,9 +14,9 @@ const MIN_ENTRIES_FOR_FAILURE = 5;
 type SolvedEntry = WeekEntry & { readonly design: EnteredDesign };
 
 interface Tier {
-  /** One more than the number of designs in the tiers above. */
+  /** One more than the number of designs in the tiers above, apart from outdated ones that joined them. */
   readonly rank: number;
-  /** The cost of its cheapest design, in US dollars per month. */
+  /** The cost of the design that started it, in US dollars per month. */
   readonly monthlyCost: number;
   readonly entries: SolvedEntry[];
 }
@@ -24,17 +24,20 @@ interface Tier {
 /**
  * Ranks the accepted designs by cost. A tier has the cheapest design that is left and those that cost at most 10% more.
  * Every design is compared with that one rather than with its neighbor, so ties don't chain.
+ *
+ * An outdated design may owe its cost to a shortcut that later entrants can't take, but its author may have no time to
+ * replace it. So it is placed last, in the best tier that its cost reaches, where it pushes nobody down.
  */
 export function rankEntries(entries: readonly WeekEntry[]): { tiers: Tier[]; unranked: SolvedEntry[] } {
   const solved = sortBy(
     entries.filter((entry): entry is SolvedEntry => entry.design !== null),
-    [({ design }) => design.monthlyCost],
+    [({ design }) => (design.isOutdated ? 1 : 0), ({ design }) => design.monthlyCost],
   );
   const tiers: Tier[] = [];
   for (const [index, entry] of solved.filter(({ design }) => !design.unrankedReason).entries()) {
     const { monthlyCost } = entry.design;
-    const tier = tiers.at(-1);
-    if (tier && monthlyCost * 100 <= tier.monthlyCost * (100 + TIE_PERCENT)) tier.entries.push(entry);
+    const tier = tiers.find((one) => monthlyCost * 100 <= one.monthlyCost * (100 + TIE_PERCENT));
+    if (tier) tier.entries.push(entry);
     else tiers.push({ rank: index + 1, monthlyCost, entries: [entry] });
   }
   return { tiers, unranked: solved.filter(({ design }) => design.unrankedReason) };

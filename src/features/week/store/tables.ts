@@ -13,6 +13,8 @@ export interface EnteredDesign {
   readonly monthlyCost: number;
   /** The result of `outlineDesign`, by which later copies are recognized. It is empty if it isn't known. */
   readonly outline: readonly string[];
+  /** Present if an earlier version of the judge accepted it, and this one doesn't. */
+  readonly isOutdated?: true;
   /**
    * `copy` means that it matches a published design, `help` that its author had seen the answer, `author` that they wrote
    * the problem, `unsized` that it could not be right-sized, and `no-load` that the problem has no load, so that no design
@@ -40,6 +42,8 @@ export interface PendingDesign {
   readonly origin?: 'translated' | 'assistant';
   /** Whether its author had seen an answer by then. */
   readonly hadHelp: boolean;
+  /** Present if an earlier version of the judge accepted it. */
+  readonly predatesUpgrade?: true;
   /** Marks the entered design itself, as its author wrote it before an upgrade that changed the prices. */
   readonly isRepricing?: true;
 }

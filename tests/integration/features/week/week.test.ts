@@ -210,12 +210,21 @@ it('ranks a design at the next tick if the queue is full, by what its author had
 });
 
 it.each([
-  ['its words, if they still pass', 'accepted', 300, { text: 'written', monthlyCost: 150 }],
-  ['its meaning, if its words now fail', 'rejected', 300, { text: 'upgraded', monthlyCost: 300 }],
-  ['its old cost, if it has no other', 'rejected', undefined, { text: 'upgraded', monthlyCost: 200 }],
-] as const)('ranks an entry from before an upgrade by %s', async (_name, verdict, cost, expected) => {
+  ['its words, if they still pass', ['written', 'upgraded'], 300, { text: 'written', monthlyCost: 150 }],
+  ['its meaning, if its words now fail', ['upgraded'], 300, { text: 'upgraded', monthlyCost: 300 }],
+  ['its old cost, if it has no other', ['upgraded'], undefined, { text: 'upgraded', monthlyCost: 200 }],
+  [
+    'its meaning, as outdated, if both fail',
+    [],
+    300,
+    { text: 'upgraded', monthlyCost: 300, isOutdated: true },
+  ],
+])('ranks an entry from before an upgrade by %s', async (_name, passing: string[], cost, expected) => {
   const { workers, store } = group.site;
-  workers.stub(judgeJob, () => ({ ...createUnjudgedVerdict('', []), verdict }));
+  workers.stub(judgeJob, ({ text }) => ({
+    ...createUnjudgedVerdict('', []),
+    verdict: passing.includes(text) ? ('accepted' as const) : ('rejected' as const),
+  }));
   workers.stub(rightSizeJob, ({ text }) => (text === 'written' ? 150 : cost));
   await group.perform(ana, '/week show');
   const learner = await group.getLearnerId(ana);

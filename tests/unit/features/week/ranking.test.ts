@@ -6,22 +6,41 @@ import { listWeeklyProblems } from '../../../../src/features/week/lifecycle.ts';
 import { rankEntries } from '../../../../src/features/week/ranking.ts';
 import { createUnlistedDesign, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 
-it('ties costs within 10% of the cheapest in a tier, without chaining', () => {
-  const entries = [121, 100, 110, 111, 123, 100].map((monthlyCost, learner) => ({
+/** Returns each tier's rank and costs. */
+function rankCosts(current: readonly number[], outdated: readonly number[] = []) {
+  const entries = [...outdated, ...current].map((monthlyCost, learner) => ({
     week: 1,
     learner,
     shownAs: null,
     hasSubmitted: true,
     failures: [],
     pendingDesigns: null,
-    design: { text: '', outline: [], monthlyCost },
+    design: {
+      text: '',
+      outline: [],
+      monthlyCost,
+      ...(learner < outdated.length && { isOutdated: true as const }),
+    },
   }));
-  expect(
-    rankEntries(entries).tiers.map(({ rank, entries }) => [rank, entries.map((e) => e.design.monthlyCost)]),
-  ).toEqual([
+  return rankEntries(entries).tiers.map(({ rank, entries }) => [
+    rank,
+    entries.map((e) => e.design.monthlyCost),
+  ]);
+}
+
+it('ties costs within 10% of the cheapest in a tier, without chaining', () => {
+  expect(rankCosts([121, 100, 110, 111, 123, 100])).toEqual([
     [1, [100, 100, 110]],
     [4, [111, 121]],
     [6, [123]],
+  ]);
+});
+
+it('ranks a design that no longer passes without pushing anyone down', () => {
+  expect(rankCosts([100, 200], [74, 150, 300])).toEqual([
+    [1, [100, 74]],
+    [2, [200, 150]],
+    [5, [300]],
   ]);
 });
 
