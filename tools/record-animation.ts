@@ -80,8 +80,11 @@ try {
   await submit();
   await page.getByRole('img', { name: /^Sequence diagram/ }).evaluate((image) => image.decode());
   await setCaption('2. Rejected. The judge finds an order of events in which two fans get the seat.');
-  await capture(3000);
-  const steps = page.getByRole('list', { name: 'Steps' }).getByRole('button');
+  await capture(4500);
+  const stepList = page.getByRole('list', { name: 'Steps' });
+  // The steps begin below the rejection's summary. Scrolling once keeps each click from moving the pane.
+  await stepList.evaluate((list) => list.scrollIntoView({ block: 'center' }));
+  const steps = stepList.getByRole('button');
   for (const step of await steps.all()) {
     await step.click();
     await capture(900);

@@ -13,7 +13,7 @@ import type { Locator, Page } from 'playwright-core';
 import sharp from 'sharp';
 import { openStore } from '../src/app/store/index.ts';
 import { loadQuestionBank } from '../src/content/questions/bank.ts';
-import { getOptionKeys } from '../src/content/questions/index.ts';
+import { getOptionKeys, type Question } from '../src/content/questions/index.ts';
 import { readRecordingText } from '../src/content/recordings/library.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { EXPERIMENTS } from '../src/lab/experiments/index.ts';
@@ -22,16 +22,18 @@ import { qualifyForCertificate } from '../tests/support/exam.ts';
 import { RIGHT_DESIGN } from '../tests/support/judged-designs.ts';
 import { QUORUM_MAIN } from '../tests/support/process.ts';
 import { WebUser } from '../tests/support/web-user.ts';
-import { startWorkspace, type Workspace } from '../tests/support/workspace.ts';
+import { startWorkspace, VIEWPORTS, type Workspace } from '../tests/support/workspace.ts';
 import { Candidate } from './candidate.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
 /** Chat apps show a message at about this width. The page is tall, so that no message has to scroll. */
 const CHAT_VIEWPORT = { width: 550, height: 1600 };
-/** A Monday. The date decides which questions are posted. */
+/** A diagram is cropped rather than shrunk, so the page is tall enough for all of it. */
+const DESIGN_VIEWPORT = { width: 1280, height: 1200 };
+/** It is a Monday, so the season's first unit fills one week of the leaderboard. */
 const FIRST_DAY_MS = Date.parse('2026-12-28T10:00:00Z');
 /** For each day, a member's answer is right (`y`), wrong (`n`) or missing. */
-const DAILY_ANSWERS = { Ana: 'yyyy', Ben: 'ynyy', Chen: 'nyyn', Dara: '-nyy', Emeka: 'y--n' };
+const DAILY_ANSWERS = { Ana: 'yyyyy', Ben: 'ynyyy', Chen: 'nyyny', Dara: '-nyyn', Emeka: 'y---y' };
 
 async function save(name: string, png: Uint8Array | string): Promise<void> {
   const file = `docs/images/${name}.png`;
@@ -47,6 +49,16 @@ async function saveMessages(name: string, first: Locator, last = first): Promise
   const top = requireDefined(await first.boundingBox(), 'the first message');
   const bottom = requireDefined(await last.boundingBox(), 'the last message');
   await save(name, await page.screenshot({ clip: { ...top, height: bottom.y + bottom.height - top.y } }));
+}
+
+function answerPost(member: WebUser, postId: number, question: Question, isRight: boolean): Promise<void> {
+  if (question.kind === 'number')
+    return member.press(`daily:write:${postId}`, {
+      number: String(question.answer.value * (isRight ? 1 : 10)),
+    });
+  assert(question.kind === 'choice', `${question.id} asks for neither a number nor a single choice.`);
+  const index = question.options.findIndex(({ isCorrect }) => isCorrect === isRight);
+  return member.press(`daily:answer:${postId}:${getOptionKeys(question)[index]}`);
 }
 
 async function captureChat({ server, browser }: Workspace): Promise<void> {
@@ -79,17 +91,16 @@ async function captureChat({ server, browser }: Workspace): Promise<void> {
   }
   const getMember = (name: string) => getOrThrow(members, name);
   const [ana, ben, chen] = [getMember('Ana'), getMember('Ben'), getMember('Chen')];
-  await perform(ana.send('/daily post at=09:00 timezone=UTC topic=storage level=1 runs=0'));
+  await perform(ana.send('/daily post at=09:00 timezone=UTC days=mon-fri content=season'));
   await perform(ana.send('/daily now'));
   for (let day = 0; day < DAILY_ANSWERS.Ana.length; day++) {
     if (day > 0) await restartAt(FIRST_DAY_MS + day * DAY_MS);
     await waitUntil(`select count(*) > ${day} from daily_posts where "messageId" is not null`);
     const question = bank.get(String(queryValue('select question from daily_posts order by id desc')));
-    assert(question?.kind === 'choice', 'The daily question is not a single choice. Change the topic.');
+    assert(question, 'The post has no written question.');
     for (const [name, answers] of Object.entries(DAILY_ANSWERS)) {
       if (answers[day] === '-') continue;
-      const index = question.options.findIndex(({ isCorrect }) => isCorrect === (answers[day] === 'y'));
-      await perform(getMember(name).press(`daily:answer:${day + 1}:${getOptionKeys(question)[index]}`));
+      await perform(answerPost(getMember(name), day + 1, question, answers[day] === 'y'));
     }
   }
   // The scheduler adds the number of players to the post.
@@ -153,7 +164,7 @@ async function writeDesign(page: Page, text: string): Promise<void> {
 }
 
 async function captureWebApp({ openPage }: Workspace): Promise<void> {
-  const page = await openPage('Ada', '/problems/payments');
+  const page = await openPage('Ada', '/problems/payments', { viewport: DESIGN_VIEWPORT });
   await writeDesign(page, RIGHT_DESIGN);
   await page.getByRole('tab', { name: 'Stress test' }).click();
   await page.getByRole('slider', { name: 'Traffic' }).press('End');
@@ -164,6 +175,7 @@ async function captureWebApp({ openPage }: Workspace): Promise<void> {
     .waitFor();
   await save('web-design', await page.screenshot());
 
+  await page.setViewportSize(VIEWPORTS.desktop);
   await page.goto('/simulate/raft');
   await page.getByAltText(/^Timeline: /).waitFor();
   await page.getByRole('region', { name: 'What happens' }).getByRole('button').nth(1).click();
