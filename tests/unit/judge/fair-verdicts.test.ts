@@ -1,6 +1,6 @@
 /** A verdict blames a design only for what the judge knows, and tells a story that could happen. */
 
-import { formatVerdict } from '@quorum/judge/report';
+import { formatVerdict, summarizeVerdict } from '@quorum/judge/report';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { judgeSampled } from '../../support/judge.ts';
@@ -90,4 +90,23 @@ on trip:
     ({ text }) => /`(offer|accept)`.*ride_id = ride-B/.exec(text)?.[1] ?? [],
   );
   expect(steps).toEqual(['offer', 'accept']);
+});
+
+it('names the statement and its pitfall in the summary that an interview shows', async () => {
+  const verdict = await judgeChat(
+    'dynamodb',
+    'insert into messages (:conversation, at = 0) ttl 1 h on conflict do nothing',
+  );
+  expect(summarizeVerdict(verdict).reason).toMatch(/`insert` on line 8.*a TTL is no timer/);
+});
+
+it('does not let an S3 event tell a new object from a replaced one', async () => {
+  const verdict = await judgeChat(
+    'dynamodb',
+    `insert into files (:sender, :text) on conflict do update
+table files in s3, key (sender)
+on insert in files:
+  return`,
+  );
+  expect(formatVerdict(verdict)).toMatch(/Rejected by the Paths.*Write `on change in files:`/s);
 });

@@ -165,6 +165,8 @@ export function summarizeVerdict(verdict: Verdict): { title: string; reason: str
       ? [formatHeadline(verdict)]
       : [
           verdict.verdict === 'not-judged' && headline,
+          // Only the step says what to write instead.
+          verdict.test === 'Paths' && verdict.counterexample[0]?.text,
           monthlyCost !== null &&
             `It costs about ${formatBill(Number(monthlyCost.toPrecision(2)))} per month, without traffic to users.`,
           describeHeadroom(verdict),

@@ -87,15 +87,14 @@ interface Reason {
   readonly isUnmodeled?: boolean;
 }
 
-const refuse = (headline: string, { line }: Statement, { text, kind, isUnmodeled }: Reason): TestFailure =>
+const refuse = (headline: string, statement: Statement, { text, kind, isUnmodeled }: Reason): TestFailure =>
   isUnmodeled
     ? {
         isUndecided: true,
-        headline:
-          'The judge doesn’t model this statement as it is written, so it can’t tell whether the design is right.',
-        counterexample: [{ text, line }],
+        headline: `The judge doesn’t model the \`${getWrittenVerb(statement)}\` on line ${statement.line} as it is written, so it can’t tell whether the design is right.`,
+        counterexample: [{ text, line: statement.line }],
       }
-    : reject(headline, text, line, kind);
+    : reject(headline, text, statement.line, kind);
 
 /** The limits that follow from what kind of store it is, unlike the details of one product's query language. */
 const BASIC_FEATURES: readonly Feature[] = [
@@ -550,7 +549,7 @@ function findUnsupportedTransaction(
   // A service can make a call while it holds locks, without expecting the call to roll back.
   if (outside?.verb === 'call' && isInteractive)
     return {
-      text: `\`${outside.text}\` happens outside the database, and would not roll back. Move it before or after the transaction.`,
+      text: `\`${outside.text}\` happens outside the database, and would not roll back. Move it out of the transaction. If it must happen whenever the write commits, make it from \`on change in TABLE:\`, as an outbox does.`,
       isUnmodeled: true,
     };
   if (outside)
@@ -634,6 +633,19 @@ export function* findUnsupportedUses(design: FlowDesign): Generator<TestFailure>
     const store = trigger.kind === 'change' ? findStore(design, trigger.table) : undefined;
     const reason = store && findRefusal(store, { 'change stream': true });
     if (reason) yield reject(`${describe(store)} has no change stream.`, reason.text, line, reason.kind);
+    if (
+      store?.type === 's3' &&
+      trigger.kind === 'change' &&
+      trigger.isInsertOnly &&
+      listStatements(design).some(
+        (one) => one.verb === 'insert' && one.table === trigger.table && typeof one.onConflict === 'object',
+      )
+    )
+      yield reject(
+        `${describe(store)} has no event for new objects only.`,
+        `Replacing an object sends the same event as creating it. Write \`on change in ${trigger.table}:\`.`,
+        line,
+      );
   }
   for (const flow of design.flows)
     for (const statement of flattenStatements(flow.statements)) {
