@@ -1,6 +1,6 @@
 import { createBrief, describeDeepDives, listBriefSections } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
-import { loadJudgedProblem } from '../content/problems/judged.ts';
+import { loadJudgedProblem, omitMenuDirections } from '../content/problems/judged.ts';
 import { listJudgedTitles, requireJudgedTarget } from '../content/problems/judged-targets.ts';
 import { UsageError } from './command-line.ts';
 import { isProblemPath, type Target } from './design-input.ts';
@@ -10,14 +10,16 @@ export const formatProblemList = async () =>
     .map(({ id, title, isTutorial }) => `${id.padEnd(20)} ${isTutorial ? 'Tutorial: ' : ''}${title}`)
     .join('\n');
 
-export function formatBrief({ title, statement, specification }: Target): string {
+export function formatBrief({ title, statement = '', specification }: Target): string {
   const sections = [
     ...listBriefSections(createBrief(specification)),
     describeDeepDives(specification),
   ].flatMap((section) =>
     section ? [section.title, ...section.items.map((item) => `- ${item}`)].join('\n') : [],
   );
-  return [title, statement, ...sections, ...describeSizingOnly(specification)].filter(Boolean).join('\n\n');
+  return [title, omitMenuDirections(statement), ...sections, ...describeSizingOnly(specification)]
+    .filter(Boolean)
+    .join('\n\n');
 }
 
 export function describeSizingOnly({ sizingOnly }: Specification): string[] {

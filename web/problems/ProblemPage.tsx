@@ -62,6 +62,9 @@ function Problem({ name, wantedFollowUp }: { readonly name: string; readonly wan
       problem={catalog.data}
       originalSolution={isFollowUp ? findSolution(original.data?.submissions ?? [])?.text : undefined}
       nextTutorial={isTutorial ? tutorials[tutorialIndex + 1] : undefined}
+      firstTutorial={
+        isTutorial || list.data.problems.some(({ status }) => isSolved(status)) ? undefined : tutorials[0]
+      }
       update={query.mutate}
     />
   );

@@ -57,6 +57,8 @@ interface ProblemWorkspaceProps {
   /** For a follow-up, the learner's accepted design for the original problem, from which they start. */
   readonly originalSolution: string | undefined;
   readonly nextTutorial?: JudgedProblemSummary;
+  /** It is set for a learner who has solved nothing, and so may never have seen the notation. */
+  readonly firstTutorial?: JudgedProblemSummary;
   /** Reloads `judged`, and shows the value that it is given meanwhile. */
   readonly update: KeyedMutator<JudgedProblemDetails>;
 }
@@ -77,10 +79,16 @@ export function ProblemWorkspace({
   problem,
   originalSolution,
   nextTutorial,
+  firstTutorial,
   update,
 }: ProblemWorkspaceProps) {
   const { followUp, brief, starter, submissions, own } = judged;
   const target = { problem: judged.problem, followUp };
+  const tutorialOffer = firstTutorial && !findSolution(submissions) && (
+    <p className="hint">
+      New here? <Link href={`/problems/${firstTutorial.id}`}>Try tutorial 1</Link>.
+    </p>
+  );
   useDocumentTitle(formatTargetTitle(judged));
   const hasServer = useHasServer();
   const isWide = useIsWideScreen();
@@ -181,6 +189,7 @@ export function ProblemWorkspace({
         {!opened && shown.id === latestResult?.submission.id && shown.verdict.scenario && (
           <AttackOffer key={shown.id} brief={brief} submission={shown} />
         )}
+        {shown.verdict.errors.length > 0 && tutorialOffer}
         {!own && judged.sizingOnly && <SizingOnlyLink sizingOnly={judged.sizingOnly} />}
       </>
     ),
@@ -263,7 +272,7 @@ export function ProblemWorkspace({
     {
       id: 'problem',
       label: 'Problem',
-      content: <Statement judged={judged} problem={problem} notice={notice} />,
+      content: <Statement judged={judged} problem={problem} notice={notice || tutorialOffer} />,
     },
     isWide
       ? { id: 'verdict', label: 'Verdict', content: <div ref={setVerdictElement} className="verdict-pane" /> }
@@ -322,9 +331,6 @@ function NextSteps({ judged, question, nextTutorial, onShowAnswer }: NextStepsPr
     label: judged.followUp > 0 ? 'Try the next follow-up' : 'Try the follow-up',
     path: `/${getTargetPath({ problem: judged.problem, followUp: nextFollowUp.followUp })}`,
   };
-  const more = nextTutorial
-    ? { label: `Next tutorial: ${nextTutorial.title}`, path: `/problems/${nextTutorial.id}` }
-    : followUpLink;
   // A question about more traffic has its button in the verdict.
   const questionLink = question?.followUp
     ? followUpLink
@@ -339,7 +345,16 @@ function NextSteps({ judged, question, nextTutorial, onShowAnswer }: NextStepsPr
           {questionLink.label} <ArrowRight />
         </Link>
       )}
-      <NextTaskLinks more={more === questionLink ? undefined : more} isSecondary={question !== undefined} />
+      {nextTutorial ? (
+        <Link className="button next-task-link primary" href={`/problems/${nextTutorial.id}`}>
+          <span>Next tutorial: {nextTutorial.title}</span> <ArrowRight />
+        </Link>
+      ) : (
+        <NextTaskLinks
+          more={followUpLink === questionLink ? undefined : followUpLink}
+          isSecondary={question !== undefined}
+        />
+      )}
       <button type="button" className="ghost" onClick={onShowAnswer}>
         See accepted designs
       </button>

@@ -54,6 +54,14 @@ export const listJudgedProblemIds = (): readonly string[] => listIds('content/pr
 /** The ids start with `tutorial-` and a number, so this is the order in which they teach. */
 export const listTutorialIds = (): readonly string[] => listIds('content/tutorials');
 
+/** Tells from a built-in problem's folders that it is `sizing only`, so that a list needn't parse every problem. */
+export const isSizingOnly = (id: string): boolean =>
+  existsSync(join(projectRoot, 'content/problems', id, 'sized'));
+
+/** Removes a tutorial's paragraph about the menus, which only the browser has. */
+export const omitMenuDirections = (statement: string): string =>
+  statement.replace(/\n\nIf you design with \*\*Menus\*\*.*/s, '');
+
 const readDesigns = memoize((problemFolder: string): readonly ListedDesign[] =>
   listFiles(problemFolder)
     .flatMap((folder) => [folder, `${folder}/rejected`])

@@ -34,6 +34,10 @@ describe('mistakes', () => {
     ['an unknown table', inFlow('delete from orders'), 4, 'There is no table `orders`'],
     ['an unknown reply', inFlow('return success'), 4, 'It can return `ok`, `declined`, `owned`, `retry`'],
     ['an unknown call', inFlow('call chrge'), 4, 'Did you mean `charge`?'],
+    ['a misspelled type of store', 'table t in postgress, key (a)', 1, 'Did you mean `postgres`?'],
+    ['a misspelled store', 'ledger: postgres\ntable t in leger, key (a)', 2, 'Did you mean `ledger`?'],
+    ['an undeclared store', 'table t in db, key (a)', 1, 'such as `db: postgres`'],
+    ['an if without a colon', inFlow('if found return ok'), 4, 'Put a colon after the condition'],
     ['a table without a key', 'table t in postgres', 1, 'has no key'],
     [
       'an insert that ignores duplicates silently',
@@ -140,7 +144,7 @@ it('says what to write for a product that the catalog lacks', () => {
 describe('help', () => {
   it('has topics that fit in a chat message, and examples that parse', () => {
     expect(NOTATION_HELP.filter(({ markdown }) => markdown.length > 1800)).toEqual([]);
-    for (const { markdown } of NOTATION_HELP.slice(1, 3))
+    for (const { markdown } of [NOTATION_HELP[0]!, NOTATION_HELP[2]!])
       expect(parseFlowDesign(markdown.split('```')[1]!).errors).toEqual([]);
   });
 

@@ -160,14 +160,24 @@ class ReferenceChecker {
 
   *#checkComponent(name: string, types: readonly ComponentType[]): Messages {
     const component = this.#design.components.find((one) => one.name === name);
-    if (!component)
+    if (!component) {
+      const closest = this.#suggestComponent(name, types);
       yield {
         kind: 'unknown component',
         subject: name,
-        message: `There is no component \`${name}\`. Declare it with a line such as \`${name}: ${types[0]}\`.`,
+        message: `There is no component \`${name}\`. ${closest ? `Did you mean \`${closest}\`?` : `Declare it with a line such as \`${name}: ${types[0]}\`.`}`,
       };
-    else if (!types.includes(component.type))
+    } else if (!types.includes(component.type))
       yield `\`${name}\` is a \`${component.type}\` component, but this needs ${joinWithOr(quoteAll(types))}.`;
+  }
+
+  #suggestComponent(name: string, types: readonly ComponentType[]): string | undefined {
+    // Short names such as `db` and `s3` are all within a typo of each other.
+    if (name.length <= 3) return undefined;
+    const declared = this.#design.components.filter(({ type }) => types.includes(type));
+    // A store can be named by its type, without a declaration.
+    const implied = TABLE_TYPES.filter((type) => type !== name && types.includes(type));
+    return findClosestMatch(name, [...declared.map((one) => one.name), ...implied]);
   }
 
   *#checkTable(table: Table): Messages {

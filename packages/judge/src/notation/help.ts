@@ -5,21 +5,8 @@ import { WORKFLOW_FORMS } from './workflows.ts';
 const code = (...lines: string[]) => ['```', ...lines, '```'].join('\n');
 const topic = (title: string, ...paragraphs: string[]) => ({ title, markdown: paragraphs.join('\n\n') });
 
-/** Each topic fits in one chat message. */
+/** Each topic fits in one chat message. The help opens on the first, so that one has a complete design. */
 export const NOTATION_HELP: readonly { readonly title: string; readonly markdown: string }[] = [
-  // This is how to spell whatever is not SQL. It is the same for every problem, so it gives away no design.
-  topic(
-    'Summary',
-    'Write a subset of SQL, one table at a time, without joins or `GROUP BY`. A selected column becomes a `:name`.',
-    [
-      '- **Stores:** `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`.',
-      '- **Tables:** `CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, with `split 8 ways` to spread a hot key, or with `starts with (:field, column = :other)` to load existing data.',
-      '- **Caches:** `cache c of t in mem, ttl 1 min` fills itself as you `SELECT` from `c`. `SELECT … on replica` can lag, as can DynamoDB without `SELECT … consistent`.',
-      '- **Branches:** `else return …` after a statement stops on no row, a taken key or a refusal. Indent below `if :n > 0:`, `else:` and `for each row in (SELECT …):`.',
-      '- **Background flows:** `on change in t:`, `every 1 s:`, and `on message in q:` after `send to q [after 5 s]`, which passes every `:name`.',
-      '- **Flow options** go before the colon, after a comma: `for each row in t where …`, `batch 1 s`, `at most 100/s`.',
-    ].join('\n'),
-  ),
   topic(
     'Overview',
     'A design has components, tables with their keys, and a flow for each operation. A flow is a list of SQL-like statements, which can branch and return early. This one lets a user like a photo once, and counts the likes:',
@@ -40,6 +27,19 @@ export const NOTATION_HELP: readonly { readonly title: string; readonly markdown
     ),
     "`:photo` is a **name**: a field of the request, or something that the flow has read. A bare word such as `n` is a **column**, and `'held'` is a string. Columns are not declared, and exist once something writes them. In an `insert`, `:photo` is short for `photo = :photo`.",
     'Indent the statements of a flow. A line that is indented further continues the one above. Comments start with `#`.',
+  ),
+  // This is how to spell whatever is not SQL. It is the same for every problem, so it gives away no design.
+  topic(
+    'Summary',
+    'Write a subset of SQL, one table at a time, without joins or `GROUP BY`. A selected column becomes a `:name`.',
+    [
+      '- **Stores:** `db: postgres, 4 vCPUs, 2 shards, standby, 1 replica`, `mem: redis, 8 GB, 2 shards, 1 replica`, `log: cassandra, 3 nodes`, `idx: opensearch, 2 nodes`, `kv: dynamodb`, `files: s3`, `edge: cdn`, `q: queue`, `events: stream`.',
+      '- **Tables:** `table t in db, key (a, b)` or `CREATE TABLE t (…) IN db` is sharded by its first key column. It can end with `TTL 7 days`, with `split 8 ways` to spread a hot key, or with `starts with (:field, column = :other)` to load existing data.',
+      '- **Caches:** `cache c of t in mem, ttl 1 min` fills itself as you `SELECT` from `c`. `SELECT … on replica` can lag, as can DynamoDB without `SELECT … consistent`.',
+      '- **Branches:** `else return …` after a statement stops on no row, a taken key or a refusal. Indent below `if :n > 0:`, `else:` and `for each row in (SELECT …):`.',
+      '- **Background flows:** `on change in t:`, `every 1 s:`, and `on message in q:` after `send to q [after 5 s]`, which passes every `:name`.',
+      '- **Flow options** go before the colon, after a comma: `for each row in t where …`, `batch 1 s`, `at most 100/s`.',
+    ].join('\n'),
   ),
   topic(
     'Components',

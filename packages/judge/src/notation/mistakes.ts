@@ -147,6 +147,13 @@ function toMistake(
   { line, column, message, kind, verb, unexpected }: NotationSyntaxError,
   usesSql: boolean,
 ): Mistake {
+  if (verb === 'if' && isWord(unexpected?.token, 'return') && message.includes('`:`'))
+    return {
+      line,
+      column,
+      message: 'Put a colon after the condition, as in `if found: return …`.',
+      kind: 'malformed if',
+    };
   const word = usesSql && kind === 'bare' && unexpected?.token?.source.trim();
   return {
     line,

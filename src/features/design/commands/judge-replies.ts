@@ -6,7 +6,7 @@ import { createFollowUpStarter, hasLostLineBreaks } from '@quorum/judge/notation
 import { canAbridge, describeWarning, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
 import { isTimeoutVerdict, type NextQuestion, type TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
-import { compact } from 'es-toolkit';
+import { compact, partition } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import {
@@ -33,6 +33,7 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getProblemCatalog, MODEL_ANSWER_SECTIONS } from '../../../content/problems/index.ts';
+import { isSizingOnly, listTutorialIds, omitMenuDirections } from '../../../content/problems/judged.ts';
 import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts';
 import {
   attackActions,
@@ -112,6 +113,24 @@ export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Butto
 
 const createFollowUpButton = ({ problem }: JudgeTarget, followUp: number) =>
   createBriefButton({ problem, followUp }, capitalize(formatFollowUp(followUp)));
+
+/** Offers the first tutorial to a person who has solved nothing, and so may never have seen the notation. */
+async function createFirstTutorialButtons(
+  { problem }: JudgeTarget,
+  { store, learner, channelRef }: DesignContext,
+): Promise<Button[]> {
+  const [first] = listTutorialIds();
+  if (!first || problem === first || PLATFORM_TRAITS[channelRef.platform].isReadByModel) return [];
+  const progress = await store.designSubmissions.listProgress(learner.id);
+  if (progress.some(({ status }) => isSolved(status))) return [];
+  return [createBriefButton({ problem: first, followUp: 0 }, 'New here? Try tutorial 1')];
+}
+
+function createNextTutorialButton({ problem, isTutorial }: ResolvedTarget): Button | undefined {
+  const ids = listTutorialIds();
+  const next = isTutorial && ids[ids.indexOf(problem) + 1];
+  return next ? createBriefButton({ problem: next, followUp: 0 }, 'Next tutorial') : undefined;
+}
 
 /** A hint's place among those for a rejection, or among all of the problem's if there is no `topic` or `test`. */
 interface HintRequest {
@@ -198,6 +217,9 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
   const states = entries
     .flatMap((entry) => [entry, ...entry.startedFollowUps])
     .map((one) => one.recheckState);
+  const [tutorials, problems] = partition(entries, ({ isTutorial }) => isTutorial);
+  const [sizingOnly, solvable] = partition(problems, ({ id }) => isSizingOnly(id));
+  const tutorial = tutorials.find(({ status }) => !isSolved(status));
   const formatList = (title: string, group: readonly JudgedProblemSummary[]) => {
     const solvedCount = group.filter(({ status }) => isSolved(status)).length;
     return text(
@@ -216,13 +238,13 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
           ),
         ]
       : []),
-    formatList(
-      'Tutorials',
-      entries.filter(({ isTutorial }) => isTutorial),
-    ),
-    formatList(
-      'Problems',
-      entries.filter(({ isTutorial }) => !isTutorial),
+    formatList('Tutorials', tutorials),
+    formatList('Problems', solvable),
+    text(
+      [
+        '**Sizing practice** (only sizes are tested, so no design is accepted)',
+        ...sizingOnly.map(formatProblemLine),
+      ].join('\n'),
     ),
     {
       kind: 'select',
@@ -231,10 +253,21 @@ export async function buildProblemListReply(context: DesignContext): Promise<Rep
       options: entries.map(({ id, title, status }) => ({
         value: id,
         label: truncateAtWord(title, MAX_OPTION_LENGTH),
-        description: PROBLEM_STATUS_LABELS[status],
+        description: `${PROBLEM_STATUS_LABELS[status]}${isSizingOnly(id) ? ' · Sizing practice' : ''}`,
       })),
     },
-    buttons(NOTATION_BUTTON, OWN_PROBLEMS_BUTTON),
+    buttons(
+      ...(tutorial
+        ? [
+            createBriefButton(
+              { problem: tutorial.id, followUp: 0 },
+              `Start tutorial ${tutorials.indexOf(tutorial) + 1}`,
+            ),
+          ]
+        : []),
+      NOTATION_BUTTON,
+      OWN_PROBLEMS_BUTTON,
+    ),
   );
 }
 
@@ -311,7 +344,7 @@ const buildWholeBriefBlocks = ({ summary: { brief, deepDives } }: ResolvedTarget
 
 /** A person gets the summary first. An assistant gets everything, because it has to know all that is judged. */
 const buildProblemBlocks = (target: ResolvedTarget, { channelRef }: DesignContext): MessageBlock[] => [
-  ...splitCodeBlocks(target.statement),
+  ...splitCodeBlocks(omitMenuDirections(target.statement)),
   ...(PLATFORM_TRAITS[channelRef.platform].isReadByModel
     ? buildWholeBriefBlocks(target)
     : buildBriefSummaryBlocks(target.summary.brief, target.statement)),
@@ -345,6 +378,7 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
     ),
     buttons(
       writeButton,
+      ...(await createFirstTutorialButtons(target, context)),
       ...createDetailsButtons(target, context),
       ...createDescribeButtons(target, context),
       ...(latestSubmission || hasDraft(target, context)
@@ -495,6 +529,7 @@ export async function buildSubmissionReply(
   const { nextQuestion } = verdict;
   const followUp = nextQuestion?.followUp ?? target.followUp + 1;
   const onward = compact([
+    createNextTutorialButton(target),
     nextQuestion && createQuestionButton(target, id, nextQuestion),
     followUp <= target.followUpNames.length && createFollowUpButton(target, followUp),
   ]);
@@ -513,7 +548,7 @@ export async function buildSubmissionReply(
         ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
         editButton,
         ...(hasMistakes
-          ? []
+          ? await createFirstTutorialButtons(target, context)
           : createHintButtons(target, {
               index: 0,
               topic: findHintTopic(verdict),

@@ -51,6 +51,9 @@ export async function buildEntryBlocks(week: Week, { store, learner }: WeekConte
   return [
     heading(`Problem of the week: ${title}`),
     text(truncateAtWord(statement, MAX_STATEMENT_LENGTH)),
+    text(
+      `You write a design, and the judge, a program, runs it and accepts it or shows how it fails.${hasLoad ? ` To be ranked, get a design accepted${shownAs === undefined ? ' and press **Show my design and name**' : ''}. The cheapest to run wins.` : ''}`,
+    ),
     text(`${describeEntry(entry)} Submit as often as you like until ${formatTimeTag(week.closesAt)}.`),
     text(
       shownAs === undefined

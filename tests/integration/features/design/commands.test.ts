@@ -31,7 +31,7 @@ it('opens a problem when no subcommand is named', async () => {
 it('explains each topic of the notation, and lists the topics for anything else', async () => {
   for (const { title } of NOTATION_HELP)
     expect(await ana.runCommand(`/design help ${title}`)).toContain(`Design notation: ${title}`);
-  expect(await ana.runCommand('/design help')).toContain('Design notation: Summary');
+  expect(await ana.runCommand('/design help')).toMatch(/Design notation: Overview.*table likes.*on like:/s);
   expect(await ana.runCommand('/design help slos')).toMatch(/no such topic.*Components, AWS words, Tables/);
 });
 

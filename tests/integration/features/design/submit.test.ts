@@ -94,6 +94,27 @@ it.each(listTutorialIds().slice(0, 1))('gives %s a status', async (id) => {
   expect(await getStatus(problem)).toBe('Solved');
 });
 
+it('leads someone who has solved nothing into the tutorials, and from one to the next', async () => {
+  const offer = 'New here? Try tutorial 1';
+  expect(await submit('')).toContain(offer);
+  await submit('tabel t');
+  expect(await ana.press(offer)).not.toMatch(/Menus|New here/);
+  const { answers } = await requireJudgedTarget('tutorial-1-tables');
+  await ana.fill('Write design', { design: answers[0]!.text });
+  expect(ana.button('Next tutorial').style).toBe('primary');
+  expect(await ana.press('Next tutorial')).toMatch(/Conditional writes.*if found: return taken/s);
+  expect(await submit('')).not.toContain(offer);
+  expect(await ana.runCommand('/design')).toContain('Start tutorial 2');
+});
+
+it('lists the problems that accept no design apart, and leaves them out of the count', async () => {
+  const [, count, solvable, sizingOnly] =
+    /Problems\*\* \(0 of (\d+) solved\)(.*?)Sizing practice(.*)/s.exec(await ana.runCommand('/design')) ?? [];
+  expect(solvable!.match(/^- /gm)).toHaveLength(Number(count));
+  expect(solvable).not.toContain('`object-store`');
+  expect(sizingOnly).toContain('`object-store`');
+});
+
 it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, message) => {
   expect(await submit(text)).toMatch(message);
   expect(getDraft()).toBe(text);

@@ -77,7 +77,9 @@ it('ranks the designs, and shows only those whose authors agreed', { tags: 'slow
   await submit(ana, payments.answers[0]!.text.replace('8 vCPUs', '4 vCPUs'));
   await submit(ben, COSTLY_DESIGN);
   await submit(cho, payments.answers[1]!.text.replaceAll('payments', 'secret'));
-  expect(await group.perform(ana, '/week')).toMatch(/costs \$1,747 a month\. Submit.*won’t be shown/s);
+  expect(await group.perform(ana, '/week')).toMatch(
+    /To be ranked.*costs \$1,747 a month\. Submit.*won’t be shown/s,
+  );
   await group.perform(ana, 'week:consent:1:show');
   for (const choice of ['show', 'hide']) await press(ben, `week:consent:1:${choice}`);
   await group.advanceMinutes(1);
