@@ -1,4 +1,6 @@
 import { judgeDesign } from '@quorum/judge';
+import { createBrief, readFlowDesign } from '@quorum/judge/notation';
+import { listDecisions } from '@quorum/judge/readback';
 import { median } from 'es-toolkit';
 import * as z from 'zod';
 import { UsageError } from '../../src/cli/command-line.ts';
@@ -36,10 +38,15 @@ export async function evaluateTranslations(file: string): Promise<void> {
   const trials = readCaseLines(file, FORMAT).map(parseTrial);
   const accepted = new Set<Trial>();
   for (const trial of trials) {
-    const { verdict, headline } = judgeDesign(
-      (await requireJudgedTarget(trial.problem)).specification,
-      trial.design,
-    );
+    const { specification } = await requireJudgedTarget(trial.problem);
+    const { verdict, headline, errors } = judgeDesign(specification, trial.design);
+    // A recording can be older than a question. Its candidate never answered that, so no quote can be added.
+    const { design } = readFlowDesign(createBrief(specification), trial.design);
+    for (const { id } of errors.length > 0 ? [] : listDecisions(design))
+      if (!trial.quotes?.some(({ decision }) => decision === id))
+        console.log(
+          `? ${trial.id} (${trial.category}): ${id} has no quote, so the candidate would be asked.`,
+        );
     if (verdict === 'accepted') accepted.add(trial);
     if (accepted.has(trial) === trial.source.includes('/rejected/'))
       console.log(`✗ ${trial.id} (${trial.category}): ${headline}`);
