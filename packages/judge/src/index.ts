@@ -1,4 +1,5 @@
 export { auditProblem } from './audit/index.ts';
+export { listAmbiguousUpdates } from './explain/missing-item.ts';
 export { judgeDesign } from './judge.ts';
 export { listWhatIfs } from './probes/what-ifs.ts';
 export { RaceCache } from './race-cache.ts';

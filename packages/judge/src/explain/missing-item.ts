@@ -5,13 +5,14 @@
 
 import { findStatementPath } from '../notation/access.ts';
 import { formatAssignment } from '../notation/format.ts';
-import { getTable } from '../notation/names.ts';
+import { getTable, listStatements } from '../notation/names.ts';
 import { mayMeanUpsert } from '../notation/plain-updates.ts';
 import {
   type Assignment,
   type Expression,
   type FlowDesign,
   mapStatements,
+  type NotationError,
   type StatementOf,
 } from '../notation/syntax.ts';
 import type { Violation } from '../search/index.ts';
@@ -69,23 +70,34 @@ export const replaceWithUpsert = (design: FlowDesign, { line, table }: Update): 
       : one,
   );
 
-/** Asks what an `update` means, and gives the words for each answer. */
-export function askAboutMissingItem(design: FlowDesign, update: Update): TestFailure {
+/** Gives the words for each meaning of an `update`. */
+function describeMeanings(design: FlowDesign, update: Update): string {
   const table = getTable(design, update.table);
   const inserted = listFirstValues(design, update);
   const ttl = update.ttlSeconds ? ` ttl ${update.ttlSeconds} s` : '';
   const upsert = `insert into ${table.name} (${inserted.map(formatAssignment).join(', ')})${ttl} on conflict do update set ${update.values.map(formatAssignment).join(', ')}`;
-  return {
-    isUndecided: true,
-    headline: `An \`update\` of \`${table.name}\` can find no item, and the design doesn’t say whether it then creates one.`,
-    counterexample: [
-      {
-        line: update.line,
-        text: `To create it, as \`UpdateItem\` does, write \`${upsert}\`. If the item must exist, add \`and ${table.key[0]} is not null\`, or an \`else\`.`,
-      },
-    ],
-  };
+  return `To create it, as \`UpdateItem\` does, write \`${upsert}\`. If the item must exist, add \`and ${table.key[0]} is not null\`, or an \`else\`.`;
 }
+
+/** Asks what an `update` means. */
+export const askAboutMissingItem = (design: FlowDesign, update: Update): TestFailure => ({
+  isUndecided: true,
+  headline: `An \`update\` of \`${update.table}\` can find no item, and the design doesn’t say whether it then creates one.`,
+  counterexample: [{ line: update.line, text: describeMeanings(design, update) }],
+});
+
+/**
+ * Asks about every `update` that a verdict could ask about. It runs no test, so it tells nothing about the design's bugs.
+ *
+ * @param design A result of `normalizeDesign`.
+ */
+export const listAmbiguousUpdates = (design: FlowDesign): NotationError[] =>
+  listStatements(design)
+    .filter((one) => mayMeanUpsert(design, one))
+    .map((update) => ({
+      line: update.line,
+      message: `Say what happens if the item is missing. ${describeMeanings(design, update)}`,
+    }));
 
 /** Says which meaning an `update` has in a counterexample that was found after `replaceWithUpsert`. */
 export function noteUpsert(failure: TestFailure, { line }: Update): TestFailure {

@@ -1,16 +1,24 @@
-/** Judges a design by the exam's two extra rules, and then as usual. */
-import { judgeDesign } from '@quorum/judge';
-import { createBrief, flattenStatements, type NotationError, readFlowDesign } from '@quorum/judge/notation';
+/** Judges a design by the exam's three extra rules, and then as usual. */
+import { judgeDesign, listAmbiguousUpdates } from '@quorum/judge';
+import {
+  createBrief,
+  flattenStatements,
+  type NotationError,
+  normalizeDesign,
+  readFlowDesign,
+} from '@quorum/judge/notation';
 import { createUnjudgedVerdict, type Verdict } from '@quorum/judge/verdict';
 import { createExamSpecification } from './specification.ts';
 import type { DesignTask } from './variants.ts';
 
 /**
- * Both rules keep one design from fitting every load. A service that the judge sizes would grow with it, and the judge
- * estimates background work low, which could hide the CPU time of `verify`.
+ * Two rules keep one design from fitting every load. A service that the judge sizes would grow with it, and the judge
+ * estimates background work low, which could hide the CPU time of `verify`. The third settles what each `update` means
+ * before any test runs. The judge would ask only once it had found a bug, which would make a wrong design free to try.
  */
 export function findTextErrors(task: DesignTask, text: string): readonly NotationError[] {
-  const { design, errors } = readFlowDesign(createBrief(createExamSpecification(task)), text);
+  const brief = createBrief(createExamSpecification(task));
+  const { design, errors } = readFlowDesign(brief, text);
   if (errors.length > 0) return errors;
   const unsized = design.components
     .filter(({ type, size }) => type === 'service' && size.instances === undefined)
@@ -26,7 +34,7 @@ export function findTextErrors(task: DesignTask, text: string): readonly Notatio
       line,
       message: 'The reply to a vote depends on `verify`, so only `on vote` may call it.',
     }));
-  return [...unsized, ...misplaced];
+  return [...unsized, ...misplaced, ...listAmbiguousUpdates(normalizeDesign(brief, design))];
 }
 
 /** It can take seconds of CPU time, so a server must call it in a worker. */

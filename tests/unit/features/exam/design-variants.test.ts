@@ -153,3 +153,15 @@ it('can start at any variant, and gives a different load to each attempt', () =>
   });
   expect(new Set(loads).size).toBe(DESIGN_VARIANTS.length);
 });
+
+it('asks what an update of a missing item means before any test runs', () => {
+  const write = (end: string) => `api: service, 2 instances
+table totals in dynamodb, key (act)
+on vote:
+  update totals set n = n + 1 where act = :act${end}`;
+  expect(judgeExamDesign(createTask(first), write(''))).toMatchObject({
+    test: null,
+    errors: [{ line: 4, message: expect.stringContaining('`and act is not null`') }],
+  });
+  expect(judgeExamDesign(createTask(first), write(' and act is not null')).errors).toEqual([]);
+});
