@@ -1,6 +1,6 @@
 /** Keeps the visitor's progress in the browser. Whatever is damaged counts as missing, and the rest is still used. */
 
-import { TEST_NAMES } from '@quorum/judge/verdict';
+import { TEST_NAMES, WARNING_KINDS } from '@quorum/judge/verdict';
 import * as z from 'zod/mini';
 import type { DesignSubmission, JudgeTarget } from '../../src/features/design/api.ts';
 import { formatFollowUpSlug } from '../../src/lib/drafts.ts';
@@ -105,7 +105,14 @@ const verdictSchema = z.looseObject({
     ),
   ),
   warnings: z.optional(
-    z.array(z.object({ kind: z.literal('deadlock'), headline: z.string(), trace: z.array(stepSchema) })),
+    z.array(
+      z.object({
+        kind: z.enum(WARNING_KINDS),
+        headline: z.string(),
+        requirement: optionalText,
+        trace: z.array(stepSchema),
+      }),
+    ),
   ),
 });
 

@@ -131,6 +131,72 @@ it.each(['filter n = 1 limit 1 consistent', 'limit 1, FilterExpression n = 1'])(
   },
 );
 
+const writeReads = (steps: string, index = '') =>
+  `table t in dynamodb, key (user, at)${index}${FLOWS}  PutItem t (:user, at = 1, n = 1)\n  ${steps}`;
+
+it.each([
+  ['n = 1 limit 1', '', 1],
+  ['at != 1 limit 5', '', 1],
+  ['n = 1 and at > 0 limit 1', ', LSI (n)', 1],
+  ['n = 1', '', 0],
+  ['at > 0 and at < 9 limit 1', '', 0],
+  ['at = 1 and n = 1 limit 1', '', 0],
+  ['n = 1 limit 1', ', LSI (n)', 0],
+  ['n = 1 limit 1', ', index (user, at) where n = 1', 0],
+])(
+  'refuses a `Query`, and warns of a `select`, only if %j filters after its limit%s',
+  (end, index, count) => {
+    const write = (verb: string) => writeReads(`${verb} n from t where user = :user and ${end}`, index);
+    expect(listMessages(write('Query'))).toEqual(Array(count).fill(expect.stringContaining('is a filter')));
+    expect(judgeSampled({ ...tutorial, scenarios: [], traffic: [] }, write('select'))).toMatchObject({
+      verdict: 'accepted',
+      warnings: Array(count).fill({ kind: 'filtered-limit', trace: [{ line: 7 }] }),
+    });
+  },
+);
+
+it.each([
+  ['GetItem user', '', 1],
+  ['Query user', '\n  if found: return', 1],
+  ['GetItem user', '\n  if not found: PutItem t (:user, at = 2); return', 1],
+  ['GetItem user', '\n  if not found: return', 0],
+  ['GetItem user', ' else return', 0],
+  ['GetItem user as stored_user', '', 0],
+  ['GetItem *', '', 0],
+  ['select user', '', 0],
+])('refuses %j with %j only if a miss loses a field that is still needed', (start, end, count) => {
+  const text = writeReads(`${start} from t where user = :user and at = 2${end}\n  call welcome`);
+  expect(listMessages(text)).toEqual(Array(count).fill(expect.stringContaining('`user as stored_user`')));
+});
+
+it.each(['BatchWriteItem t (:user, at = 2)', 'BatchWriteItem:\n    PutItem t (:user, at = 2)'])(
+  'says what to write for %j',
+  (steps) => {
+    expect(listMessages(writeReads(steps))).toEqual([expect.stringContaining('`DeleteItem` for each item')]);
+  },
+);
+
+it.each([
+  ['100 ms', 'fails'],
+  ['10 s', 'passes'],
+])('mixes a cached item with a new one in a batch through DAX: after %s %s', (delay, outcome) => {
+  const scenarios = tutorial.scenarios.slice(0, 1).map((one) => ({
+    ...one,
+    rules: one.rules.map((rule) => ({ ...rule, holds: 'normally' as const })),
+  }));
+  const text = `m: DAX\ntable t in dynamodb, key (user, n)\ncache c of t in m, ttl 1 h
+on sign_up:
+  GetItem n from c where user = :user and n = 1
+  PutItem t (:user, n = 1)
+  PutItem t (:user, n = 2)
+  send to q after ${delay}
+on message in q:
+  BatchGetItem sum(n) as total from c where user = :user and n in (1, 2)
+  if :total = 2: return
+  call welcome idempotency key :user`;
+  expect(searchRaces({ ...tutorial, scenarios }, text)?.outcome).toBe(outcome);
+});
+
 it('lets an eventually consistent read honor an opt-out within its minute', () => {
   const text = readFileSync('content/problems/notifications/accepted/1-separate-queues.design', 'utf8');
   const scenarios = notifications.scenarios.filter(({ title }) => /opt(?:s|ed) out/.test(title));

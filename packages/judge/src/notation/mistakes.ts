@@ -92,7 +92,13 @@ const AWS_TERMS = [
   },
   { words: ['gsi'], keyword: 'index', advice: 'Write `index (a, b)` for a secondary index.' },
   {
-    words: ['put', 'putitem', 'put_item', 'batchwriteitem'],
+    words: ['batchwriteitem', 'batchwriteitems', 'batchwrite', 'batch_write_item', 'batch_write'],
+    keyword: 'select',
+    advice:
+      'A batch has no order and can fail in part. Write a `PutItem` or a `DeleteItem` for each item, or one below `for each row in (Query …):`. To write all or none, put them below `TransactWriteItems:`.',
+  },
+  {
+    words: ['put', 'putitem', 'put_item'],
     keyword: 'select',
     advice:
       'Write `PutItem TABLE (:name, column = VALUE)`, which can end with `if attribute_not_exists(column)`.',

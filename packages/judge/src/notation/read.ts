@@ -4,6 +4,7 @@ import { formatThousands } from '@quorum/util';
 import { sortBy, sumBy, uniqBy } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
 import { checkProducts } from './aws/check.ts';
+import { checkAwsReads } from './aws/reads.ts';
 import { explainHiddenCharacters } from './characters.ts';
 import { checkReferences } from './check.ts';
 import { closeScripts } from './exits.ts';
@@ -150,6 +151,7 @@ function read(
     [
       ...parsed.refusals,
       ...checkProducts(brief, design),
+      ...(unreadable ? [] : checkAwsReads(brief, design)),
       ...(found.length > 0
         ? correctFailureTests(parsed.lines, found)
         : checkKinds(brief, splitShardedIndexes(design))),

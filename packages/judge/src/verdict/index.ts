@@ -148,9 +148,17 @@ export interface SearchBounds {
   readonly walks?: { readonly runs: number; readonly faults: number };
 }
 
+export const WARNING_KINDS = [
+  'deadlock',
+  'several-faults',
+  'transaction-conflicts',
+  'split-batch',
+  'filtered-limit',
+] as const;
+
 /** Something that the design survives, or that is too rare to reject it for. It never changes the verdict. */
 export interface VerdictWarning {
-  readonly kind: 'deadlock' | 'several-faults' | 'transaction-conflicts' | 'split-batch';
+  readonly kind: (typeof WARNING_KINDS)[number];
   readonly headline: string;
   /** The requirement that several faults can break, as the problem states it. */
   readonly requirement?: string;
