@@ -85,9 +85,10 @@ export function createRejectedFormRecovery(cluster: ClusterCoordination): Reject
 function prefillField(field: FormField, { fields }: SubmitEvent): FormField {
   const submitted = fields[field.name];
   if (submitted === undefined || field.kind === 'file' || field.kind === 'people') return field;
+  // A channel picker has no options, but submits a list.
   return 'options' in field
     ? { ...field, value: [submitted].flat() }
-    : { ...field, value: typeof submitted === 'string' ? submitted : '' };
+    : { ...field, value: typeof submitted === 'string' ? submitted : (submitted[0] ?? '') };
 }
 
 /** Longer values are echoed as code, and then as a file, because formatting them for a platform takes ever longer. */

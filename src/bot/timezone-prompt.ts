@@ -1,6 +1,7 @@
 /** On platforms that do not report a time zone, users set theirs by picking their current local time. */
 
 import { getElementOrThrow, InvalidInputError, MINUTE_MS } from '@quorum/util';
+import { partition } from 'es-toolkit/array';
 import { footnote, type MessageBlock, text } from '../chat/index.ts';
 import type { Learner, LearnerRepository, TransactionalStore } from '../infra/db/index.ts';
 import {
@@ -59,12 +60,16 @@ const MAX_SELECT_OPTIONS = 25;
 
 /**
  * Asks the user for their local time. The select triggers `action` with the matching time zone as its value.
+ * @param groupZone The IANA time zone of the user's group, which is offered first. It is never assumed, because
+ *   members can live anywhere.
  */
 export function buildTimezonePrompt(
   now: number,
   action = crossFeatureActions.settings.hour.id(),
+  groupZone?: string,
 ): MessageBlock[] {
-  const zonesByLocalTime = Map.groupBy(COMMON_TIME_ZONES, (zone) => toLocalTimeMs(zone, now));
+  const offeredZones = new Set<string>([...(groupZone ? [groupZone] : []), ...COMMON_TIME_ZONES]);
+  const zonesByLocalTime = Map.groupBy(offeredZones, (zone) => toLocalTimeMs(zone, now));
   const options = [...zonesByLocalTime]
     .slice(0, MAX_SELECT_OPTIONS)
     .sort(([a], [b]) => a - b)
@@ -73,11 +78,20 @@ export function buildTimezonePrompt(
       label: `${formatTimeOfDay(Math.floor(localTime / MINUTE_MS) % 1440)} ${SHORT_WEEKDAY_NAMES[getIsoWeekday(new Date(localTime).toISOString()) - 1]}`,
       description: `Same time as ${zones.slice(0, 3).map(formatTimezoneCity).join(', ')}`,
     }));
+  const [groupOptions, otherOptions] = partition(options, ({ value }) => value === groupZone);
   return [
     text(
       '**What time is it where you are?** I use your time zone to schedule reviews and track your streak.',
     ),
-    { kind: 'select', action, placeholder: 'Select your local time', options },
+    {
+      kind: 'select',
+      action,
+      placeholder: 'Select your local time',
+      options: [
+        ...groupOptions.map((option) => ({ ...option, label: `${option.label} (your group’s time)` })),
+        ...otherOptions,
+      ],
+    },
     footnote(
       'If your time isn’t listed, or to set an exact time zone, use `/settings timezone=` with your city.',
     ),

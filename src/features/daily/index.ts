@@ -16,6 +16,7 @@
 
 export { SET_UP_BUTTON } from './actions.ts';
 export { startContestSchedule } from './contest-schedule.ts';
+export { findGroupTimezone } from './group-timezone.ts';
 export {
   movePersonalScheduleToZone,
   type PersonalScheduleKind,

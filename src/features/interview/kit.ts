@@ -97,7 +97,9 @@ export async function buildInterviewerKit(
       answer && !trace
         ? `**A strong answer:** ${answer}`
         : points.length > 0 && 'In this section, any part of a point earns its tick.',
-      canTick && points.length > 0 && 'Once you tick any, unticked points at their level count as missed.',
+      canTick &&
+        points.length > 0 &&
+        'Once you tick a point, the rest count as missed in the debrief, unless marked with a higher level.',
       canLead &&
         isLastTopic(state) &&
         openTitles.length > 0 &&

@@ -43,6 +43,12 @@ function countActiveMinutes(interview: InterviewState): number {
   return minutes < minMinutes ? 0 : minutes;
 }
 
+/** Says why a finished team interview earns nothing, or returns `undefined` if it was long enough. */
+export const explainTooShort = (interview: InterviewState): string | undefined =>
+  countActiveMinutes(interview) === 0
+    ? `An interview of under ${minMinutes} minutes earns no leaderboard points.`
+    : undefined;
+
 /** Only the first award for a learner and an interview counts. */
 function award(
   record: InterviewRecord,

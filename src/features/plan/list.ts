@@ -316,7 +316,7 @@ function assignProblems(
     const isHelped = one.design?.notBefore !== undefined;
     if (!isHelped && scoreFrequency(one.problem.frequency, level) === FREQUENCY_SCORES.rarely) return [];
     let approach = approaches.get(one.id) ?? 'sketch';
-    if (!one[approach] || (approach === 'mock' && one.isSeen)) approach = 'sketch';
+    if (!one[approach] || (approach === 'mock' && one.isStudied)) approach = 'sketch';
     // Reading the answer would forfeit a rank in the contest.
     if (isHelped || (approach === 'sketch' && history.contestProblemIds.has(one.id))) approach = 'design';
     const task = one.completed.find(isProblemTask) ?? one[approach];

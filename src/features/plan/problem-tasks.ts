@@ -21,6 +21,8 @@ export interface TrackedProblem {
   readonly id: string;
   readonly problem: Problem;
   /** The learner has worked on the problem or looked at an answer. */
+  readonly isStudied: boolean;
+  /** The problem is studied, or came up in an interview that ended too early to count. */
   readonly isSeen: boolean;
   readonly sketch: StudyTask;
   readonly mock: StudyTask;
@@ -175,8 +177,9 @@ async function trackProblem(problem: Problem, context: StudyTaskContext): Promis
   );
   const mocks = interviews.filter(isCompletedInterview).map(({ at }) => ({ ...mock, completedAt: at }));
   const completed = [design ?? [], followUp ?? [], repeats, mocks, sketch].flat().filter(isCompleted);
-  const isSeen = completed.length + interviews.length > 0 || history.openedProblemIds.has(id);
-  return { id, problem, isSeen, sketch, mock, design, followUp, repeat: repeats[0], completed };
+  const isStudied = completed.length > 0 || history.openedProblemIds.has(id);
+  const isSeen = isStudied || interviews.length > 0;
+  return { id, problem, isStudied, isSeen, sketch, mock, design, followUp, repeat: repeats[0], completed };
 }
 
 /** A design or follow-up is completed when the judge accepts one that the learner wrote without the answer's help. A plan has only a problem's first follow-up. */

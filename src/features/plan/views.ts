@@ -215,7 +215,9 @@ function describeCoverage({ days, completedTasks }: StudyPlan): string {
     [...completedTasks, ...days.flatMap(({ tasks }) => tasks)].filter(isProblemTask),
     ({ id }) => id,
   );
-  return `This plan covers ${formatCountWithNoun(problems.length, 'problem')}. Skip what you already know to make room for more.`;
+  const sketchCount = problems.filter(({ kind }) => kind === 'sketch').length;
+  const sketchNote = sketchCount > 0 ? `, ${sketchCount} by sketching and then reading the model answer` : '';
+  return `This plan covers ${formatCountWithNoun(problems.length, 'problem')}${sketchNote}. Skip what you already know to make room for more.`;
 }
 
 function describeAbsence({ absence }: StudyPlan): string[] {

@@ -195,7 +195,7 @@ export function buildAnswerResultBlocks(
   if (options.notice !== undefined) blocks.push(text(`**${options.notice}**`));
   const nextDueText = formatTimeUntil(answered.dueAtByGrade[review.grade] - now);
   blocks.push(
-    footnote(`Graded *${GRADE_LABELS[review.grade]}*. The next review is due ${nextDueText}.`),
+    footnote(`Graded *${GRADE_LABELS[review.grade]}* for recall, so I’ll ask this again ${nextDueText}.`),
     ...closing,
   );
   const runButtons =

@@ -102,9 +102,7 @@ function formatUpcomingReviews(load: ReviewWorkload): string {
       ? [`${nextDue.count} ${nextDue.inDays === 1 ? 'tomorrow' : `in ${nextDue.inDays} days`}`]
       : []),
   ];
-  const freeDayNote =
-    dueTodayCount + laterTodayCount === 0 && nextDue?.inDays !== 1 ? 'No reviews are due tomorrow. ' : '';
-  return `${freeDayNote}${times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : ''}`;
+  return times.length > 0 ? `Upcoming reviews: ${times.join(', ')}.` : 'No reviews are due tomorrow.';
 }
 
 /** These offers are made once, after the learner's first session. Later they are available in `/settings`. */

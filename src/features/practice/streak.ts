@@ -94,17 +94,21 @@ export function computeStreak(
 }
 
 const UTC_OFFSET_HOURS = Array.from({ length: 26 }, (_, i) => i - 11);
+/** Practice that resumes within this many hours belongs to the same sitting. */
+const MAX_BREAK_HOURS = 3;
 
 /**
  * For a learner without a time zone, uses the UTC offset that gives the longest streak. `hours` are the hours
- * since the epoch that have an answer.
+ * since the epoch that have an answer. Every hour is midnight somewhere, so a sitting adds only the day on
+ * which it began. A day that it runs into keeps the streak, like a day off.
  */
 function computeStreakInBestZone(hours: readonly number[], now: number, daysOff: DaysOff): StudyStreak {
   const sorted = hours.filter((hour) => hour * HOUR_MS <= now).sort((a, b) => a - b);
+  const sittingStarts = sorted.filter((hour, i) => hour - (sorted[i - 1] ?? -Infinity) > MAX_BREAK_HOURS);
   return UTC_OFFSET_HOURS.map((offsetHours) => {
     const toDayNumber = (at: number) => Math.floor((at / HOUR_MS + offsetHours) / 24);
     const days: ActiveDay[] = [];
-    for (const hour of sorted) {
+    for (const hour of sittingStarts) {
       const dayNumber = toDayNumber(hour * HOUR_MS);
       if (days.at(-1)?.dayNumber !== dayNumber)
         days.push({
@@ -113,7 +117,14 @@ function computeStreakInBestZone(hours: readonly number[], now: number, daysOff:
           lastAnswerAt: UNKNOWN_TIMES.lastAnswerAt,
         });
     }
-    return countConsecutiveDays(days, toDayNumber(now), now, createDayOffTest(daysOff, toDayNumber));
+    const practicedDays = new Set(sorted.map((hour) => toDayNumber(hour * HOUR_MS)));
+    const isDayOff = createDayOffTest(daysOff, toDayNumber);
+    return countConsecutiveDays(
+      days,
+      toDayNumber(now),
+      now,
+      (day, from, to) => practicedDays.has(day) || isDayOff(day, from, to),
+    );
   }).reduce((best, streak) => (streak.lengthDays > best.lengthDays ? streak : best));
 }
 

@@ -51,13 +51,15 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
     const { organizer, member, otherChannel } = await start(await openServices());
     const help = await run(organizer, '/help', /simulate.*daily.*mock start.*leaderboard/s);
     expect(help.text.split(/\s+/).length).toBeLessThan(60);
-    await fill(
+    expect(help.text).toContain('schedules your group’s daily question');
+    const refusal = await fill(
       organizer,
       help,
       'Set up',
-      { channel: otherChannel, timezone: 'UTC', content: 'questions' },
-      /You’re set up/,
+      { channel: otherChannel, timezone: 'Seatle', content: 'questions' },
+      /Unknown time zone/,
     );
+    await fill(organizer, refusal, 'Back to form', { timezone: 'UTC' }, /You’re set up/);
     const list = await run(organizer, '/setup schedules', /doesn’t have a daily/);
     const schedule = await waitForChange(organizer, /next post/, () => organizer.choose(list, ['1']));
     await fill(organizer, schedule, 'Content', { content: 'alternate' }, /Schedule updated.*alternating/);

@@ -84,6 +84,7 @@ async function buildOverview({ channelRef, user, store }: RequestContext & HelpS
     (await store.schedules.listByWorkspace(platform, workspaceId)).length === 0;
   return reply(
     text(`I help you prepare for system design interviews.\n${MAIN_USES}`),
+    ...(needsSetup ? [text('**Set up** schedules your group’s daily question.')] : []),
     buttons(
       createCommandButton('/simulate', 'Simulate'),
       needsSetup ? SET_UP_BUTTON : createSubcommandButton('/daily now', 'Today’s question'),

@@ -30,6 +30,7 @@ import {
   listPendingVoters,
   MAX_INTERVIEWERS,
 } from '../participants.ts';
+import { explainTooShort } from '../points.ts';
 import { formatRubricDimensionNames, RUBRIC_DIMENSIONS } from '../rubric.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -109,7 +110,7 @@ export const buildTeamOpening = (
   markChatOnly(heading(problem.title)),
   text(problem.prompt),
   footnote(
-    `This ${LEVEL_NAMES[level]} interview takes ${minutes} minutes. Talk here or on a call. The votes will be posted here.${limit ? ` ${limit.reason}` : ''}`,
+    `This ${LEVEL_NAMES[level]} interview takes ${minutes} minutes. Talk here or on a call. Afterward, each interviewer votes on whether to hire, and I post the result here.${limit ? ` ${limit.reason}` : ''}`,
   ),
 ];
 
@@ -272,6 +273,9 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
     downtimeMs > 0 &&
       `I was offline for ${formatCountWithNoun(Math.round(downtimeMs / MINUTE_MS), 'minute')} while the timer ran.`,
   ].flatMap((note) => note || []);
+  const firstMove = isFirst
+    ? '\nIf you’re an interviewer, press **Interviewer guide** to see what to ask.'
+    : '';
   const content = [
     ...(needsGivens ? formatGivens(state, problem).map(text) : []),
     ...(verdict
@@ -293,7 +297,7 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
       ...(notes.length > 0 ? [text(notes.join(' '))] : []),
       markChatOnly(
         text(
-          `${describePeople(team)} This is question ${topicIds.indexOf(topic) + 1} of ${topicIds.length}. ${describeTime(state)}`,
+          `${describePeople(team)} This is question ${topicIds.indexOf(topic) + 1} of ${topicIds.length}. ${describeTime(state)}${firstMove}`,
         ),
       ),
       { ...buildControls(team), role: 'interview-controls' },
@@ -306,7 +310,7 @@ function buildClosingCard(team: TeamInterview): Card {
   const hasVotes = pending.length < team.interviewers.length;
   const note = hasVotes
     ? `From ${formatTimeTag(getVotingDeadline(team.interviewers))}, anyone who has voted can show the votes.`
-    : 'Votes stay hidden until then, and leaderboard points come with them.';
+    : `Votes stay hidden until then. ${explainTooShort(team.state) ?? 'Any leaderboard points come with them.'}`;
   return {
     section: 'over',
     summary: [text('That’s the end of the interview.')],

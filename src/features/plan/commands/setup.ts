@@ -8,7 +8,12 @@ import { buttons, type Form, heading, type MessageBlock, text } from '../../../c
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import { loadCourseProgress, recommendPlacement } from '../../course/index.ts';
-import { type DailySchedule, describeReminder, preparePersonalSchedule } from '../../daily/index.ts';
+import {
+  type DailySchedule,
+  describeReminder,
+  findGroupTimezone,
+  preparePersonalSchedule,
+} from '../../daily/index.ts';
 import { LEVEL_NAMES } from '../../interview/index.ts';
 import { planActions } from '../actions.ts';
 import {
@@ -121,7 +126,9 @@ export async function saveGoalForm(
       { action: planActions.refresh.id(), label: 'Skip to my plan' },
     ),
     // Until the time zone is known, the reminder's time is in UTC.
-    ...(reminder && learner.timezone === undefined ? buildTimezonePrompt(now, planActions.zone.id()) : []),
+    ...(reminder && learner.timezone === undefined
+      ? buildTimezonePrompt(now, planActions.zone.id(), await findGroupTimezone(context.channelRef, store))
+      : []),
   ];
 }
 

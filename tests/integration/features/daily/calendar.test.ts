@@ -31,6 +31,10 @@ async function stop(): Promise<void> {
   await group.perform(mia, 'daily:stopped');
 }
 
+it('offers the group’s time zone to a member who has none', async () => {
+  expect(await group.perform(ana, '/settings', { timezone: undefined })).toContain('(your group’s time)');
+});
+
 describe('a member’s streak', () => {
   it.each([
     ['an unknown time zone', 0],

@@ -81,7 +81,7 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   ];
   await joinLate(ana, 'interviewer');
   expectRejection(ana.reply, 'candidate');
-  expect(ben.replyText).toMatch(inOrder('@Ana @Ben', 'Ben', 'interviewing', 'Ana'));
+  expect(ben.replyText).toMatch(inOrder('@Ana @Ben', 'Ben', 'interviewing', 'Ana', 'what to ask'));
   const startReply = getLiveCard(ben)!;
   expect(toPlainText(startReply.blocks)).toMatch(inOrder('Requirements', '2026-12-17 18:05 UTC'));
   await joinLate(eva, 'interviewer');
@@ -112,6 +112,7 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expect(result).toMatch(
     /^The votes: Hire, 1 to 0\n[\s\S]*Requirements: 3 of 4, Clarified scale[\s\S]*: hire\. “Let me clarify.*\(message 1\)/,
   );
+  expect(result).toContain('under 10 minutes earns no leaderboard points');
   expect(result).not.toContain('Practice next');
   await ben.press('My debrief');
   expectRejection(ben.reply, 'someone else');

@@ -150,6 +150,11 @@ describe('setting up a plan', () => {
     expect(await user.runCommand('/plan all')).toMatch(coverage);
   });
 
+  it('says how many of its problems are only sketched', async () => {
+    const user = await submitGoal();
+    expect(await user.press('Skip to my plan')).toMatch(/covers \d+ problems, \d+ by sketching/);
+  });
+
   it('plans a rehearsal for an interview tomorrow, and then stops', async () => {
     const user = await submitGoal({ interview: 'tomorrow' });
     expect(await user.press('Skip to my plan')).toMatch(
@@ -481,6 +486,18 @@ describe('following a plan', () => {
     expect(interview?.state.level).toBe(5);
     await user.runCommand('/mock end');
     expect((await loadPlan(user)).completedToday).toEqual([]);
+  });
+
+  it('keeps a mock interview that was ended at once', { tags: 'slow' }, async () => {
+    const user = await submitGoal({ interview: 'in 6 weeks' });
+    const listMockIds = async () =>
+      (await loadPlan(user)).days.flatMap(({ tasks }) =>
+        tasks.flatMap(({ kind, id }) => (kind === 'mock' ? id : [])),
+      );
+    const before = await listMockIds();
+    await user.sendEvent({ kind: 'press', action: `mock:solo:${before[0]}` });
+    await user.runCommand('/mock end');
+    expect(await listMockIds()).toEqual(before);
   });
 
   it('checks off a mock interview that was started elsewhere, and a behavioral round', {

@@ -176,6 +176,17 @@ describe('a streak', () => {
     expect(ana.replyText).not.toContain('What time is it');
   });
 
+  it('counts a sitting once while the time zone is unknown', async () => {
+    const ana = createUser('Ana', 'discord');
+    const lengths: number[] = [];
+    for (const time of ['16T10:58', '16T11:02', '17T10:58', '17T11:02']) {
+      now = Date.parse(`2026-11-${time}Z`);
+      await ana.answerQuiz(true);
+      lengths.push((await loadCurrentStreak(site.store, await ana.learner(), now)).lengthDays);
+    }
+    expect(lengths).toEqual([1, 1, 2, 2]);
+  });
+
   it("rolls over at midnight in the learner's time zone", async () => {
     const ana = createUser('Ana');
     await ana.runCommand('/progress');

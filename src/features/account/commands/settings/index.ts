@@ -47,6 +47,7 @@ import {
 import {
   type DailySchedule,
   describeReminder,
+  findGroupTimezone,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
   preparePersonalSchedule,
@@ -324,7 +325,7 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [
     learner.timezone === undefined
-      ? 'Time zone: **UTC** (default)'
+      ? 'Time zone: **UTC** (until you choose one below)'
       : `Time zone: **${learner.timezone}** (currently ${formatTimeOfDay(getLocalMinuteOfDay(learner.timezone, now()))}). Your day ends at ${dayEndMinute ? `**${formatTimeOfDay(dayEndMinute)}**` : 'midnight'}.`,
     `Daily reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,
@@ -337,7 +338,14 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
   const blocks: MessageBlock[] = [heading('Your settings'), text(lines.join('\n'))];
   if (reminder?.nextDueAt !== undefined) blocks.push(footnote(describeReminder(reminder, learner, now())));
   for (const note of notes) blocks.push(text(`**${note}**`));
-  if (learner.timezone === undefined) blocks.push(...buildTimezonePrompt(now()));
+  if (learner.timezone === undefined)
+    blocks.push(
+      ...buildTimezonePrompt(
+        now(),
+        crossFeatureActions.settings.hour.id(),
+        await findGroupTimezone(context.channelRef, store),
+      ),
+    );
   const actionButtons: Button[] = [
     { action: buildEditSettingsActionId(learner, reminder, personal), label: 'Edit', style: 'primary' },
     { action: settingsActions.pace.id(), label: 'Study schedule' },
