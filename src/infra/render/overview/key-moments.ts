@@ -4,7 +4,7 @@
  */
 
 import { type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
-import { formatPercent } from '@quorum/util';
+import { formatPercent, getElementOrThrow } from '@quorum/util';
 import { maxBy, uniq } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
 import { sumBy } from 'es-toolkit/math';
@@ -59,7 +59,13 @@ const SCORES = {
   sameInstant: -2,
 };
 
-const RECOVERIES = ['restart', 'resume', 'heal'];
+const RECOVERY_BY_FAULT: Readonly<Record<string, string>> = {
+  crash: 'restart',
+  pause: 'resume',
+  partition: 'heal',
+  cut: 'heal',
+};
+const RECOVERIES = Object.values(RECOVERY_BY_FAULT);
 const STOP_WORDS = new Set(
   'a an the and or but of to in on at by for from with as is are has have it its that so now after until ms s'.split(
     ' ',
@@ -98,9 +104,45 @@ export function chooseKeyMoments(run: SimulationRun): KeyMoment[] {
       };
     else moments.push({ index, atUs, text });
   }
-  return moments
-    .sort((a, b) => a.index - b.index)
-    .map((moment) => ({ ...moment, text: capitalizeSentence(moment.text) }));
+  moments.sort((a, b) => a.index - b.index);
+  return mentionRecoveries(run, moments).map((moment) => ({
+    ...moment,
+    text: capitalizeSentence(moment.text),
+  }));
+}
+
+/** A reader assumes that a listed fault lasts, so if its end is not listed, the next moment mentions it. */
+function mentionRecoveries(run: SimulationRun, moments: readonly KeyMoment[]): KeyMoment[] {
+  const narrator = new TraceNarrator(run);
+  const faults = run.events.flatMap((event, index) => (event.kind === 'fault' ? { ...event, index } : []));
+  const recoveries = faults
+    .filter((fault) => moments.some(({ index }) => index === fault.index))
+    .flatMap((start) => {
+      const ends = faults.filter(
+        ({ fault, index }) => index > start.index && fault === RECOVERY_BY_FAULT[start.fault],
+      );
+      return ends[0]?.fault === 'heal'
+        ? [ends[0]]
+        : start.nodes.flatMap((node) => ends.find(({ nodes }) => nodes.includes(node)) ?? []);
+    });
+  return moments.map((moment, i) => {
+    const unlisted = recoveries.filter(
+      ({ index }) => index > (moments[i - 1]?.index ?? -1) && index < moment.index,
+    );
+    const clauses = [
+      ...Map.groupBy(unlisted, (end) => ('wipe' in end && end.wipe ? 'wipe' : end.fault)).values(),
+    ]
+      .map((group) =>
+        narrator.describe({
+          ...getElementOrThrow(group, 0),
+          nodes: uniq(group.flatMap(({ nodes }) => nodes)),
+        }),
+      )
+      .filter((clause) => !moment.text.includes(clause));
+    return clauses.length > 0
+      ? { ...moment, text: `${moment.text} (after ${clauses.join(' and ')})` }
+      : moment;
+  });
 }
 
 function scoreRedundancy(

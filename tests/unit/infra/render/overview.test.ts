@@ -17,6 +17,19 @@ it.each([22, 1, 2, 3, 7])(
   },
 );
 
+it('says that a crashed majority restarted before Raft elected a leader', () => {
+  const run = scenarios.run({
+    ...createRunConfig(scenarios.get('raft'), 'leader-crash', { seed: 22 }),
+    settings: { duration: '1300' },
+    interventions: ['n1', 'n2'].map((node) => ({ atUs: 430_000, fault: 'crash', nodes: [node] })),
+  });
+  expect(
+    chooseKeyMoments(run)
+      .map(({ text }) => text)
+      .join('\n'),
+  ).toMatch(/wins the election.*after n5, n1, n2 restart/);
+});
+
 it.each([
   ['kafka', 'acks-1', /b1 crashes.*elects b2.*leads without r3, r4/s],
   ['isolation', 'non-repeatable-read', /SELECT price.*400.*UPDATE.*SELECT price.*500/s],
