@@ -48,6 +48,11 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
         <ForfeitLine {...forfeit.data} />
         <div className="toolbar">
           <ModelAnswerLink problem={id} isRevealed />
+          {forfeit.data.line && (
+            <Link className="button" href={`/problems/${id}`}>
+              Solve it first
+            </Link>
+          )}
         </div>
       </div>
     </Page>

@@ -4,7 +4,7 @@ import { truncateAtWord } from '@quorum/util';
 import { upperFirst } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
-import { createBrowserButtons } from '../../../bot/links.ts';
+import { createBrowserButtons, crossFeatureActions } from '../../../bot/links.ts';
 import {
   buttons,
   type ChatUser,
@@ -77,6 +77,9 @@ export async function showSketchTask(
         label: 'Read the answer',
         ...(hasNotes && { style: 'primary' }),
       },
+      ...(forfeit
+        ? [{ action: crossFeatureActions.judge.brief.id({ problemId }), label: 'Solve it first' }]
+        : []),
       { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
       ...createBrowserButtons(`answers/${problemId}`, context),
     ),

@@ -92,6 +92,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
 it('says what reading forfeits before any way into the solution, and only while there is something to lose', async () => {
   const line = 'Reading the answer forfeits the points for solving this problem.';
   const ways = ['mock:sketch:chat', 'mock:sketch-points:chat', 'design:answer:chat', 'mock:section:chat:2'];
+  expect(await ana.sendEvent({ kind: 'press', action: 'mock:sketch:chat' })).toContain('[Solve it first]');
   for (const action of ways) expect(await ana.sendEvent({ kind: 'press', action })).toContain(line);
   expect(await ana.press('Read it anyway')).toContain('Model answer, page ');
   // A tutorial and a problem that is only sized never earn points.
