@@ -4,6 +4,7 @@ import { create } from 'zustand';
 interface Toast {
   readonly id: number;
   readonly text: string;
+  onUndo?(): void;
 }
 
 const MAX_TOASTS = 3;
@@ -15,11 +16,11 @@ let nextId = 0;
 const dismissToast = (id: number) =>
   useToasts.setState((toasts) => toasts.filter((toast) => toast.id !== id), true);
 
-/** Shows a short message in the corner of the window, and announces it to screen readers. */
-export function showToast(text: string): void {
+/** Shows a short message in the corner of the window, and announces it to screen readers. `onUndo` adds an Undo button. */
+export function showToast(text: string, onUndo?: () => void): void {
   const id = nextId++;
   useToasts.setState(
-    (toasts) => [...toasts.filter((toast) => toast.text !== text), { id, text }].slice(-MAX_TOASTS),
+    (toasts) => [...toasts.filter((toast) => toast.text !== text), { id, text, onUndo }].slice(-MAX_TOASTS),
     true,
   );
   setTimeout(() => dismissToast(id), TOAST_DURATION_MS);
@@ -28,9 +29,20 @@ export function showToast(text: string): void {
 export function Toasts() {
   return (
     <div className="toasts" aria-live="polite">
-      {useToasts().map(({ id, text }) => (
+      {useToasts().map(({ id, text, onUndo }) => (
         <div key={id} className="toast">
           <span>{text}</span>
+          {onUndo && (
+            <button
+              type="button"
+              onClick={() => {
+                dismissToast(id);
+                onUndo();
+              }}
+            >
+              Undo
+            </button>
+          )}
           <button type="button" className="ghost" aria-label="Dismiss" onClick={() => dismissToast(id)}>
             <X />
           </button>

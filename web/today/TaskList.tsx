@@ -14,8 +14,9 @@ import {
 import { type ReactNode, useState } from 'react';
 import { Link } from 'wouter';
 import type { PlanTask } from '../../src/features/plan/api.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { LocalTime } from '../components/RichText.tsx';
+import { showToast } from '../components/Toasts.tsx';
 import { todayApi } from './api.ts';
 
 const TASK_ICONS = {
@@ -109,11 +110,15 @@ interface SkipButtonProps extends Pick<TaskListProps, 'onChanged'> {
   readonly isSkipped?: boolean;
 }
 
-export function SkipButton({ task: { key, title }, isSkipped, onChanged }: SkipButtonProps) {
+export function SkipButton({ task: { key, title, bookedAt }, isSkipped, onChanged }: SkipButtonProps) {
   const [error, setError] = useState<unknown>();
   const label = isSkipped ? 'Restore' : 'Skip';
-  const toggle = () =>
-    todayApi.call('plan/skip', { key, isSkipped: !isSkipped }).then(onChanged).catch(setError);
+  const save = (shouldSkip: boolean) =>
+    todayApi.call('plan/skip', { key, isSkipped: shouldSkip }).then(onChanged);
+  // This button is gone once its task is skipped, so it can't show the error.
+  const undo = () => save(false).catch((failure) => showToast(getErrorText(failure)));
+  const announce = () => showToast(`Skipped “${title}”${bookedAt ? ' and canceled its booking' : ''}.`, undo);
+  const toggle = () => (isSkipped ? save(false) : save(true).then(announce)).catch(setError);
   return (
     <>
       <button type="button" className="skip-task" aria-label={`${label} ${title}`} onClick={toggle}>

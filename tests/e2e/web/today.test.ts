@@ -81,6 +81,9 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
     const title = await next.getByRole('heading').innerText();
     expect(await page.locator('main').innerText()).not.toContain('0%');
     await next.getByRole('button', { name: 'Skip' }).click();
+    await page.getByRole('button', { name: 'Undo' }).click();
+    await next.getByRole('button', { name: `Skip ${title}` }).click();
+    await page.getByRole('button', { name: 'Dismiss' }).click();
     await next.getByRole('heading', { name: title }).waitFor({ state: 'detached' });
     await page.getByRole('link', { name: 'Make a study plan' }).click();
     await page.getByRole('button', { name: `Restore ${title}` }).click();
