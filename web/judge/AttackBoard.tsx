@@ -207,7 +207,7 @@ export function AttackBoard({ brief, text, attack, onAction, onFix }: AttackBoar
               <p className="hint">
                 {moveCount > 0
                   ? 'That move changed nothing that you can see.'
-                  : 'You decide the order of events. What happens first?'}
+                  : `You decide the order of events. ${par === undefined ? '' : 'Par is the fewest moves that break the design. '}What happens first?`}
               </p>
             )}
             {status === 'held' && (

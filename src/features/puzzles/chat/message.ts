@@ -96,7 +96,10 @@ function presentBreak(turn: Turn): Stage {
   return {
     name: `Break it (par ${attack.par})`,
     sections: [
-      { rank: 0, lines: attack.moveCount === 0 ? [describeCall(view)] : [] },
+      {
+        rank: 0,
+        lines: attack.moveCount === 0 ? [describeCall(view), 'Par is the fewest moves that break it.'] : [],
+      },
       ...buildDesignSections(turn, 2),
       ...sections,
     ],
