@@ -22,6 +22,8 @@ commonQuestions:
     - Must it stop DDoS attacks?
   users:
     - How many API keys or clients are there?
+    - How many customers?
+    - How many customers are there?
   latency:
     - How much latency or overhead may the limiter add to a call?
   consistency:

@@ -15,6 +15,8 @@ describe('findClarifyingQuestions', () => {
     ['What scale are we designing for?', [['traffic']]],
     ['What are the requirements?', [['features', 'priorities']]],
     ['What are the non-functional requirements?', [['latency', 'priorities']]],
+    ['How many customers?', [['users']]],
+    ['How many requests can a customer send?', [['limit-key']]],
     ['how many users, and what QPS?', [['users'], ['traffic']]],
     ['What is the expected QPS at the peak, and retention?', [['traffic'], ['retention']]],
     ['A few things:\n- peak QPS\n- do we fail open', [['traffic'], ['limiter-outage']]],
