@@ -24,6 +24,8 @@ interface AnswerInputProps {
 }
 
 const DEFAULT_SUBMIT_LABEL = 'Check answer';
+/** Many prompts end with this, because chat has no checkboxes to show it. */
+const SELECT_ALL = 'Select all that apply.';
 
 /** Options are shown with letters, because hints refer to them that way. */
 export const getOptionLetter = (index: number): string => String.fromCharCode(65 + index);
@@ -126,7 +128,7 @@ function MultipleChoice(props: OptionProps) {
   return (
     <>
       <Checklist
-        legend="Select all that apply."
+        legend={props.view.prompt.includes(SELECT_ALL) ? 'Options' : SELECT_ALL}
         options={props.options}
         hasLetters
         checkedKeys={keys}
