@@ -3,7 +3,11 @@ import { createGradingService } from '../../src/grader/index.ts';
 
 /** Placeholder services for a bot that does not use study plans or grading. */
 export const unusedServices = {
-  planAdvisor: { recommendNextTask: async () => undefined, listOpenTasks: async () => undefined },
+  planAdvisor: {
+    describeQuizOutcome: () => undefined,
+    recommendNextTask: async () => undefined,
+    listOpenTasks: async () => undefined,
+  },
   readiness: {
     summarizeSolves: async () => '',
     profileBugs: async () => ({ rows: [], basis: '' }),

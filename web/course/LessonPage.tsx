@@ -14,6 +14,8 @@ import { TableOfContents } from './TableOfContents.tsx';
 
 const LessonQuiz = lazy(async () => ({ default: (await import('../quiz/LessonQuiz.tsx')).LessonQuiz }));
 
+const PRACTICE_SECTION = { id: 'quiz-and-practice', title: 'Quiz and practice' };
+
 export default function LessonPage() {
   const { lesson: id = '' } = useParams();
   const query = courseApi.useQuery('learn/lesson', { id }, LOAD_ONCE);
@@ -32,17 +34,21 @@ function Lesson({ article }: ArticleProps) {
   const readIds = useReadingProgress().data?.readSections[article.id];
   const header = useMemo(() => <LessonHeader article={article} />, [article]);
   useDocumentTitle(article.title);
-  useRecordReading(article.id, visibleIds);
+  const readingIds = useMemo(() => visibleIds.filter((id) => id !== PRACTICE_SECTION.id), [visibleIds]);
+  useRecordReading(article.id, readingIds);
 
   return (
     <div className="lesson">
       <TableOfContents
         title={article.title}
-        sections={article.sections.map(({ id, title }, i) => ({
-          id,
-          title: i === 0 ? 'Introduction' : title,
-          isRead: readIds?.includes(id),
-        }))}
+        sections={[
+          ...article.sections.map(({ id, title }, i) => ({
+            id,
+            title: i === 0 ? 'Introduction' : title,
+            isRead: readIds?.includes(id),
+          })),
+          PRACTICE_SECTION,
+        ]}
         currentId={visibleIds[0]}
       >
         {readIds && (
@@ -116,8 +122,8 @@ function Practice({ article }: ArticleProps) {
     })),
   ];
   return (
-    <section className="practice">
-      <h2>Practice</h2>
+    <section className="practice" id={PRACTICE_SECTION.id} tabIndex={-1}>
+      <h2>{PRACTICE_SECTION.title}</h2>
       {hasServer ? (
         <Suspense fallback={<Loading />}>
           <LessonQuiz lesson={article.id} onFinished={() => void progressQuery.mutate()} />

@@ -34,6 +34,6 @@ export {
   recommendPlacement,
 } from './progress.ts';
 export { findQuestionSection } from './question-section.ts';
-export { listReadPages, startQuizOnLesson } from './read-pages.ts';
+export { describeQuizOutcome, listReadPages, startQuizOnLesson } from './read-pages.ts';
 export { isSeparateRequest, matchRequest } from './requests.ts';
 export type { AnswerPolicyStore, CourseServices } from './services.ts';

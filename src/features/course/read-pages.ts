@@ -9,6 +9,7 @@ import type { LessonPageView } from './store/page-views.ts';
 
 /** A quiz has five questions. In a longer one, the same share must be right. */
 const PASS_MARK = { count: 4, share: 0.8 };
+const QUIZ_MODES = ['quiz', 'plan'];
 
 type QuizContent = CourseContent & { readonly learning: LearningService };
 
@@ -48,7 +49,7 @@ export function listReadPages(
 ): LessonPageView[] {
   const lessons = getQuestionLessons(content);
   const keptAnswers = answers.filter(({ undoneAt }) => undoneAt === undefined);
-  const quizAnswers = keptAnswers.filter(({ mode }) => ['quiz', 'plan'].includes(mode));
+  const quizAnswers = keptAnswers.filter(({ mode }) => QUIZ_MODES.includes(mode));
   const quizzes = [...Map.groupBy(quizAnswers, ({ session }) => session).values()];
   const questionsByLesson = Map.groupBy(lessons.keys(), (id) => lessons.get(id));
   const readPages = [...pageViews];
@@ -70,6 +71,43 @@ export function listReadPages(
     }
   }
   return readPages;
+}
+
+/**
+ * Says in Markdown whether one session's answers pass the quiz of a unit, or of the lesson that most of them are about.
+ * @returns `undefined` for any other quiz.
+ */
+export function describeQuizOutcome(answers: readonly Review[], content: QuizContent): string | undefined {
+  if (!answers.every(({ mode }) => QUIZ_MODES.includes(mode))) return undefined;
+  const unit = listUnits().find(({ questions }) =>
+    answers.every(({ question }) => questions.some(({ id }) => id === question)),
+  );
+  // The rest of a unit's quiz was answered elsewhere, so a part of it decides nothing.
+  if (unit) return answers.length === unit.questions.length ? formatOutcome(unit.title, answers) : undefined;
+  for (const [lesson, own] of Map.groupBy(answers, ({ question }) => findLesson(question, content))) {
+    if (!lesson || own.length <= answers.length / 2) continue;
+    const questions = [...getQuestionLessons(content).values()].filter((one) => one === lesson);
+    const questionCount = questions.length || undefined;
+    // A quiz on a whole topic can pass a lesson, but it was no attempt at one.
+    if (own.length === answers.length || findPassTime(own, questionCount))
+      return formatOutcome(lesson.title, own, questionCount);
+  }
+  return undefined;
+}
+
+function formatOutcome(
+  title: string,
+  answers: readonly Review[],
+  questionCount = Infinity,
+): string | undefined {
+  if (findPassTime(answers, questionCount)) return `You passed, so *${title}* counts as read.`;
+  const mark = Math.max(
+    Math.min(PASS_MARK.count, questionCount),
+    Math.ceil(PASS_MARK.share * answers.length),
+  );
+  return mark <= answers.length
+    ? `You didn’t pass this time: the pass mark for *${title}* is ${mark} of ${answers.length}.`
+    : undefined;
 }
 
 /** A lesson with too few questions for the pass mark needs all of them right. */

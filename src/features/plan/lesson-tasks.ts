@@ -73,8 +73,11 @@ function listMistakes(context: StudyTaskContext) {
       const bug = findBug(verdict);
       const lesson = bug && getCurriculum(context).get(bug.lesson);
       if (!problem || !lesson) return [];
-      const note = `“${bug.sectionTitle}” explains the bug in your design for ${problem.title}.`;
-      return { lesson, pageId: bug.section, problemId, at, note };
+      const isFixed = context.history.acceptedDesigns.some(
+        (design) => design.problem === problemId && design.at > at,
+      );
+      const note = `“${bug.sectionTitle}” explains the bug ${isFixed ? 'that you fixed ' : ''}in your design for ${problem.title}.`;
+      return { lesson, pageId: bug.section, isFixed, at, note };
     },
   );
   return uniqBy(mistakes, ({ lesson }) => lesson).slice(0, MAX_MISTAKE_LESSONS);
@@ -82,7 +85,7 @@ function listMistakes(context: StudyTaskContext) {
 
 /** The lesson comes next. If the learner had completed it before, and hasn't fixed the design, a quiz on it does. */
 function trackMistake(
-  { lesson, pageId, problemId, at, note }: ReturnType<typeof listMistakes>[number],
+  { lesson, pageId, isFixed, at, note }: ReturnType<typeof listMistakes>[number],
   lessonTask: StudyTask,
   history: StudyHistory,
 ): StudyTask[] {
@@ -92,7 +95,6 @@ function trackMistake(
     const link = { actionId: buildReadLessonActionId(lesson, page), path: `/learn/${lesson.id}#${pageId}` };
     return [{ ...lessonTask, ...(isUnread && link), isRemedy: true, note }];
   }
-  const isFixed = history.acceptedDesigns.some((design) => design.problem === problemId && design.at > at);
   const answers = history.answers.filter(
     (answer) => answer.topic === lesson.topic.id && answer.at > at && answer.mode !== 'review',
   );

@@ -15,6 +15,7 @@ import {
 } from '../../chat/index.ts';
 import type { Learner } from '../../infra/db/index.ts';
 import { formatLongDate } from '../../lib/time/parse-and-format.ts';
+import { describeQuizOutcome } from '../course/index.ts';
 import type { ReminderPlanSource } from '../daily/index.ts';
 import { LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil, type StudyPlanAdvisor } from '../practice/index.ts';
@@ -313,6 +314,7 @@ const countByKind = (tasks: readonly StudyTask[]): string =>
 
 /** Lets the course, `/progress` and the daily reminder show the plan's tasks without depending on this feature. */
 export const createStudyPlanAdvisor = (sources: PlanSources): StudyPlanAdvisor & ReminderPlanSource => ({
+  describeQuizOutcome: (answers) => describeQuizOutcome(answers, sources),
   async listOpenTasks(learner, now) {
     const plan = await loadStudyPlan(learner, sources, now);
     return (

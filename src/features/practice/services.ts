@@ -10,7 +10,7 @@ import type { BugProfile, Readiness, StudyScope } from './api.ts';
 import type { BugCardRepositories } from './bug-cards.ts';
 import type { LearningService } from './learning.ts';
 import type { LearningStore } from './learning-store.ts';
-import type { SessionSummaryStore } from './session-summary.ts';
+import type { QuizOutcomeSource, SessionSummaryStore } from './session-summary.ts';
 
 /** The repositories that this feature uses. */
 interface PracticeStore extends LearningStore, SessionSummaryStore, BugCardRepositories {
@@ -35,7 +35,7 @@ export interface StudyRecommendation {
 }
 
 /** The plan feature chooses every suggested task, and builds on the features that show them. */
-export interface StudyPlanAdvisor {
+export interface StudyPlanAdvisor extends QuizOutcomeSource {
   /** Returns `undefined` if the scope has nothing left. */
   recommendNextTask(
     learner: Learner,

@@ -1,11 +1,11 @@
 /** Summarizes a finished session: the score, the streak and the upcoming reviews. */
 
 import { getElementOrThrow } from '@quorum/util';
+import { compact } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { SET_UP_PLAN_BUTTON } from '../../bot/links.ts';
 import { buildTimezonePrompt } from '../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, text } from '../../chat/index.ts';
-import type { QuestionBank } from '../../content/questions/index.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import type { LearningService } from './learning.ts';
 import { formatReviewBacklog, type ReviewWorkload } from './load.ts';
@@ -27,7 +27,14 @@ export interface SessionSummaryStore {
   readonly answers: AnswerRepository;
 }
 
+/** Pass marks belong to the course, which builds on this feature. */
+export interface QuizOutcomeSource {
+  /** Says whether a session's answers pass a lesson's or a unit's quiz. Returns `undefined` for any other session. */
+  describeQuizOutcome(answers: readonly Review[]): string | undefined;
+}
+
 interface SummaryContext {
+  readonly planAdvisor: QuizOutcomeSource;
   readonly store: SessionSummaryStore;
   readonly learning: LearningService;
   readonly learner: Learner;
@@ -62,7 +69,7 @@ export async function describeSession(
         : `You’re on a **${lengthDays}-day** streak.`;
   const result =
     session.questions.length > 1 && answers.length > 0
-      ? formatSessionResult(answers, learning.bank, showsPoints)
+      ? formatSessionResult(answers, context, showsPoints)
       : '';
   return {
     markdown: `${result}\n${`${streak} ${formatUpcomingReviews(load)}`.trim()}`.trim(),
@@ -73,13 +80,15 @@ export async function describeSession(
 
 function formatSessionResult(
   answers: readonly Review[],
-  { topics }: QuestionBank,
+  { learning, planAdvisor }: SummaryContext,
   showsPoints: boolean,
 ): string {
   const right = answers.filter(({ score }) => score >= 1);
   const missed = answers.filter(({ score }) => score < 1);
   const points = sumBy(answers, (answer) => answer.points);
   const tally = `**${right.length} of ${answers.length} correct${showsPoints && points > 0 ? `, ${points} points` : ''}.**`;
+  const outcome = planAdvisor.describeQuizOutcome(answers);
+  if (outcome) return `${tally} ${outcome}`;
   const hardest = Math.max(...right.map(({ level }) => level));
   if (missed.length === 0) return `${tally} You got every question right, up to level ${hardest} of 5.`;
   const countMisses = (topic: string) => missed.filter((answer) => answer.topic === topic).length;
@@ -87,8 +96,12 @@ function formatSessionResult(
     [...missed].sort((a, b) => countMisses(b.topic) - countMisses(a.topic) || a.level - b.level),
     0,
   );
-  const gain = `You missed the most in *${topics.find(({ id }) => id === topic)?.title ?? topic}*.`;
-  return `${tally} ${right.length > 0 ? `The hardest question you got right was level ${hardest} of 5. ` : ''}${gain}`;
+  return compact([
+    tally,
+    right.length > 0 && `The hardest question you got right was level ${hardest} of 5.`,
+    answers.some((answer) => answer.topic !== topic) &&
+      `You missed the most in *${learning.bank.topics.find(({ id }) => id === topic)?.title ?? topic}*.`,
+  ]).join(' ');
 }
 
 function formatUpcomingReviews(load: ReviewWorkload): string {

@@ -281,6 +281,29 @@ describe('following a plan', () => {
     expect(listReadPages([], answers, core.services)).toHaveLength(lesson.pages.length);
   });
 
+  it('says whether a lesson’s or a unit’s quiz was passed', async () => {
+    const user = createUser();
+    await user.sendEvent({ kind: 'press', action: 'plan:quiz:interview-method' });
+    for (let i = 0; i < 4; i++) for (const label of ['I don’t know', 'Next']) await user.press(label);
+    expect(await user.press('I don’t know')).toMatch(/didn’t pass.*design interview\* is 4 of 5/);
+    const { title, questions } = listUnits()[1]!;
+    const answers = questions.map(
+      ({ id }, i) => ({ question: id, score: Math.min(i, 1), mode: 'plan', at: now }) as Review,
+    );
+    expect(core.services.planAdvisor.describeQuizOutcome(answers)).toBe(
+      `You passed, so *${title}* counts as read.`,
+    );
+  });
+
+  it('stops blaming a design once it is fixed', async () => {
+    const user = createUser();
+    await submitListedDesign(user, 'url-shortener', 'rejected');
+    now += 1000;
+    await submitListedDesign(user, 'url-shortener', 'accepted');
+    const task = await core.services.planAdvisor.recommendNextTask(await user.learner(), now);
+    expect(task?.reason).toContain('the bug that you fixed in');
+  });
+
   it('fills a lesson’s quiz when few of its questions are unseen', async () => {
     const user = createUser();
     for (let round = 0; round < 3; round++) {
