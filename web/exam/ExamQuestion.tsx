@@ -42,7 +42,7 @@ export function ExamQuestion({ exam, isBusy, onRespond, children }: ExamQuestion
         <Markdown source={prompt} />
       </div>
       <AnswerInput
-        view={{ input }}
+        view={{ prompt, input }}
         submitLabel="Submit answer"
         draftName={`exam/${attemptId}/${questionNumber}`}
         onRespond={onRespond}

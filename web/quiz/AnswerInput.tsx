@@ -12,7 +12,7 @@ import { Markdown } from '../components/Markdown.tsx';
 import { useDraft } from '../lib/drafts.ts';
 
 interface AnswerInputProps {
-  readonly view: Pick<QuestionView, 'input' | 'hint' | 'written'>;
+  readonly view: Pick<QuestionView, 'prompt' | 'input' | 'hint' | 'written'>;
   /** The default is “Check answer”. */
   readonly submitLabel?: string;
   /** Names the draft that keeps an unsubmitted answer across reloads. */

@@ -27,7 +27,7 @@ it('says that a crashed majority restarted before Raft elected a leader', () => 
     chooseKeyMoments(run)
       .map(({ text }) => text)
       .join('\n'),
-  ).toMatch(/wins the election.*after n5, n1, n2 restart/);
+  ).toMatch(/wins the election.*after n1, n2, n5 restart/);
 });
 
 it.each([
