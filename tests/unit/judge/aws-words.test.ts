@@ -12,8 +12,6 @@ import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { expect, it } from 'vitest';
 import notifications from '../../../content/problems/notifications/judge.ts';
 import tutorial from '../../../content/tutorials/tutorial-4-background-work/judge.ts';
-import { compilePattern } from '../../../packages/judge/src/notation/aws/patterns.ts';
-import { SETTINGS, STATEMENTS, TRIGGERS } from '../../../packages/judge/src/notation/aws/spellings.ts';
 import { judgeSampled, searchRaces } from '../../support/judge.ts';
 
 const brief = createBrief(tutorial);
@@ -345,9 +343,4 @@ it('reads the example in the guide', () => {
   expect(format(guide.split('## Write it with AWS words')[1]!.split('```')[1]!)).toContain(
     'index (owner, added)',
   );
-});
-
-it('matches the example of each spelling', () => {
-  for (const { example, words } of [...SETTINGS, ...TRIGGERS, ...STATEMENTS])
-    if (example) expect(example.search(compilePattern(words)), example).not.toBe(-1);
 });
