@@ -158,6 +158,8 @@ it.each([
   ['Query user', '\n  if found: return', 1],
   ['GetItem user', '\n  if not found: PutItem t (:user, at = 2); return', 1],
   ['GetItem user', '\n  if not found: return', 0],
+  ['GetItem user', '\n  if :user is null: return', 0],
+  ['GetItem user', '\n  if :user is not null: return', 1],
   ['GetItem user', ' else return', 0],
   ['GetItem user as stored_user', '', 0],
   ['GetItem *', '', 0],

@@ -7,6 +7,7 @@ import { findKnownNames, findStore, findTable, listStatements } from '../names.t
 import { getEntryCondition } from '../sparse-indexes.ts';
 import {
   type Condition,
+  type Expression,
   type Flow,
   type FlowDesign,
   flattenStatements,
@@ -57,6 +58,15 @@ export function findFilterAfterLimit(
   return filtered.every((columns) => columns.length > 0) ? filtered[0]?.[0] : undefined;
 }
 
+/** Whether a condition holds right after a read has found nothing, or undefined if that doesn't settle it. */
+function holdsAfterMiss(condition: Condition, { outputs }: Read): boolean | undefined {
+  const isMissing = (value: Expression) =>
+    value.kind === 'name' && outputs.some(({ name, aggregate }) => name === value.name && !aggregate);
+  if (condition.kind === 'found') return Boolean(condition.isNegated);
+  if (condition.kind === 'null') return isMissing(condition.value) ? !condition.isNegated : undefined;
+  return undefined;
+}
+
 /** Lists the statements that may run after a read without an `else` has found nothing. */
 function listStepsAfterMiss({ statements }: Flow, read: Read): Statement[] {
   const all = flattenStatements(statements);
@@ -66,10 +76,10 @@ function listStepsAfterMiss({ statements }: Flow, read: Read): Statement[] {
   const reachable = exit ? flattenStatements(exit) : all;
   const later = reachable.slice(reachable.indexOf(read) + 1);
   const [next] = later;
-  if (next?.verb !== 'if' || next.condition.kind !== 'found') return later;
-  const [onMiss = [], onHit = []] = next.condition.isNegated
-    ? [next.exit, next.otherwise]
-    : [next.otherwise, next.exit];
+  if (next?.verb !== 'if') return later;
+  const holds = holdsAfterMiss(next.condition, read);
+  if (holds === undefined) return later;
+  const [onMiss = [], onHit = []] = holds ? [next.exit, next.otherwise] : [next.otherwise, next.exit];
   return endsFlow(onMiss) ? flattenStatements(onMiss) : difference(later, flattenStatements(onHit));
 }
 
