@@ -346,3 +346,13 @@ it('reads the example in the guide', () => {
     'index (owner, added)',
   );
 });
+
+it('names a write as the learner did when it asks how a transaction ends', () => {
+  const text = `${TABLE}on sign_up:
+  transaction:
+    PutItem t (user = 1)
+    if :user = 1:
+      UpdateItem t ADD n 1 where user = :user
+      return ok`;
+  expect(JSON.stringify(readFlowDesign(brief, text).errors)).toContain('run the `UpdateItem` by itself');
+});

@@ -20,6 +20,7 @@ import {
   type FlowDesign,
   findRefusingKey,
   flattenStatements,
+  getWrittenVerb,
   isTableStatement,
   type NotationError,
   type Statement,
@@ -126,23 +127,23 @@ export function listUnclearExits(design: FlowDesign, transaction: Transaction): 
     if (owner.exit?.some(findRefusingKey))
       return (
         write &&
-        `\`else on\` ends the transaction, so the \`${write.verb}\` in this branch cannot be part of it. Start the branch with \`rollback\`, or use a plain \`else\`.`
+        `\`else on\` ends the transaction, so the \`${getWrittenVerb(write)}\` in this branch cannot be part of it. Start the branch with \`rollback\`, or use a plain \`else\`.`
       );
     const step = steps.find((one) => isWrite(design, one) && findUsedStore(design, one) !== store) ?? read;
     if (isScript)
       return (
         step &&
-        `The \`${step.verb}\` on line ${step.line} cannot be part of this transaction in \`${store?.name}\`. Put \`commit\` before it.`
+        `The \`${getWrittenVerb(step)}\` on line ${step.line} cannot be part of this transaction in \`${store?.name}\`. Put \`commit\` before it.`
       );
     if (write)
-      return `This branch writes and then returns, so say how its transaction ends. Put \`commit\` before the \`return\` to keep all its writes, or start the branch with \`rollback\` to undo the earlier ones and run the \`${write.verb}\` by itself.`;
+      return `This branch writes and then returns, so say how its transaction ends. Put \`commit\` before the \`return\` to keep all its writes, or start the branch with \`rollback\` to undo the earlier ones and run the \`${getWrittenVerb(write)}\` by itself.`;
     if (handlesFailure(owner, branch)) return undefined;
     const earlier = listSurroundings(transaction.statements, owner).flatMap(({ before }) =>
       listPassed(before),
     );
     const written = earlier.findLast((one) => isWrite(design, one));
     if (written && steps.some((one) => one.verb === 'return' && one.status === 'ok'))
-      return `This branch returns while its transaction is open, so say what becomes of the \`${written.verb}\` on line ${written.line}. Put \`commit\` before the \`return\` to keep it, or \`rollback\` to undo it.`;
+      return `This branch returns while its transaction is open, so say what becomes of the \`${getWrittenVerb(written)}\` on line ${written.line}. Put \`commit\` before the \`return\` to keep it, or \`rollback\` to undo it.`;
     const isIsolated =
       written || transaction.isolation || earlier.some((one) => one.verb === 'select' && one.isForUpdate);
     return read && isIsolated
