@@ -136,6 +136,8 @@ it.each([
   ['n = 1 limit 1', '', 1],
   ['at != 1 limit 5', '', 1],
   ['n = 1 and at > 0 limit 1', ', LSI (n)', 1],
+  ['(:user is null or n < 9) limit 1', '', 1],
+  ['(:user is null or at < 9) limit 1', '', 0],
   ['n = 1', '', 0],
   ['at > 0 and at < 9 limit 1', '', 0],
   ['at = 1 and n = 1 limit 1', '', 0],

@@ -37,6 +37,13 @@ function isKeyCondition(path: AccessPath, test: Condition): boolean {
   );
 }
 
+/** Lists the tests that reach DynamoDB. In `:cursor is null or at < :cursor`, the service decides the first part. */
+const listSentTests = (where: Condition | undefined): Condition[] =>
+  listConjuncts(where).flatMap((test) => {
+    const sent = test.kind === 'or' ? test.operands.filter((one) => listTestedColumns(one).length > 0) : [];
+    return sent.length === 1 ? listSentTests(sent[0]) : test;
+  });
+
 /**
  * Returns a column that DynamoDB could test only after it has applied the read's limit.
  * See https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Query.Other.html.
@@ -47,14 +54,13 @@ export function findFilterAfterLimit(
 ): string | undefined {
   const table = findTable(design, name);
   if (!limit || !table || findStore(design, table.name)?.type !== 'dynamodb') return undefined;
-  const paths = listPaths(table, where);
-  if (paths.some(({ isUnique }) => isUnique)) return undefined;
+  if (listPaths(table, where).some(({ isUnique }) => isUnique)) return undefined;
+  const tests = listSentTests(where);
+  const paths = listPaths(table, where, tests.flatMap(listBounds));
   const bestRank = Math.max(...paths.map(rankPath));
   const filtered = paths
     .filter((path) => rankPath(path) === bestRank)
-    .map((path) =>
-      listConjuncts(where).flatMap((test) => (isKeyCondition(path, test) ? [] : listTestedColumns(test))),
-    );
+    .map((path) => tests.flatMap((test) => (isKeyCondition(path, test) ? [] : listTestedColumns(test))));
   return filtered.every((columns) => columns.length > 0) ? filtered[0]?.[0] : undefined;
 }
 
