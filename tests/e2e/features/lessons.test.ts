@@ -30,8 +30,8 @@ describe.each(['Discord', 'Slack', 'the web app'])('on %s', (platform) => {
     for (const id of lessons) {
       const { title, pages } = curriculum.get(id)!;
       const reader = chat.person(`Reader of ${id}`);
-      const waitFor = async (text: string) => {
-        const isMatch = (message: VisibleMessage) => message.text.includes(text);
+      const waitFor = async (...texts: string[]) => {
+        const isMatch = (message: VisibleMessage) => texts.every((text) => message.text.includes(text));
         return (await reader.waitForMessages((seen) => seen.some(isMatch))).findLast(isMatch)!;
       };
       await reader.command(`/learn ${id}`);
@@ -44,7 +44,8 @@ describe.each(['Discord', 'Slack', 'the web app'])('on %s', (platform) => {
           expect(toLetters(message.text)).toContain(toLetters(selfCheck.question));
           expect(toLetters(message.text)).not.toContain(toLetters(selfCheck.answer));
           await reader.press(message, 'Show answer');
-          message = await waitFor('Answer:');
+          // On Slack, a page with an image is a new message, so the previous page's answer can still be visible.
+          message = await waitFor(footer, 'Answer:');
           expect(toLetters(message.text)).toContain(toLetters(selfCheck.answer));
           expect(message.images, footer).toHaveLength(imageCount);
         }
