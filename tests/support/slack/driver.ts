@@ -170,6 +170,8 @@ export function createSlackTestUser(
         message,
         (x) => x.type === 'button' && (x.text as SlackJson | undefined)?.text === label,
       );
+      // A form covers the conversation, so a person has to close it to reach a button.
+      for (const view of world.views.values()) if (view.user === user.id) view.open = false;
       await sendAction(message, buildButtonAction(e, block));
     },
     async choose(seen, values) {
