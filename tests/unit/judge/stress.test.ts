@@ -64,7 +64,7 @@ describe.each(sampleSweep(await loadAllJudgedProblems(), 4))('the stress test on
         const { headroom } = verdict;
         expectSaturation(stress, headroom);
         const services = verdict.components.flatMap((one) =>
-          /^service/.test(one.description) ? one.name : [],
+          /\d instances?$/.test(one.description) ? one.name : [],
         );
         if (headroom?.next !== undefined)
           expectSaturation(stress, headroom.next, headroom.next?.growingServices ?? services);

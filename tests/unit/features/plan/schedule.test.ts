@@ -80,10 +80,10 @@ it.each(GOALS)(
     const tasks = listTasks(input);
 
     // The final round and the behavioral rounds take place even if they need more than two hours.
-    for (const week of range(Math.ceil(days / 7)))
-      expect(sumMinutes(tasks.filter(({ index }) => Math.floor(index / 7) === week))).toBeLessThanOrEqual(
-        days <= 7 ? Math.max(140, 60 * hours) : 60 * hours,
-      );
+    for (const week of Map.groupBy(tasks, ({ index }) => Math.floor(index / 7)).values()) {
+      const hasOnlyRounds = week.every(({ kind, isAmazonRound }) => isAmazonRound || kind === 'behavioral');
+      expect(sumMinutes(week)).toBeLessThanOrEqual(Math.max(hasOnlyRounds ? 140 : 0, 60 * hours));
+    }
     expect(tasks.filter(({ day }) => input.getDayWeight(day) === 0)).toEqual([]);
 
     // A problem has one key, so this also shows that no answer is assigned for a problem that is solved later.
