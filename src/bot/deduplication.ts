@@ -40,7 +40,7 @@ export function withChatEventDeduplication(
   { store: { deliveries }, now, getAckMode, buildRecoveryBlocks, log }: EventDeduplicationDependencies,
 ): ChatEventHandler {
   const isolationQueue = createKeyedQueue();
-  /** Events that were handled while the database rejected writes. This process still recognizes their duplicates. */
+  /** Events that failed, or were handled while the database rejected writes. This process still recognizes their duplicates. */
   const unrecordedKeys = new LRUCache<string, true>({ max: 10_000 });
 
   const markHandled = (eventKey: string, serializedReply?: string) =>
@@ -97,7 +97,11 @@ export function withChatEventDeduplication(
         onProgress(notice);
       },
     ).catch((error) => {
-      if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
+      if (!(error instanceof UserError || error instanceof InvalidInputError)) {
+        // The user will be asked to try again, so a late duplicate must not take effect as well.
+        unrecordedKeys.set(key, true);
+        throw error;
+      }
       // An error reply would have been stored, so the first attempt succeeded and this error comes from
       // repeating it.
       return createErrorReply(wasHandled ? ALREADY_DONE_MESSAGE : error.message, buildRecoveryBlocks(event));

@@ -190,10 +190,12 @@ async function prepare(flow: Flow, platform: 'page' | 'mcp') {
   });
   let requestCount = 0;
   let actionId: string | undefined;
+  let hasFailed = false;
   const getId = () => actionId ?? `request-${requestCount++}`;
   const bot: Bot = {
     ...site.bot,
-    handle: (event) => site.bot.handle({ ...event, id: getId() }),
+    // A chat event that has failed runs again only if the inbox recovers it.
+    handle: (event) => site.bot.handle({ ...event, id: getId(), crashedAttemptCount: Number(hasFailed) }),
     callEndpoint: (request) => site.bot.callEndpoint({ ...request, id: getId() }),
   };
   const ana = new TestUser(() => ({ ...site, bot }), 'Ana', platform);
@@ -205,7 +207,11 @@ async function prepare(flow: Flow, platform: 'page' | 'mcp') {
   return {
     site,
     /** Resolves with the reply or the error's message. */
-    act: () => action().catch((error: Error) => error.message),
+    async act() {
+      const reply = await action().catch((error: Error) => error.message);
+      hasFailed = disk.writesLeft < 0;
+      return reply;
+    },
     readTables: () => site.store.learners.exportData(id),
   };
 }

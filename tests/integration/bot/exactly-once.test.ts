@@ -263,6 +263,17 @@ describe('an event that meets a full disk', () => {
     expect(await bot.handle(incoming)).toBeUndefined();
   });
 
+  it('has no effect when it is redelivered after the user was asked to try again', async () => {
+    const handler = vi
+      .fn<TestHandler>(repliesWith('done'))
+      .mockRejectedValueOnce(Object.assign(new Error('full'), { code: 'SQLITE_FULL' }));
+    const [incoming, bot] = [buildCommandEvent('Ana', 'do', ''), createBotThat(handler)];
+    expect(await getReplyText(bot.handle(incoming))).toContain('Please try again');
+    expect(await bot.handle(incoming)).toBeUndefined();
+    // The inbox recovers an event whose reply never reached the user.
+    expect(await getReplyText(bot.handle({ ...incoming, crashedAttemptCount: 1 }))).toBe('done');
+  });
+
   it('is stored as soon as there is room, for as long as it is unanswered', async () => {
     const incoming = buildCommandEvent('Ana', 'do', '');
     const isStored = () => store.deliveries.isKnown(getChatEventKey(incoming));

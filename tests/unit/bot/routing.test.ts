@@ -289,7 +289,7 @@ describe('deliveries', () => {
     expect(toPlainText(result!.blocks)).toMatch(/incident `i0000|incident `\w{6}`/);
     expect(toPlainText(result!.blocks)).not.toContain('secret');
     expect(JSON.stringify(testBot.logged.length)).toBe('1');
-    // The delivery is not marked as handled, so a redelivery is tried again.
+    // The delivery is not marked as handled, so it is tried again if it is recovered after a crash.
     expect(testBot.finished.size).toBe(0);
   });
 });
