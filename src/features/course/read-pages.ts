@@ -98,21 +98,21 @@ export function describeQuizOutcome(answers: readonly Review[], content: QuizCon
 function formatOutcome(
   title: string,
   answers: readonly Review[],
-  questionCount = Infinity,
+  questionCount?: number,
 ): string | undefined {
   if (findPassTime(answers, questionCount)) return `You passed, so *${title}* counts as read.`;
-  const mark = Math.max(
-    Math.min(PASS_MARK.count, questionCount),
-    Math.ceil(PASS_MARK.share * answers.length),
-  );
+  const mark = getPassMark(answers.length, questionCount);
   return mark <= answers.length
     ? `You didn’t pass this time: the pass mark for *${title}* is ${mark} of ${answers.length}.`
     : undefined;
 }
 
-/** A lesson with too few questions for the pass mark needs all of them right. */
+/** Returns how many answers must be right. A lesson with too few questions for the pass mark needs all of them. */
+const getPassMark = (answerCount: number, questionCount = Infinity): number =>
+  Math.max(Math.min(PASS_MARK.count, questionCount), Math.ceil(PASS_MARK.share * answerCount));
+
 function findPassTime(answers: readonly Review[], questionCount = Infinity): number | undefined {
   const right = answers.filter(({ score }) => score >= 1);
-  const neededCount = Math.min(PASS_MARK.count, questionCount);
-  return right.length / answers.length >= PASS_MARK.share ? right[neededCount - 1]?.at : undefined;
+  if (right.length < getPassMark(answers.length, questionCount)) return undefined;
+  return right[Math.min(PASS_MARK.count, questionCount) - 1]?.at;
 }

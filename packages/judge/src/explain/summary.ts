@@ -160,6 +160,7 @@ export function summarizeViolation(
 ): Pick<TestFailure, 'headline' | 'summary'> {
   const { machine } = violation;
   const requests = listRequests(machine, trace, shown);
+  // A title that a problem's author wrote can say "Later" too, so the word is replaced in the whole story.
   const story = tellStory(violation, requests, shown)
     .join(' ')
     .replace('Later,', `${describeGap(equalTimes)},`);
