@@ -88,11 +88,8 @@ const getQuizProgress = ({ text }: PostedBotMessage) =>
 /** Plays a quiz or review and returns every state that its message went through. */
 async function runQuizSession(episode: Episode, line: string): Promise<PostedBotMessage[]> {
   const [user] = episode.people;
-  const first = await episode.actAndAwaitReply(
-    user,
-    typeCommand(line),
-    createMatcher('a question', /· level \d|No reviews are due|done for today/, user),
-  );
+  const question = createMatcher('a question', /· level \d|No reviews are due|done for today/, user);
+  const first = await episode.actAndAwaitReply(user, typeCommand(line), question);
   const seen: PostedBotMessage[] = [first];
   const getChannelReviews = ({ reviews = [] }: ExportedTables) =>
     reviews.filter(({ channel, mode }) => channel === episode.channel.id && mode !== 'streak');
@@ -108,6 +105,8 @@ async function runQuizSession(episode: Episode, line: string): Promise<PostedBot
       pressButton(first, label),
       () => getQuizProgress(episode.refresh(first)) > before,
     );
+    // After a crash, Discord can replay a press that was turned away, and its reply then replaces the refusal.
+    if (episode.platform.name === 'Discord') episode.expect(question, 0, tries - 1);
     message = episode.refresh(first);
     if (hasVerdict) continue;
     const ending = createMatcher('the rest of a long result', RESULT_ENDING_PATTERN, user);
@@ -272,7 +271,9 @@ export const interview: UserFlow = async (episode, rng) => {
   // A repeated action can be answered twice, and its second reply must not pass for that of the next action.
   const matchTurn = (name: string, pattern: RegExp): MessageMatcher => ({
     name,
-    matches: (message) => INTERVIEW_TURN.matches(message) && pattern.test(message.text),
+    // On Discord, the late reply to an unacknowledged action starts with a line that names its user.
+    matches: (message) =>
+      INTERVIEW_TURN.matches(message) && pattern.test(message.text.replace(/^-# <@\d+>\n/, '')),
   });
   const turn = matchTurn('a reply to messages', /^(?!>|\W*Hint:|That’s all I can tell you)/);
   const countUtterances = ({ transcriptLines = [] }: ExportedTables, content: string) =>
@@ -442,16 +443,25 @@ export const scheduled: UserFlow = async (episode) => {
   await answerDaily(episode);
 };
 
+/** On a full disk, a reply is shown without the button that needs a saved copy of it, so the user asks twice more. */
+async function askUntilSaved(label: string, ask: () => Promise<PostedBotMessage>): Promise<PostedBotMessage> {
+  for (let tries = 1; ; tries++) {
+    const reply = await ask();
+    if (reply.buttons.includes(label) || tries === 3) return reply;
+    await sleep(4000);
+  }
+}
+
 /** Opens the details of someone else's run, compares it in private and shares the comparison. */
 export const sharing: UserFlow = async (episode, rng) => {
   const [author, reader] = episode.people;
-  const run = await episode.actAndAwaitReply(
-    author,
-    typeCommand(`/simulate raft preset=partition seed=${Math.floor(rng() * 1e6)}`),
-    {
-      name: 'a short reply',
-      matches: ({ only, text, buttons }) => !only && !/Shared by/.test(text) && buttons.includes('Details'),
-    },
+  const line = `/simulate raft preset=partition seed=${Math.floor(rng() * 1e6)}`;
+  const run = await askUntilSaved('Details', () =>
+    episode.actAndAwaitReply(author, typeCommand(line), {
+      name: 'a public run',
+      matches: ({ only, text, buttons }) =>
+        !only && !/Shared by/.test(text) && buttons.includes('Key moment ⏭'),
+    }),
   );
   const details = await episode.actAndAwaitReplyInChannel(
     reader,
@@ -466,12 +476,15 @@ export const sharing: UserFlow = async (episode, rng) => {
   // Slack shows the menu's last row as a second message, which has no text of its own.
   const noText = new RegExp(`^(?:${POSSIBLE_DUPLICATE_NOTICE})?$`);
   episode.expect(createMatcher('the rest of the menu', noText, reader), 0, menu.tries);
-  const comparison = await episode.actAndAwaitReply(
-    reader,
-    (client) => client.choose(menu, ['half-is-enough']),
-    matchButton('a comparison', 'Share with channel', reader),
-  );
-  allowDirectMessageReply(episode, reader, comparison.tries);
+  const comparison = await askUntilSaved('Share with channel', async () => {
+    const reply = await episode.actAndAwaitReply(
+      reader,
+      (client) => client.choose(menu, ['half-is-enough']),
+      matchButton('a comparison', 'Open top run', reader),
+    );
+    allowDirectMessageReply(episode, reader, reply.tries);
+    return reply;
+  });
   // However often the button is pressed, the channel gets one copy.
   const shared = createMatcher('the shared comparison', /Shared by/);
   const { tries } = await episode.actUntilAnswered(

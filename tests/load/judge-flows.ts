@@ -1,6 +1,7 @@
 /** The flows in which designs are judged. Each needs new users, so that their drafts and direct messages are its own. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import Database from 'better-sqlite3';
+import { retry } from '../../src/lib/retry.ts';
 import { getListedDesign } from '../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judged-designs.ts';
 import type { TestDeployment } from './deployment.ts';
@@ -270,8 +271,8 @@ async function moveDeadlineToNow(deployment: TestDeployment, { channel, options 
     return void file.exec(statement).close();
   }
   // The database may be restarting.
-  while (!(await queryDeployment(deployment, statement).catch(() => undefined))) {
-    if (Date.now() > now + options.timeoutMs) throw new Error('the database');
-    await sleep(1000);
-  }
+  await retry(() => queryDeployment(deployment, statement), {
+    delayMs: 1000,
+    shouldRetry: () => Date.now() < now + options.timeoutMs,
+  });
 }
