@@ -7,7 +7,7 @@ import { MINUTE_MS } from '@quorum/util';
 import { sendDurably } from '../../bot/durable-sender.ts';
 import { getLocalDate } from '../../bot/learner-days.ts';
 import type { Outbox, PostedMessage } from '../../chat/adapter.ts';
-import { buttons, type ChannelRef, type Reply, text } from '../../chat/index.ts';
+import { buttons, type ChannelRef, getDatabaseUnwritableReason, type Reply, text } from '../../chat/index.ts';
 import { postOnce } from '../../chat/post-once.ts';
 import { rebuildContestPost } from './contest-schedule.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
@@ -40,6 +40,8 @@ export async function refreshDailyPost(post: DailyPost, services: DailyPostingSe
       );
     await store.dailyPosts.finishRefresh(post);
   } catch (error) {
+    // The long delay is for a message that can't be edited. After a database outage, the post stays due.
+    if (getDatabaseUnwritableReason(error) !== undefined) throw error;
     log?.warn({ err: error, postId: post.id }, 'failed to update an open daily question');
     await store.dailyPosts.finishRefresh(post, now() + REFRESH_RETRY_DELAY_MS);
   }
