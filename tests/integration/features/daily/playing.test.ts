@@ -79,6 +79,17 @@ it('edits the post once for a burst of answers, and counts a large tie', async (
   expect(readPosts()[1]).toMatch(inOrder('20 of 20', '12 more', 'Member', '17 others (20 points each)'));
 });
 
+it('updates the post a minute after a database outage', async () => {
+  await answer(ana);
+  const outage = Object.assign(new Error('away'), { code: 'POSTGRES_AWAY' });
+  vi.spyOn(group.site.store.dailyPosts, 'countAnswers').mockRejectedValueOnce(outage);
+  await group.advanceMinutes(1);
+  expect(listPosts()[0]!.edits).toHaveLength(0);
+  group.site.errors.splice(0);
+  await group.advanceMinutes(1);
+  expect(listPosts()[0]!.edits).toHaveLength(1);
+});
+
 it('removes members who hide, erase their data or leave, even if they never played', async () => {
   for (const member of [ana, ben]) await answer(member);
   await group.earnPoints(cy);
