@@ -27,6 +27,8 @@ const text: Converter = (stored) => {
 const convertFields = (fields: Readonly<Record<string, Converter>>) => convertObject({}, fields);
 const withText = convertFields({ text });
 const texts: Converter = (stored) => (isPlainObject(stored) ? mapValues(stored, text) : stored);
+const markAsPredating: Converter = (stored) =>
+  isPlainObject(stored) ? { ...stored, predatesUpgrade: true } : stored;
 
 export async function convertDesigns(tx: Transaction): Promise<void> {
   await convertSubmissions(tx);
@@ -53,7 +55,7 @@ export async function convertDesigns(tx: Transaction): Promise<void> {
     tx,
     'exam_design_submissions',
     ['rowid'],
-    { task: convertJson((task) => (isPlainObject(task) ? { ...task, predatesUpgrade: true } : task)) },
+    { task: convertJson(markAsPredating) },
     sql`passed is null`,
   );
   await convertWeekEntries(tx);
@@ -80,7 +82,7 @@ async function convertSubmissions(tx: Transaction): Promise<void> {
 async function convertWeekEntries(tx: Transaction): Promise<void> {
   const key = ['week', 'learner'];
   const design = convertJson(withText);
-  const pendingDesigns = convertJson(convertEach(withText));
+  const pendingDesigns = convertJson(convertEach((pending) => markAsPredating(withText(pending))));
   const isOpen = sql`week in (select id from weeks where "closedAt" is null)`;
   await convertTable(tx, 'week_entries', key, { design, pendingDesigns }, sql`not (${isOpen})`);
   await convertTable(

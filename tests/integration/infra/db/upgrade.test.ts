@@ -175,7 +175,7 @@ describe.each(['SQLite', 'Postgres'])('a 2.0 database on %s', (engine) => {
     expect(tables.drafts!.at(-1)).toMatchObject({ name: 'sketch/chat', text: OLD_DESIGN });
     expect(JSON.parse(String(tables.week_entries![0]!.pendingDesigns))).toMatchObject([
       { isRepricing: true, text: OLD_DESIGN },
-      { text: UPGRADED_DESIGN },
+      { text: UPGRADED_DESIGN, predatesUpgrade: true },
     ]);
     expect(tables.exam_design_submissions!.map(({ task }) => task)).toEqual([
       '{"predatesUpgrade":true}',
