@@ -9,6 +9,7 @@
  * A save names the versions that it replaces. Two editors that didn't see each other's changes therefore leave two
  * versions, like siblings in Dynamo, and the learner chooses between them. Nothing is ever merged or overwritten.
  */
+import type { Drawing, WhiteboardNote } from './drawing.ts';
 
 export const getInterviewDraftName = (interviewId: number): string => `whiteboard/interview/${interviewId}`;
 
@@ -34,19 +35,14 @@ export const getSketchDraftName = (problemId: string): string => `sketch/${probl
 export const isEditableInChat = (name: string): boolean =>
   /^(whiteboard\/interview|judge|exam|exercise|sketch)\//.test(name);
 
-/** What a diagram shows besides the design itself. Coordinates are those of the top left corner, in pixels. */
-export interface Whiteboard {
+/**
+ * What a draft holds besides its text. Only a sketch or an interview has boxes and arrows of its own. Coordinates are
+ * those of the top left corner, in pixels.
+ */
+export interface Whiteboard extends Partial<Drawing> {
   /** A component that has no entry is placed automatically. */
   readonly positions: readonly { readonly name: string; readonly x: number; readonly y: number }[];
   readonly notes: readonly WhiteboardNote[];
-}
-
-export interface WhiteboardNote {
-  /** It is unique within its whiteboard. */
-  readonly id: string;
-  readonly text: string;
-  readonly x: number;
-  readonly y: number;
 }
 
 export const EMPTY_WHITEBOARD: Whiteboard = { positions: [], notes: [] };

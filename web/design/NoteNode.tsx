@@ -1,7 +1,8 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { createContext, use, useEffect, useRef } from 'react';
 import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
-import { DRAFT_LIMITS, type WhiteboardNote } from '../../src/lib/drafts.ts';
+import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
+import type { WhiteboardNote } from '../../src/lib/drawing.ts';
 import { NODE_SIZE } from './layout.ts';
 import { wrapText } from './text-wrap.ts';
 

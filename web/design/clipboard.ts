@@ -1,7 +1,7 @@
 /** Copies components and notes through the system clipboard, so that they can be pasted into another design or tab. */
 import { type RefObject, useEffect, useEffectEvent } from 'react';
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
-import type { WhiteboardNote } from '../../src/lib/drafts.ts';
+import type { WhiteboardNote } from '../../src/lib/drawing.ts';
 
 const CLIPBOARD_TYPE = 'application/x-quorum-whiteboard';
 

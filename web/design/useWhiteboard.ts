@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { EMPTY_WHITEBOARD, type Whiteboard, type WhiteboardNote } from '../../src/lib/drafts.ts';
+import { EMPTY_WHITEBOARD, type Whiteboard } from '../../src/lib/drafts.ts';
+import type { WhiteboardNote } from '../../src/lib/drawing.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
 import { listPositionsToSave, type Positions, placeComponents, placeLayout } from './arrangement.ts';
 import { type DesignOutline, layOutGraph, toDesignGraph } from './layout.ts';
