@@ -93,12 +93,12 @@ export function createDiscordEventHandlers(
   }
 
   async function acceptMessage(raw: GatewayMessageCreateDispatchData, event: ChatEvent): Promise<void> {
-    const { id, channel_id } = raw;
+    const { id, channel_id, attachments } = raw;
     const ackMode = bot.getAckMode(event);
     const overload = inbox.checkOverload?.(event, ackMode);
     if (overload)
       return void (await overload.notifyUser((notice) => rejectMessageAsBusy(services, raw, event, notice)));
-    const replyContext = { message: { id, channel_id } } satisfies DiscordReplyDestination;
+    const replyContext = { message: { id, channel_id, attachments } } satisfies DiscordReplyDestination;
     await inbox.accept(event, ackMode, replyContext, () => answerMessage(replyContext.message, event)).done;
   }
 

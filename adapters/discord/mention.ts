@@ -15,7 +15,14 @@ import type { DiscordMessageRef, DiscordServices } from './services.ts';
 /**
  * Creates a handler for mentions and direct messages. They have no webhook, so replies are ordinary messages.
  */
-export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: DiscordServices) {
+export function createDiscordMessageHandler({
+  bot,
+  api,
+  outbox,
+  log,
+  enqueue,
+  openAttachments,
+}: DiscordServices) {
   async function handleMention(raw: DiscordMessageRef, event: ChatEvent): Promise<void> {
     const ackMode = bot.getAckMode(event);
     const overheard = event.kind === 'message' && event.overheard;
@@ -31,10 +38,11 @@ export function createDiscordMessageHandler({ bot, api, outbox, log, enqueue }: 
         return undefined;
       });
     };
+    const files = raw.attachments?.length ? { files: openAttachments({ file: raw.attachments }) } : {};
     const reply = await enqueue(event, ackMode, async (releaseTurn) =>
       ackMode.type === 'form'
         ? createOpenFormButtonReply(ackMode.form)
-        : bot.handle(event, (interim) => {
+        : bot.handle({ ...event, ...files }, (interim) => {
             releaseTurn();
             if (interim.blocks.length > 0) showNotice(interim);
           }),

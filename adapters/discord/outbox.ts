@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { type APIMessage, channelLink, DiscordAPIError } from 'discord.js';
+import { type APIMessage, channelLink, DiscordAPIError, messageLink } from 'discord.js';
 import type { AppLogger, Outbox, PostedMessage } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser, MessageBlock, Reply, ReplyThread } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
@@ -185,6 +185,8 @@ export function createDiscordOutbox(
       return member && !member.user.bot ? { id, name: getDisplayName(member.user, member) } : undefined;
     },
     getChannelUrl: ({ channel, workspaceId }) => channelLink(channel, workspaceId),
+    getMessageUrl: async ({ channel, thread, workspaceId, isDirect }, eventId) =>
+      messageLink(thread ?? channel, eventId, isDirect ? '@me' : workspaceId),
     send,
     openThread,
   };

@@ -28,5 +28,6 @@ export type DiscordReplyDestination =
   | { readonly interaction: DiscordInteraction }
   | { readonly message: DiscordMessageRef };
 
-/** Identifies the user's message that a reply responds to. */
-export type DiscordMessageRef = Pick<GatewayMessageCreateDispatchData, 'id' | 'channel_id'>;
+/** Identifies the user's message that a reply responds to, and its files. */
+export type DiscordMessageRef = Pick<GatewayMessageCreateDispatchData, 'id' | 'channel_id'> &
+  Partial<Pick<GatewayMessageCreateDispatchData, 'attachments'>>;

@@ -37,7 +37,7 @@ interface SlackReplyContext {
   readonly home?: boolean;
   /** A trigger id, which can open one form within three seconds. */
   readonly triggerId?: string;
-  /** The files uploaded with the form. */
+  /** The files uploaded with the form or message. */
   readonly files?: SlackAttachments;
 }
 
@@ -103,7 +103,7 @@ export function decodeSlackMention(
       text: decodeMessageText(event.text, botUserId),
       ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
     },
-    surface: {},
+    surface: decodeMessageFiles(event),
   };
 }
 
@@ -131,7 +131,7 @@ export function decodeSlackDmOrThreadMessage(
       ...(overheard && { overheard }),
       ...(hasAttachment(event) && { ignoredContent: 'attachment' }),
     },
-    surface: {},
+    surface: decodeMessageFiles(event),
     ...(overheard && { overheard }),
   };
 }
@@ -159,6 +159,17 @@ const hasAttachment = (message: {
   readonly files?: readonly unknown[];
   readonly attachments?: readonly unknown[];
 }): boolean => Boolean(message.files?.length || message.attachments?.length);
+
+/** A file from another organization's member arrives with nothing but its ID. */
+function decodeMessageFiles({
+  files = [],
+}: {
+  readonly ts: string;
+  readonly files?: readonly { readonly id: string; readonly name?: string | null; readonly size?: number }[];
+}): SlackReplyContext {
+  const file = files.map(({ id, name, size = 0 }) => ({ id, name: name ?? '', size }));
+  return file.length > 0 ? { files: { file } } : {};
+}
 
 function decodeEdit(
   { message, previous_message: previous, channel, event_ts: editedAt }: types.MessageChangedEvent,
@@ -188,6 +199,7 @@ function decodeEdit(
  * same message (https://github.com/slackapi/node-slack-sdk/issues/2141).
  */
 const getMessageEventId = (channel: string, ts: string) => `say:${channel}:${ts}`;
+export const getMessageTimestamp = (eventId: string): string => eventId.slice(eventId.lastIndexOf(':') + 1);
 
 export function decodeHomeOpened(
   event: HomeOpened,

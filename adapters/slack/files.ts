@@ -9,7 +9,7 @@ import type { AttachmentsByField } from '../../src/chat/index.ts';
 import { formatMissingScopeError, getSlackErrorCode, type SlackApiClients } from './api.ts';
 import { SLACK_LIMITS } from './limits.ts';
 
-/** References to the files uploaded with a form, keyed by field name. */
+/** References to the files uploaded with a form or a message, keyed by field name. */
 export type SlackAttachments = Readonly<
   Record<string, readonly { readonly id: string; readonly name: string; readonly size: number }[]>
 >;

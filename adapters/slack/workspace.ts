@@ -11,6 +11,7 @@ import {
   type SlackApiClients,
 } from './api.ts';
 import { fetchChannelAccess, findActiveUser, findListeningLimit } from './channel-access.ts';
+import { getMessageTimestamp } from './decode.ts';
 import { createSlackBlockEncoder } from './encode.ts';
 import { createSlackAttachmentOpener, type SlackAttachmentOpener } from './files.ts';
 import { SLACK_LIMITS } from './limits.ts';
@@ -208,6 +209,11 @@ export function createMultiWorkspaceOutbox(workspaces: SlackWorkspaceRegistry): 
       const workspace = await workspaces.get(workspaceId);
       const user = workspace && (await findActiveUser(id, workspace.api.client));
       return user && !user.is_bot ? { id, name: getSlackDisplayName(user) ?? id } : undefined;
+    },
+    async getMessageUrl({ workspaceId, channel }, eventId) {
+      const workspace = await workspaces.get(workspaceId);
+      const message = { channel, message_ts: getMessageTimestamp(eventId) };
+      return (await workspace?.api.client.chat.getPermalink(message))?.permalink;
     },
     // See https://docs.slack.dev/interactivity/deep-linking.
     getChannelUrl: ({ workspaceId, channel }) =>

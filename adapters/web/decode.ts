@@ -116,7 +116,7 @@ export function decodeClientEvent(event: ClientEvent, context: WebEventContext):
       const said = {
         ...base,
         kind: 'message' as const,
-        ...(hasFiles && { ignoredContent: 'attachment' as const }),
+        ...(hasFiles && { ignoredContent: 'attachment' as const, files: context.files }),
       };
       if (!channelRef.isDirect && !isMentioned) {
         if (context.isBotListening) return { ...said, text, overheard: true };

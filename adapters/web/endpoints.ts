@@ -8,7 +8,7 @@ import { loadConversation } from './chat-service.ts';
 import { conversationSchema, eventIdSchema, HttpRequestError } from './decode.ts';
 import { readJsonBody } from './files.ts';
 import type { WebHonoEnv } from './guards.ts';
-import { OVERLOAD_RETRY_SECONDS, STREAM_HEARTBEAT_INTERVAL_MS } from './limits.ts';
+import { MAX_DRAFT_JSON_VALUES, OVERLOAD_RETRY_SECONDS, STREAM_HEARTBEAT_INTERVAL_MS } from './limits.ts';
 import type { WebServices } from './options.ts';
 import type { ApiErrorResponse, EndpointCall, EndpointStreamLine } from './wire.ts';
 
@@ -33,14 +33,16 @@ export async function serveEndpointCall(
   services: WebServices,
   sender: Pick<EndpointRequest, 'user' | 'networkId' | 'timezone' | 'theme'>,
 ): Promise<Response> {
-  const call = endpointCallSchema.safeParse(await readJsonBody(c));
+  const endpoint = `${c.req.param('command')}/${c.req.param('name')}`;
+  const maxValues = endpoint === 'settings/save-draft' ? MAX_DRAFT_JSON_VALUES : undefined;
+  const call = endpointCallSchema.safeParse(await readJsonBody(c, maxValues));
   if (!call.success)
     throw new HttpRequestError(400, 'Invalid request: the body must have an `id` and an `input`.');
   const userId = sender.user.id;
   const { id, input, conversation = { channel: getDirectMessageChannelName(userId) } } = call.data;
   const request: EndpointRequest = {
     ...sender,
-    endpoint: `${c.req.param('command')}/${c.req.param('name')}`,
+    endpoint,
     id: getWebEventIdPrefix(userId) + id,
     input,
     channelRef: (await loadConversation(services, conversation, userId)).channelRef,

@@ -9,13 +9,13 @@ import { MAX_JSON_VALUES, MAX_MULTIPART_PARTS, MAX_WEB_ATTACHMENT_BYTES } from '
  *
  * @throws HttpRequestError if the body is anything else.
  */
-export async function readJsonBody<T extends object>(c: Context): Promise<T> {
-  return parseJsonObject(await c.req.text().catch(() => ''), 'the body') as T;
+export async function readJsonBody<T extends object>(c: Context, maxValues?: number): Promise<T> {
+  return parseJsonObject(await c.req.text().catch(() => ''), 'the body', maxValues) as T;
 }
 
-function parseJsonObject(json: string, subject: string): object {
-  if (countJsonValues(json) > MAX_JSON_VALUES)
-    throw new HttpRequestError(400, `Invalid request: ${subject} can have up to ${MAX_JSON_VALUES} values.`);
+function parseJsonObject(json: string, subject: string, maxValues = MAX_JSON_VALUES): object {
+  if (countJsonValues(json, maxValues) > maxValues)
+    throw new HttpRequestError(400, `Invalid request: ${subject} can have up to ${maxValues} values.`);
   try {
     const parsed: unknown = JSON.parse(json);
     if (typeof parsed === 'object' && parsed !== null) return parsed;
@@ -26,10 +26,10 @@ function parseJsonObject(json: string, subject: string): object {
 }
 
 /** Counts the values without building them. Each but the outermost follows a comma or an opening bracket. */
-function countJsonValues(json: string): number {
+function countJsonValues(json: string, maxValues: number): number {
   let count = 1;
   let isInString = false;
-  for (let i = 0; i < json.length && count <= MAX_JSON_VALUES; i++) {
+  for (let i = 0; i < json.length && count <= maxValues; i++) {
     const character = json[i];
     if (character === '\\') i++;
     else if (character === '"') isInString = !isInString;

@@ -2,6 +2,7 @@
 
 import { HOUR_MS, SECONDS_PER_DAY } from '@quorum/util';
 import { PLATFORM_TRAITS } from '../../src/chat/platforms.ts';
+import { DRAWING_LIMITS } from '../../src/lib/drawing.ts';
 
 /** The maximum characters in a message or command. It matches Discord's limit for paying members. */
 export const MAX_MESSAGE_LENGTH = 4000;
@@ -18,6 +19,8 @@ export const MAX_WEB_ATTACHMENT_BYTES = 512 * 1024;
 /** Parsing and validating a body takes time for each of its values or parts, however few bytes they have. */
 export const MAX_JSON_VALUES = 1000;
 export const MAX_MULTIPART_PARTS = 30;
+/** A draft may also have a drawing, in which a box or an arrow is an object with up to five fields. */
+export const MAX_DRAFT_JSON_VALUES = MAX_JSON_VALUES + 6 * (DRAWING_LIMITS.boxes + DRAWING_LIMITS.arrows);
 export const MAX_FORM_FIELDS = 25;
 export const MAX_FORM_FIELD_LENGTH = PLATFORM_TRAITS.page.maxFieldLength;
 export const MAX_SELECT_VALUES = 25;

@@ -255,7 +255,7 @@ export interface ThreadMessage {
   readonly threadSubject: string;
   /** Whether the message was addressed to the bot, by a mention or as a direct message. */
   readonly isMention: boolean;
-  /** What the user sent that the bot does not read. The text may then be empty. */
+  /** What the user sent besides the text, which may then be empty. Any files are in `RequestContext.files`. */
   readonly ignoredContent?: ChatMessageEvent['ignoredContent'];
 }
 

@@ -7,7 +7,7 @@ import { HOUR_MS, InvalidInputError } from '@quorum/util';
 import { maxBy } from 'es-toolkit/array';
 import { LRUCache } from 'lru-cache';
 import type { ClusterCoordination } from '../chat/cluster.ts';
-import type { ChatUser } from '../chat/index.ts';
+import { type ChatUser, type MessageBlock, text } from '../chat/index.ts';
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import {
   type DraftRepository,
@@ -16,6 +16,7 @@ import {
   toPlatformIdentity,
 } from '../infra/db/index.ts';
 import type { RequestContext } from './command.ts';
+import { echoLongText } from './forms.ts';
 
 interface CachedText {
   readonly text: string;
@@ -89,6 +90,8 @@ export async function refreshFormDraft(
   const entry = text && text.length <= MAX_CACHED_LENGTH ? { text, savedAt } : undefined;
   for (const identity of await store.learners.listIdentities(learner)) {
     const key = getKey(identity, name);
+    // Saving only a drawing must not take away the empty form for a sketch's notes.
+    if (!text && cache.get(key)?.text === '') continue;
     if (entry || cache.has(key)) setCached(key, entry, cluster);
   }
 }
@@ -113,6 +116,7 @@ export async function clearFormDrafts(
  * text that its form opened with. Any other edit from a browser stays as another version.
  *
  * @param openedHash The hash from `getFormDraft`, if the text came from a form that showed the draft.
+ * @throws InvalidInputError if there is no room for it. The reply to a rejected form gives its text back.
  */
 export async function saveChatDraft(
   name: string,
@@ -135,17 +139,32 @@ export async function saveChatDraft(
     .map(({ version }) => version);
   const version = CHAT_VERSION_PREFIX + randomBytes(12).toString('hex');
   const savedAt = Math.max(now(), (newest?.savedAt ?? 0) + 1);
-  try {
-    await store.drafts.save(
-      learner.id,
-      { name, version, replaces, text, whiteboard: newest?.whiteboard },
-      savedAt,
-    );
-  } catch (error) {
-    // A full account must not keep the text from being judged.
-    if (!(error instanceof InvalidInputError)) throw error;
-  }
+  await store.drafts.save(
+    learner.id,
+    { name, version, replaces, text, whiteboard: newest?.whiteboard },
+    savedAt,
+  );
   await refreshFormDraft(learner.id, name, context);
+}
+
+/**
+ * Works like `saveChatDraft`, for a text that must be judged even if there is no room for it.
+ *
+ * @returns Nothing if it was saved, and otherwise the reason and the text, to pass to `appendBlocks`.
+ */
+export async function saveChatDraftOrWarn(
+  ...[name, source, openedHash, context]: Parameters<typeof saveChatDraft>
+): Promise<MessageBlock[]> {
+  try {
+    await saveChatDraft(name, source, openedHash, context);
+    return [];
+  } catch (error) {
+    if (!(error instanceof InvalidInputError)) throw error;
+    return [
+      text(`**Your draft wasn’t saved.** ${error.message} You wrote:`),
+      echoLongText(source, 'Your draft'),
+    ];
+  }
 }
 
 /** Mirrors the cache of other processes, because the click that opens a form can reach any of them. */

@@ -113,16 +113,11 @@ function echoSubmittedText({ fields }: SubmitEvent, form: Form | undefined): Mes
   const getLabel = (name: string) => form?.fields.find((field) => field.name === name)?.label ?? name;
   return [
     text(['You wrote:', ...shortLines.map(([name, value]) => `**${getLabel(name)}** ${value}`)].join('\n')),
-    ...others.map(
-      ([name, value]): MessageBlock =>
-        value.length <= MAX_CODE_ECHO_LENGTH
-          ? code(value)
-          : {
-              kind: 'file',
-              name: 'your-text.txt',
-              title: getLabel(name),
-              bytes: new TextEncoder().encode(value),
-            },
-    ),
+    ...others.map(([name, value]) => echoLongText(value, getLabel(name))),
   ];
 }
+
+export const echoLongText = (value: string, title: string): MessageBlock =>
+  value.length <= MAX_CODE_ECHO_LENGTH
+    ? code(value)
+    : { kind: 'file', name: 'your-text.txt', title, bytes: new TextEncoder().encode(value) };

@@ -311,6 +311,8 @@ export interface Outbox {
   hasSeveralMembers?(): Promise<boolean>;
   /** Returns an address that opens the channel from outside the platform, if it has one. */
   getChannelUrl?(channelRef: ChannelRef): string;
+  /** Returns the address of a user's message, given its event's ID. It is absent where messages don't keep their files. */
+  getMessageUrl?(channelRef: ChannelRef, eventId: string): Promise<string | undefined>;
 }
 
 /** Describes why the bot does not receive the ordinary messages in a conversation. */

@@ -135,11 +135,13 @@ export type ChatEvent = ChatEventBase &
         /** The ID of the message that this one replies to, on platforms that have replies as well as threads. */
         readonly replyTo?: string;
         /**
-         * What the user sent that the bot does not read. `attachment` covers files, voice clips, stickers and
+         * What the user sent that is missing from `text`. `attachment` covers files, voice clips, stickers and
          * forwarded messages. `edit` reports that an earlier message changed, so it is overheard and has no text.
          * `text` means that the platform withheld the whole message.
          */
         readonly ignoredContent?: 'attachment' | 'edit' | 'text';
+        /** The uploaded files, under `file`. Nothing is downloaded unless a handler reads one. */
+        readonly files?: AttachmentsByField;
       }
     /** The user opened the bot's home screen, which is App Home in Slack. */
     | { readonly kind: 'home' }
@@ -250,6 +252,8 @@ type BlockContent =
       readonly options: readonly SelectOption[];
       readonly min?: number;
       readonly max?: number;
+      /** The values that start out ticked where the menu becomes checkboxes. */
+      readonly ticked?: readonly string[];
     }
   /** A footnote, displayed as small gray text below the other blocks. */
   | { readonly kind: 'footnote'; readonly markdown: string }
@@ -269,6 +273,10 @@ export type BlockRole =
   /** These menus become checkboxes, with which candidates tick their points during an interview and after it. */
   | 'assessment'
   | 'reassessment'
+  /** This heading starts a debrief, which has a view of its own. */
+  | 'debrief'
+  /** It says that the interview is over. Chat repeats it with every piece of news, and the room shows it once. */
+  | 'closing'
   /** This menu stays a dropdown, however few its options are. */
   | 'compact-menu';
 
@@ -279,6 +287,8 @@ export type ButtonRole =
   | 'move'
   /** It finishes an answer, so the room first sends what is in the message box. */
   | 'done'
+  /** It does the same, and takes the place of the room's Send button, so that an answer takes one press. */
+  | 'send'
   /** It pauses or ends the interview. The room pins its own buttons for that. */
   | 'stop'
   /** It lists the remaining controls, and is the only one that is pinned for those who watch. */
@@ -298,6 +308,8 @@ export interface Button {
   readonly style?: 'primary' | 'danger';
   readonly disabled?: boolean;
   readonly role?: ButtonRole;
+  /** Set if the message only asks to confirm this button. The web app shows this plain text in a dialog instead. */
+  readonly confirmation?: { readonly question: string; readonly consequence: string };
 }
 
 export interface SelectOption {
@@ -391,6 +403,10 @@ export const reply = (...blocks: readonly MessageBlock[]): Reply => ({ blocks })
 /** The reply for an event that was handled but has nothing to display. */
 export const EMPTY_REPLY: Reply = { blocks: [] };
 export const privateReply = (...blocks: readonly MessageBlock[]): Reply => ({ blocks, private: true });
+export const appendBlocks = (response: Reply, blocks: readonly MessageBlock[]): Reply => ({
+  ...response,
+  blocks: [...response.blocks, ...blocks],
+});
 
 /** Builds a reply with a button that opens a form, because a form opens only as the immediate response to a click. */
 export const createOpenFormButtonReply = ({ action, title }: Form): Reply =>

@@ -1,6 +1,11 @@
 /** Recognizes drawings without loading their readers. Every test here takes linear time. */
 
 export const DRAWING_FILE_EXTENSIONS = ['.excalidraw', '.drawio', '.xml', '.json'] as const;
+/** In chat, a drawing can have about as many bytes as the web app allows an attachment. */
+export const CHAT_DRAWING_FILES = {
+  endings: ['.txt', '.md', '.mmd', '.mermaid', ...DRAWING_FILE_EXTENSIONS],
+  largest: 500_000,
+};
 /** Most drawings are far smaller, but pasted images are stored in the file. */
 export const MAX_DRAWING_BYTES = 5_000_000;
 const MAX_DRAWING_SIZE_TEXT = `${MAX_DRAWING_BYTES / 1_000_000} MB`;

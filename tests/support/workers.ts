@@ -20,7 +20,12 @@ import {
 } from '../../src/features/run-view/jobs.ts';
 import { recordingImageJob } from '../../src/history-files/jobs.ts';
 import type { ChartViews, RenderedImage } from '../../src/infra/render/index.ts';
-import { chartRenderJob, figureRenderJob, timelineViewRenderJob } from '../../src/infra/render/jobs.ts';
+import {
+  chartRenderJob,
+  drawingRenderJob,
+  figureRenderJob,
+  timelineViewRenderJob,
+} from '../../src/infra/render/jobs.ts';
 import { explainComparison, explainRun, explainSummary } from '../../src/infra/render/overview/story-view.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../src/infra/workers/pool.ts';
@@ -77,6 +82,7 @@ export class FakeWorkers implements WorkerPool {
         return replayOrCompute(jobName, input, compute);
       });
     this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
+    this.stub(drawingRenderJob, () => PIXEL_PICTURE);
     this.stub(figureRenderJob, () => PIXEL_PICTURE);
     this.stub(stressPictureJob, async (request) => ({
       result: await this.run(stressJob, request),

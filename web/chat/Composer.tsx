@@ -12,6 +12,7 @@ import {
 } from 'react';
 import { flushSync } from 'react-dom';
 import type { ConversationRef } from '../../adapters/web/wire.ts';
+import { CHAT_DRAWING_FILES } from '../../src/drawings/formats.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { useDraft } from '../lib/drafts.ts';
@@ -25,6 +26,7 @@ import {
   findCommandForFile,
   getCommandCompletions,
 } from './completions.ts';
+import { ActionButton } from './MessageBlock.tsx';
 import type { Attachments } from './outbox.ts';
 import { formatChannelTitle, getConversationKey, isPrivateChannel } from './store.ts';
 import { useSuggestions } from './useSuggestions.ts';
@@ -43,6 +45,13 @@ export interface ComposerToolProps {
   onText(text: string): void;
 }
 
+/** Takes the place of Send, and does more once the draft has been sent. */
+export interface SendAction {
+  readonly label: string;
+  /** `text` is empty if the button was pressed without a draft. */
+  onSent(text: string): unknown;
+}
+
 interface ComposerProps {
   readonly ref: Ref<ComposerHandle>;
   readonly conversation: ConversationRef;
@@ -51,11 +60,23 @@ interface ComposerProps {
   readonly tool?: ComponentType<ComposerToolProps>;
   /** Replaces the default, which mentions commands. */
   readonly placeholder?: string;
+  /** Whether an ordinary message can have a drawing's file, as it can in an interview. */
+  readonly acceptsDrawings?: boolean;
+  readonly sendAction?: SendAction;
   onSend(text: string, files?: Attachments): Promise<boolean>;
 }
 
 /** The message box. It follows the WAI-ARIA combobox pattern to suggest commands and their options. */
-export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder, onSend }: ComposerProps) {
+export function Composer({
+  ref,
+  conversation,
+  autoFocus,
+  tool: Tool,
+  placeholder,
+  acceptsDrawings,
+  sendAction,
+  onSend,
+}: ComposerProps) {
   const { commands } = useSession();
   const id = useId();
   const isWide = useIsWideScreen();
@@ -75,9 +96,11 @@ export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder
     chosen === undefined ? i === 0 && isPreselected : insertText === chosen,
   );
   const findFileOption = (line: string) =>
-    getCommandCompletions(`${line.split('\n')[0]} `, Number.POSITIVE_INFINITY, commands)
-      .usage?.options.map(({ option }) => option)
-      .find(({ type }) => type === 'file');
+    acceptsDrawings && !line.startsWith('/')
+      ? { name: 'file', accepts: CHAT_DRAWING_FILES }
+      : getCommandCompletions(`${line.split('\n')[0]} `, Number.POSITIVE_INFINITY, commands)
+          .usage?.options.map(({ option }) => option)
+          .find(({ type }) => type === 'file');
   const fileOption = findFileOption(text);
 
   function updateText(value: string, newCaret: number) {
@@ -99,9 +122,11 @@ export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder
   function attach(files: readonly File[]) {
     const [first] = files;
     if (!first) return;
-    const command = text.trim() === '' && findCommandForFile(first.name, commands);
-    if (command) replaceText(`${command} `);
-    const option = findFileOption(command || text);
+    const opening =
+      text.trim() === '' &&
+      (acceptsDrawings ? 'Here is my drawing.' : findCommandForFile(first.name, commands));
+    if (opening) replaceText(`${opening} `);
+    const option = findFileOption(opening || text);
     if (!option) explainUnusedFile(first);
     else if (!option.accepts) setFile(first);
     else readAttachment(files, option.accepts).then(setFile, (error) => showToast(getErrorText(error)));
@@ -121,14 +146,20 @@ export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder
     return sent;
   }
 
+  async function submit() {
+    if (await send()) await sendAction?.onSent(text.trim());
+  }
+
   function handleKey(event: KeyboardEvent) {
     const { key, shiftKey, ctrlKey, metaKey, altKey, nativeEvent } = event;
     if (nativeEvent.isComposing || shiftKey || ctrlKey || metaKey || altKey) return;
     const active = suggestions[activeIndex];
     const isOpen = suggestions.length > 0;
     if (active && (key === 'Enter' || key === 'Tab')) accept(active);
-    else if (key === 'Enter') void send();
-    else if (isOpen && key === 'Escape') setSuggesting(false);
+    else if (key === 'Enter') {
+      // A stray Enter must not finish an answer that hasn't been given.
+      if (text.trim()) void submit();
+    } else if (isOpen && key === 'Escape') setSuggesting(false);
     else if (isOpen && key === 'ArrowDown') setChosen(suggestions[activeIndex + 1]?.insertText ?? null);
     else if (isOpen && key === 'ArrowUp')
       setChosen((active ? suggestions[activeIndex - 1] : suggestions.at(-1))?.insertText ?? null);
@@ -225,9 +256,20 @@ export function Composer({ ref, conversation, autoFocus, tool: Tool, placeholder
           onBlur={() => setSuggesting(false)}
         />
         {Tool && <Tool onText={receiveToolText} />}
-        <button type="button" className={text.trim() ? 'primary' : 'ghost'} aria-label="Send" onClick={send}>
-          <SendHorizontal />
-        </button>
+        {sendAction ? (
+          <ActionButton className="primary" onActivate={submit}>
+            {sendAction.label}
+          </ActionButton>
+        ) : (
+          <button
+            type="button"
+            className={text.trim() ? 'primary' : 'ghost'}
+            aria-label="Send"
+            onClick={send}
+          >
+            <SendHorizontal />
+          </button>
+        )}
       </div>
       <input
         ref={filePicker}

@@ -6,7 +6,8 @@ import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
 import { showToast } from '../components/Toasts.tsx';
 import { useFileDrop } from './attachments.tsx';
-import { Composer, type ComposerHandle, type ComposerToolProps } from './Composer.tsx';
+import { Composer, type ComposerHandle, type ComposerToolProps, type SendAction } from './Composer.tsx';
+import { Confirmation, findConfirmButton } from './Confirmation.tsx';
 import { openConversations, reconnectNow } from './event-stream.ts';
 import { FormDialog } from './FormDialog.tsx';
 import { Message } from './Message.tsx';
@@ -19,6 +20,8 @@ import { loadHistory, useMessages } from './useMessages.ts';
 
 interface ConversationProps {
   readonly conversation: ConversationRef;
+  /** Appears above the messages. */
+  readonly header?: ReactNode;
   /** Appears below the messages. */
   readonly footer?: ReactNode;
   /** Moves the focus to the message box whenever this becomes true. */
@@ -29,6 +32,7 @@ interface ConversationProps {
   readonly isTranscript?: boolean;
   /** Appears above the message box, and can render the blocks of messages. */
   renderControls?(messages: readonly WebChatMessage[]): ReactNode;
+  findSendAction?(messages: readonly WebChatMessage[], actions: MessageActions): SendAction | undefined;
   /** Checks whether a new message must come into view even if the user is reading an earlier one. */
   isUrgent?(message: WebChatMessage): boolean;
   /** Chooses the messages and blocks to show. A message that it changes must keep its identity between calls. */
@@ -45,11 +49,13 @@ export function Conversation(props: ConversationProps) {
 
 function ConversationView({
   conversation,
+  header,
   footer,
   autoFocus,
   composerTool,
   isTranscript,
   renderControls,
+  findSendAction,
   isUrgent,
   filterMessages,
 }: ConversationProps) {
@@ -88,7 +94,7 @@ function ConversationView({
       if (opened) setForm(opened);
     },
   }));
-  const shownMessages = filterMessages?.(messages) ?? messages;
+  const shownMessages = (filterMessages?.(messages) ?? messages).filter((one) => !findConfirmButton(one));
   const loadEarlier = () =>
     scroll.keepPosition(() => loadHistory(conversation, history?.oldestSeq)).catch(showError);
 
@@ -98,6 +104,7 @@ function ConversationView({
       <div className="message-list">
         <div className="scroller" tabIndex={-1} {...scroll.scrollerProps}>
           <div>
+            {header}
             {!history && (error ? <ErrorMessage error={error} /> : <Loading />)}
             {Boolean(history?.oldestSeq) && (
               <button type="button" className="load-earlier" onClick={loadEarlier}>
@@ -139,8 +146,11 @@ function ConversationView({
         autoFocus={autoFocus}
         tool={composerTool}
         placeholder={isTranscript ? 'Type your reply' : undefined}
+        sendAction={findSendAction?.(messages, actions)}
+        acceptsDrawings={isTranscript}
         onSend={send}
       />
+      <Confirmation messages={messages} />
       {form && <FormDialog signedForm={form} onClose={() => setForm(undefined)} />}
     </div>
   );

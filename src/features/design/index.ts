@@ -16,6 +16,7 @@
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
+export { buildImportReply } from './commands/judge-replies.ts';
 export {
   getCachedDesign,
   saveDesign,
@@ -29,6 +30,7 @@ export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './ju
 export {
   assertNotInterviewedOn,
   prepareSubmission,
+  requireUnlockedTarget,
 } from './judge/submissions.ts';
 export {
   buildBriefBlocks,

@@ -8,6 +8,7 @@ import type { RenderedImage } from '../../infra/render/index.ts';
 import { defineRenderJob, type Themed } from '../../infra/render/jobs.ts';
 import type { SequenceView } from '../../infra/render/judge/sequence.ts';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { Drawing } from '../../lib/drawing.ts';
 import type { JudgeTarget } from './api.ts';
 import type { SpecificationSummary } from './judge/rules.ts';
 import type { ReviewedTranslation, TranslationSource } from './translation/review.ts';
@@ -119,6 +120,6 @@ export const recognizeDesignJob: WorkerJobDescriptor<string, RecognizedDesign | 
  * InvalidInputError if the drawing cannot be read.
  */
 export const importDrawingJob: WorkerJobDescriptor<
-  { readonly drawing: string; readonly designText: string },
+  { readonly drawing: string | Drawing; readonly designText: string },
   { readonly text: string; readonly lines: readonly string[] }
 > = { name: 'design-import', skipsCache: true };

@@ -92,6 +92,12 @@ const ownActions = defineActions('mock', {
     option: integerArg.optional(),
   }),
   transcript: interviewArgs,
+  /** `whiteboard` shows the drawing, and `compare` adds the model answer's diagram. */
+  whiteboard: interviewArgs,
+  compare: interviewArgs,
+  /** These start a design from the boxes of an interview or a sketch. */
+  'test-drawing': interviewArgs,
+  'test-sketch': z.object({ problemId: z.string() }),
   run: z.object({ scenarioId: z.string(), preset: z.string().optional() }),
   join: interviewArgs.extend({ role: z.enum(['interviewer', 'observer']).default('interviewer') }),
   begin: interviewArgs,

@@ -2,7 +2,7 @@
 import type { Brief } from '@quorum/judge/notation';
 import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
-import type { Whiteboard } from '../../lib/drafts.ts';
+import type { Drawing } from '../../lib/drawing.ts';
 
 /** 3 is SDE II, 4 is Senior SDE and 5 is Principal. */
 type ProblemLevel = 3 | 4 | 5;
@@ -102,7 +102,6 @@ export interface InterviewClock {
  */
 export interface DesignDraft {
   readonly text: string;
-  readonly whiteboard?: Whiteboard;
 }
 
 export interface RoomSubmission {
@@ -141,7 +140,11 @@ export interface InterviewRoom {
   readonly clock: InterviewClock;
   /** The action of the button that opens the debrief. Partners who swap roles have two such buttons in one thread. */
   readonly debriefAction: string;
+  /** Whether a language model would lead this, if the operator had set one up. */
+  readonly lacksModel: boolean;
   readonly draft: DesignDraft;
+  /** It changes whenever `mock/drawing` may have. Until the end, it is the version of the candidate's draft, if any. */
+  readonly drawingVersion: string | undefined;
   /**
    * What the judge requires. It is absent until the stage that first takes a design, because the candidate has to ask
    * for the requirements, and for a problem that the judge doesn't have.
@@ -157,7 +160,7 @@ export interface InterviewRoom {
   readonly submission?: RoomSubmission;
 }
 
-export interface BehavioralRoom {
+export interface BehavioralRoom extends Pick<InterviewRoom, 'role' | 'debriefAction' | 'lacksModel'> {
   readonly title: string;
   /** Says how much time the stories have left. */
   readonly timeText: string;
@@ -223,6 +226,8 @@ export interface SheetPage {
 type NoInput = Record<string, never>;
 type InterviewInput = { readonly interviewId: number };
 
+export type RoomRef = InterviewInput | { readonly roundId: number };
+
 export type InterviewApi = {
   'mock/problems': { input: NoInput; output: { readonly problems: readonly ProblemSummary[] } };
   /** `problem` is an id, an alias or a title. */
@@ -266,7 +271,11 @@ export type InterviewApi = {
   /** Finds the room of the interview that is running in the request's conversation. */
   'mock/find-room': { input: NoInput; output: { readonly roomId?: string } };
   'mock/room': { input: InterviewInput; output: InterviewRoom };
+  /** Returns the candidate's drawing, live or as it was at the end. It is empty if they drew nothing. */
+  'mock/drawing': { input: InterviewInput; output: { readonly drawing: Drawing } };
   'mock/behavioral-room': { input: { readonly roundId: number }; output: BehavioralRoom };
+  /** Posts the debrief's button in a thread that lacks it, as when the interview expired or was ended from elsewhere. */
+  'mock/offer-debrief': { input: RoomRef; output: NoInput };
   /** Tells whether the operator has installed the speech model. */
   'mock/speech': { input: NoInput; output: { readonly isAvailable: boolean } };
   /**

@@ -2,6 +2,7 @@
 import type { Brief, NotationError } from '@quorum/judge/notation';
 import type { Probe } from '@quorum/judge/probes';
 import type { WorkerJobDescriptor } from '../../infra/workers/job.ts';
+import type { Drawing } from '../../lib/drawing.ts';
 import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
 import type { TextVectors } from './reading/similarity.ts';
 
@@ -21,6 +22,12 @@ export const readMessageJob: ProblemJob<{ message: string; vectors?: TextVectors
   name: 'interview-read',
   skipsCache: true,
 };
+
+/** Runs `readDrawing` on a file's first page, and rejects with its errors. */
+export const readDrawingJob: WorkerJobDescriptor<
+  string,
+  { readonly drawing: Drawing; readonly notice?: string }
+> = { name: 'interview-read-drawing', skipsCache: true };
 
 /** Reads a design's text, without running any of the judge's tests. */
 export const findMistakesJob: WorkerJobDescriptor<

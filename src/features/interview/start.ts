@@ -45,7 +45,7 @@ import {
   formatHowToAnswer,
 } from './thread.ts';
 import { formatPrompt } from './transitions.ts';
-import { buildInterviewControls, formatInterviewTimeLeft } from './views/interview.ts';
+import { buildInterviewControls, formatInterviewTimeLeft, WHITEBOARD_HINT } from './views/interview.ts';
 
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
 export const MAX_REMEMBERED_INTERVIEWS = 500;
@@ -205,6 +205,7 @@ export function buildOpeningBlocks(
     ...buildGeneralNotices(problem.id, record.channelRef),
     text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
+    WHITEBOARD_HINT,
     footnote(
       `This ${LEVEL_NAMES[record.state.level]} interview takes ${record.state.clock.totalMs / MINUTE_MS} minutes.${record.state.interviewer.kind === 'quorum' ? directions : ''}${privacyNote}`,
     ),

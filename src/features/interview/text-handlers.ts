@@ -5,13 +5,20 @@ import { probeDesign } from '@quorum/judge/probes';
 import { requireDefined } from '@quorum/util';
 import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
+import { readDrawing } from '../../drawings/board.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,
   type JobHandler,
   type WorkerJobDescriptor,
 } from '../../infra/workers/job.ts';
-import { findMistakesJob, listTextsToEmbedJob, probeDesignJob, readMessageJob } from './jobs.ts';
+import {
+  findMistakesJob,
+  listTextsToEmbedJob,
+  probeDesignJob,
+  readDrawingJob,
+  readMessageJob,
+} from './jobs.ts';
 import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
 
 /** Loads the problem first, so that the time that takes is not blamed on the candidate's text. */
@@ -32,6 +39,7 @@ export const interviewTextJobHandlers: readonly JobHandler[] = [
   defineProblemHandler(readMessageJob, ({ message, vectors }, problem) => ({
     questions: findClarifyingQuestions(message, problem, vectors),
   })),
+  defineTextJobHandler(readDrawingJob, (source) => readDrawing(source)),
   defineTextJobHandler(findMistakesJob, ({ brief, text }) => readFlowDesign(brief, text).errors),
   defineJobHandler(probeDesignJob, async ({ problemId, followUp, text, seed }, { isExhausted }) => {
     const { specification } = await requireJudgedTarget(problemId, followUp);

@@ -42,7 +42,7 @@ const intruders = [bystander, otherChannelManager, directMessageUser, impostor, 
  * one user or group, and which of those other channel members may use.
  */
 const RESTRICTED_ACTIONS =
-  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answers|sketch|sketch-points|sketched|notes|noted|run)$))/;
+  /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answers|sketch|sketch-points|sketched|test-sketch|notes|noted|run)$))/;
 const DAILY_ACTIONS =
   /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|unit|standings)$/;
 const CHANNEL_ACTIONS = /^mock:(join|lobby-join|more|star-join|reference)$/;

@@ -113,7 +113,7 @@ export async function mergeLearners(
 
 /** Lists the tables whose rows only need a new owner. */
 function listReassignedTables(tx: Transaction): PgTable[] {
-  const { interviews, transcriptLines, participants } = interviewTables(tx);
+  const { interviews, transcriptLines, participants, interviewDrawings } = interviewTables(tx);
   const { behavioralRounds, behavioralPartners } = behavioralTables(tx);
   const { examAttempts, examDesignSubmissions, examAccommodations } = examTables(tx);
   const { certificateHolders } = certificateTables(tx);
@@ -126,6 +126,7 @@ function listReassignedTables(tx: Transaction): PgTable[] {
     savedReplyTables(tx).savedReplies,
     interviews,
     transcriptLines,
+    interviewDrawings,
     behavioralRounds,
     behavioralPartners,
     lobbyTables(tx).lobbies,

@@ -35,6 +35,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getAnswerSectionIndex, getProblemCatalog } from '../../../content/problems/index.ts';
 import { isSizingOnly, listTutorialIds, omitMenuDirections } from '../../../content/problems/judged.ts';
 import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts';
+import type { Drawing } from '../../../lib/drawing.ts';
 import {
   attackActions,
   judgeActions,
@@ -79,7 +80,7 @@ import {
   buildVerdictBlocks,
   offerCounterexample,
 } from '../judge/verdicts.ts';
-import type { DesignContext } from '../services.ts';
+import type { DesignContext, JudgeContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
 
 /** Slack's limit for the label of a select's option. */
@@ -177,7 +178,7 @@ export const getInitialFormText = (
 export function createWriteButton(
   target: ResolvedTarget,
   submission: DesignSubmission | undefined,
-  context: DesignContext,
+  context: JudgeContext,
   source?: 'draft',
 ): Button {
   const action = judgeActions.write.id({ ...toActionArgs(target), submissionId: submission?.id, source });
@@ -189,18 +190,18 @@ export function createWriteButton(
 export async function createDraftButton(
   target: ResolvedTarget,
   submission: DesignSubmission | undefined,
-  context: DesignContext,
+  context: JudgeContext,
 ): Promise<Button> {
   await refreshFormDraft(context.learner.id, getProblemDraftName(target), context);
   const button = createWriteButton(target, submission, context, 'draft');
   return hasDraft(target, context) ? { ...button, label: EDIT_LABEL } : button;
 }
 
-const hasDraft = (target: JudgeTarget, { user }: DesignContext): boolean =>
+const hasDraft = (target: JudgeTarget, { user }: JudgeContext): boolean =>
   Boolean(getFormDraft(user, getProblemDraftName(target)));
 
 /** A follow-up changes a problem that the learner has solved, so it starts from their solution. */
-async function findLatestSubmission(target: ResolvedTarget, { store, learner }: DesignContext) {
+async function findLatestSubmission(target: ResolvedTarget, { store, learner }: JudgeContext) {
   const [latest] = await store.designSubmissions.list(learner.id, target);
   if (latest || target.followUp === 0) return latest;
   const originals = await store.designSubmissions.list(learner.id, {
@@ -407,8 +408,8 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
 /** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */
 export async function buildImportReply(
   target: ResolvedTarget,
-  drawing: string,
-  context: DesignContext,
+  drawing: string | Drawing,
+  context: JudgeContext,
 ): Promise<Reply> {
   const { store, learner, workers } = context;
   const name = getProblemDraftName(target);

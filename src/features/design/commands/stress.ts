@@ -14,7 +14,14 @@ import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { allowAll, defineSubcommand, UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, footnote, type MessageBlock, privateReply, type Reply } from '../../../chat/index.ts';
+import {
+  appendBlocks,
+  buttons,
+  footnote,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+} from '../../../chat/index.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { stressActions } from '../actions.ts';
 import { stressPictureJob } from '../jobs.ts';
@@ -58,11 +65,11 @@ export const stressSubcommand = defineSubcommand<DesignServices, typeof stressIn
     const target = await requireStressTarget(parseProblemOption(problem).request, context);
     const source = (await readUpload(context)) ?? design;
     // The design is saved before anything else is checked, because chat clients discard a command once it is sent.
-    const designText = source
+    const { designText, warning } = source
       ? await saveAsDraft(target, source, context)
-      : await loadDesignText(target, context);
+      : { designText: await loadDesignText(target, context), warning: [] };
     const settings = { traffic: parseTraffic(traffic), killed: kill.split(/[\s,]+/).filter(Boolean) };
-    return buildStressReply(target, designText, settings, undefined, context);
+    return appendBlocks(await buildStressReply(target, designText, settings, undefined, context), warning);
   },
 });
 

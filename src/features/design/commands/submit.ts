@@ -12,12 +12,14 @@ import {
   getFormFieldValue,
   UserError,
 } from '../../../bot/command.ts';
-import { getFormDraft, hashDraftText, saveChatDraft } from '../../../bot/form-drafts.ts';
+import { getFormDraft, hashDraftText, saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
 import { type FileConstraints, readTextAttachment } from '../../../chat/attachments.ts';
 import {
+  appendBlocks,
   buttons,
   code,
   type Form,
+  type MessageBlock,
   privateReply,
   type Reply,
   type SelectOption,
@@ -26,7 +28,7 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getProblemCatalog } from '../../../content/problems/index.ts';
 import { listJudgedTitles, parseTargetName } from '../../../content/problems/judged-targets.ts';
-import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../drawings/formats.ts';
+import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
@@ -59,10 +61,9 @@ import {
   getInitialFormText,
 } from './judge-replies.ts';
 
-/** A drawing can be about as large as an attachment in the web app's chat. */
 const ACCEPTED_DESIGN_FILES: FileConstraints = {
-  endings: ['.design', '.txt', '.md', '.mmd', ...DRAWING_FILE_EXTENSIONS],
-  largest: 500_000,
+  ...CHAT_DRAWING_FILES,
+  endings: ['.design', ...CHAT_DRAWING_FILES.endings],
 };
 
 export const designFileOption = z
@@ -133,13 +134,13 @@ export async function readUpload({ files }: DesignContext): Promise<string | und
   return source && !looksLikeDrawing(source) ? extractDesign(source, { keepsLineNumbers: true }) : source;
 }
 
-/** Takes a design out of its code block, saves it as the learner's draft, and returns it. */
+/** Takes a design out of its code block, saves it as the learner's draft, and returns it with any warning. */
 export async function saveAsDraft(
   target: JudgeTarget,
   source: string,
   context: DesignContext,
   openedHash?: string,
-): Promise<string> {
+): Promise<{ designText: string; warning: MessageBlock[] }> {
   if (looksLikeDrawing(source))
     throw new UserError(
       'That is a drawing. Import it with `/design submit`, and add its tables and flows first.',
@@ -147,8 +148,8 @@ export async function saveAsDraft(
   const designText = extractDesign(source);
   if (designText.length > MAX_DESIGN_LENGTH)
     throw new UserError(`A design can have at most ${formatThousands(MAX_DESIGN_LENGTH)} characters.`);
-  await saveChatDraft(getProblemDraftName(target), designText, openedHash, context);
-  return designText;
+  const warning = await saveChatDraftOrWarn(getProblemDraftName(target), designText, openedHash, context);
+  return { designText, warning };
 }
 
 async function judgeAndReply(
@@ -159,8 +160,11 @@ async function judgeAndReply(
 ): Promise<Reply> {
   const target = await requireUnlockedTarget(request, context);
   if (looksLikeDrawing(source)) return buildImportReply(target, source, context);
-  const designText = await saveAsDraft(target, source, context, openedHash);
-  return replyWithVerdict(await submitDesign(target, designText, context), context);
+  const { designText, warning } = await saveAsDraft(target, source, context, openedHash);
+  return appendBlocks(
+    await replyWithVerdict(await submitDesign(target, designText, context), context),
+    warning,
+  );
 }
 
 export async function replyWithVerdict(

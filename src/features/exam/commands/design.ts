@@ -4,9 +4,15 @@ import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { allowAll, getFormFieldValue } from '../../../bot/command.ts';
-import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
+import {
+  cacheFormText,
+  getFormDraft,
+  refreshFormDraft,
+  saveChatDraftOrWarn,
+} from '../../../bot/form-drafts.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import {
+  appendBlocks,
   type Button,
   buttons,
   footnote,
@@ -124,8 +130,11 @@ export const designTaskHandlers = {
       assertSenderCan('take-design-exam', context);
       const { taskId, draftHash } = interaction.args;
       const design = extractDesign(getFormFieldValue(interaction, 'design'));
-      await saveChatDraft(DESIGN_EXAM_DRAFT_NAME, design, draftHash, context);
-      return buildDesignExamReply(await submitExamDesign(taskId, design, context), context);
+      const warning = await saveChatDraftOrWarn(DESIGN_EXAM_DRAFT_NAME, design, draftHash, context);
+      return appendBlocks(
+        await buildDesignExamReply(await submitExamDesign(taskId, design, context), context),
+        warning,
+      );
     },
   },
 } satisfies Partial<ActionHandlers<typeof examActions, ExamServices>>;

@@ -3,13 +3,21 @@
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import type { AuthorizationPolicy } from '../../../bot/command.ts';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
+import { getFormDraft, refreshFormDraft, saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
 import {
   describeAcceptedFiles,
   type FileConstraints,
   readTextAttachment,
 } from '../../../chat/attachments.ts';
-import { type ChatUser, type Form, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
+import {
+  appendBlocks,
+  type ChatUser,
+  type Form,
+  privateReply,
+  type Reply,
+  reply,
+  text,
+} from '../../../chat/index.ts';
 import { getCurrentRequester } from '../../../chat/request-context.ts';
 import {
   type CodingExercise,
@@ -108,12 +116,13 @@ export async function runSubmittedExample(
   context: ExerciseContext,
 ): Promise<Reply> {
   const exercise = await loadExercise(form.args.exerciseId);
-  const { source, language } = await readAndSaveSolution(exercise, context, form);
+  const { source, language, warning } = await readAndSaveSolution(exercise, context, form);
   if (source.trim() === '') throw new UserError(EMPTY_SOLUTION_MESSAGE);
   if (language === 'java' && (await context.grading.getJavaUnavailableReason()))
-    return renderLocalJavaInstructions(exercise, source);
+    return appendBlocks(renderLocalJavaInstructions(exercise, source), warning);
   return privateReply(
     ...renderExampleRun(exercise, source, await runExample(exercise, { source, language }, context)),
+    ...warning,
   );
 }
 
@@ -126,14 +135,16 @@ async function readAndSaveSolution(
   const file = await readTextAttachment(context.files.file, ACCEPTED_SUBMISSION_FILES);
   const source = file?.text ?? (form ? getFormFieldValue(form, 'source') : '');
   const language = detectSubmissionLanguage(source, file?.name);
-  if (source.trim() !== '' && !looksLikeLocalGradeToken(source))
-    await saveChatDraft(
-      getExerciseDraftName(id, language),
-      source,
-      file ? undefined : form?.args.draftHash,
-      context,
-    );
-  return { source, language, fileName: file?.name };
+  const warning =
+    source.trim() === '' || looksLikeLocalGradeToken(source)
+      ? []
+      : await saveChatDraftOrWarn(
+          getExerciseDraftName(id, language),
+          source,
+          file ? undefined : form?.args.draftHash,
+          context,
+        );
+  return { source, language, fileName: file?.name, warning };
 }
 
 /** Grades a solution sent with the command or through `form`. */
@@ -143,11 +154,12 @@ export async function gradeSubmittedSolution(
   form?: SolutionInteraction,
 ): Promise<Reply> {
   const exercise = await loadExercise(id);
-  const { source, language, fileName } = await readAndSaveSolution(exercise, context, form);
+  const { source, language, fileName, warning } = await readAndSaveSolution(exercise, context, form);
   if (looksLikeLocalGradeToken(source)) return recordLocalGrade(exercise, source, context);
   if (language === 'java' && (await context.grading.getJavaUnavailableReason()))
-    return renderLocalJavaInstructions(exercise, source);
-  if (source.trim() !== '') return gradeSubmission(exercise, { source, language }, fileName, context);
+    return appendBlocks(renderLocalJavaInstructions(exercise, source), warning);
+  if (source.trim() !== '')
+    return appendBlocks(await gradeSubmission(exercise, { source, language }, fileName, context), warning);
   if (form) throw new UserError(EMPTY_SOLUTION_MESSAGE);
   await prepareSolutionForms(id, context);
   return privateReply(...renderSubmitPrompt(exercise));

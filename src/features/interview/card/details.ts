@@ -32,8 +32,9 @@ import { describePeople, listJoinButtons, listTeamControls, loadTeamInterview } 
 const OFFERED_ACTIONS = {
   candidate: (name) => !['join', 'kit', 'feedback', 'leave'].includes(name),
   interviewer: (name) => !['join', 'answer', 'draw', 'card', 'alone'].includes(name),
-  observer: (name) => ['kit', 'brief', 'verdict', 'leave', 'reference', 'transcript', 'again'].includes(name),
-  onlooker: (name) => ['join', 'brief', 'verdict', 'reference', 'again'].includes(name),
+  observer: (name) =>
+    ['kit', 'brief', 'whiteboard', 'verdict', 'leave', 'reference', 'transcript', 'again'].includes(name),
+  onlooker: (name) => ['join', 'brief', 'whiteboard', 'verdict', 'reference', 'again'].includes(name),
 } satisfies Record<string, (name: string) => boolean>;
 
 /** Builds the status of a team's interview, with every control that the requester can use. */
@@ -58,6 +59,7 @@ export async function buildTeamStatusBlocks(
           : []),
         ...(team.problem.general ? [] : [create('reference', 'Model answer')]),
         create('transcript', 'Transcript'),
+        create('whiteboard', 'Whiteboard'),
         ...(state.design.submissions.length > 0 ? [create('verdict', 'Design and verdict')] : []),
         ...(team.problem.general ? [] : [retry]),
       ]
@@ -66,7 +68,11 @@ export async function buildTeamStatusBlocks(
         ...listTeamControls(team),
         ...(state.clock.status === 'waiting'
           ? []
-          : [create('alone', 'Continue alone'), create('leave', 'Leave')]),
+          : [
+              create('whiteboard', 'Whiteboard'),
+              create('alone', 'Continue alone'),
+              create('leave', 'Leave'),
+            ]),
       ];
   const row = buttons(
     ...uniqBy(controls, ({ action }) => action).filter(({ action }) =>

@@ -15,6 +15,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../../content/problems/index.ts';
+import { isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getSectionId, INTERVIEW_DURATION_MS, LEVEL_NAMES, listTopicIds, SECTIONS } from '../agenda.ts';
@@ -23,6 +24,7 @@ import { getTimeLeft } from '../clock.ts';
 import { formatGivens } from '../conversation/facts.ts';
 import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../design/task.ts';
 import { loadInterviewDisplayNames } from '../display-names.ts';
+import { loadInterviewDrawing } from '../drawing/load.ts';
 import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../interview.ts';
 import {
   FEEDBACK_PERIOD_MS,
@@ -39,6 +41,7 @@ import {
   createButtonFactory,
   createDesignButton,
   createNextButton,
+  WHITEBOARD_HINT,
 } from '../views/interview.ts';
 import { buildMentionBlocks } from './invitation.ts';
 import { buildCardButtons, type CardSource } from './live-card.ts';
@@ -106,6 +109,7 @@ export const buildTeamOpening = (
   footnote(
     `This ${LEVEL_NAMES[level]} interview takes ${minutes} minutes. Talk here or on a call. Afterward, the candidate gets feedback in private.${limit ? ` ${limit.reason}` : ''}`,
   ),
+  WHITEBOARD_HINT,
 ];
 
 const formatNames = (...people: readonly { readonly name: string }[]): string =>
@@ -287,6 +291,8 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
     interviewers,
     channelRef,
   } = team;
+  const { drawing, attachmentUrls } = await loadInterviewDrawing(team, { store: services.store });
+  const hasDrawing = !isDrawingEmpty(drawing) || attachmentUrls.length > 0;
   const [owing, authors] = partition(interviewers, owesFeedback);
   // A comment is from version 3.0, and so is no news.
   const arrivalTimes = authors.flatMap(({ feedback }) => (feedback && !feedback.comment ? feedback.at : []));
@@ -309,16 +315,25 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
     section: 'over',
     alert: hasNews ? String(isReminder ? 'reminder' : arrivalTimes.length) : undefined,
     summary: [
-      text(
-        wasRemoved
-          ? 'The interview ended because I was removed from this channel.'
-          : 'That’s the end of the interview.',
-      ),
+      {
+        role: 'closing',
+        ...text(
+          wasRemoved
+            ? 'The interview ended because I was removed from this channel.'
+            : 'That’s the end of the interview.',
+        ),
+      },
     ],
     status: [
       ...(hasNews ? await buildMentionBlocks(isReminder ? owing : [candidate], channelRef, services) : []),
       ...sentences.map(text),
-      buildControls(team),
+      buildCardButtons(
+        [
+          ...listTeamControls(team),
+          ...(hasDrawing ? [createButtonFactory(team.id)('whiteboard', 'Whiteboard')] : []),
+        ],
+        mockInterviewActions.more.id({ interviewId: team.id }),
+      ),
     ],
   };
 }

@@ -6,6 +6,7 @@ import { recordFeedbackRating } from '../../../bot/rating.ts';
 import { footnote, formatUtcDateTime, privateReply, type Reply, toPlainText } from '../../../chat/index.ts';
 import { findTopic } from '../../../content/problems/index.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
+import { describeDrawing } from '../../../lib/drawing.ts';
 import { assertNotInterviewedOn } from '../../design/index.ts';
 import {
   getDebriefInterviewId,
@@ -25,6 +26,7 @@ import {
 } from '../debrief/view.ts';
 import { buildReviewTrace } from '../design/review.ts';
 import { getInterviewTitle, loadInterviewDisplayNames } from '../display-names.ts';
+import { loadInterviewDrawing } from '../drawing/load.ts';
 import { listFeedbackEntries } from '../feedback/view.ts';
 import { getModelReview, isInterviewOver } from '../interview.ts';
 import { computeModelReview } from '../interviewer/reply.ts';
@@ -138,10 +140,14 @@ export async function exportInterviewTranscript(
   const { latest } = state.design;
   if (latest)
     entries.push(`Latest design${latest.isTranslated ? ' (translated from words)' : ''}\n${latest.text}\n`);
+  const drawingText = describeDrawing((await loadInterviewDrawing(interview, context)).drawing);
+  if (drawingText) entries.push(`Whiteboard\n${drawingText}\n`);
   entries.push(...(await listFeedbackEntries(interview, context)));
   // Other participants can export the transcript too, but the debrief is the candidate's alone.
   if (isInterviewOver(state) && interview.learner === context.learner.id) {
-    const results = (await buildResultBlocks(interview, context)).filter(({ kind }) => kind === 'text');
+    const results = (await buildResultBlocks(interview, context)).filter(
+      ({ kind, role }) => kind === 'text' && role !== 'chat-only',
+    );
     entries.push(`Debrief: ${getInterviewTitle(interview)}\n${stripMarkdown(toPlainText(results))}\n`);
   }
   const day = formatUtcDateTime(at).slice(0, 10);

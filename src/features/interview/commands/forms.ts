@@ -3,7 +3,15 @@ import { capitalize } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
-import { buttons, type ChatUser, code, type Form, privateReply, type Reply } from '../../../chat/index.ts';
+import {
+  appendBlocks,
+  buttons,
+  type ChatUser,
+  code,
+  type Form,
+  privateReply,
+  type Reply,
+} from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { findInterviewProblem, findTopic } from '../../../content/problems/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
@@ -163,8 +171,12 @@ export async function handleInterviewDesignForm(
   const text = extractDesign(getFormFieldValue(interaction, 'text'));
   const shouldSubmit = getFormFieldValue(interaction, 'next') !== 'check';
   const response = await playMove(interviewId, { type: 'enter-design', text, shouldSubmit }, context);
-  await saveEnteredDesign(interviewId, text, draftHash, context);
-  return response;
+  const warning = await saveEnteredDesign(interviewId, text, draftHash, context);
+  // The warning has the text, which the thread must not see before it is submitted.
+  return appendBlocks(
+    warning.length > 0 && !shouldSubmit ? { ...response, private: true } : response,
+    warning,
+  );
 }
 
 export async function confirmReadback(
@@ -179,8 +191,7 @@ export async function confirmReadback(
     { type: 'enter-design', text, shouldSubmit: true, readbackId },
     context,
   );
-  await saveEnteredDesign(interviewId, text, undefined, context);
-  return response;
+  return appendBlocks(response, await saveEnteredDesign(interviewId, text, undefined, context));
 }
 
 /**

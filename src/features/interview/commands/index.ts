@@ -57,6 +57,12 @@ import {
   showDebrief,
   showTopicReview,
 } from './debrief.ts';
+import {
+  compareInterviewDrawing,
+  showWhiteboard,
+  testInterviewDrawing,
+  testSketchDrawing,
+} from './drawing.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
@@ -356,6 +362,10 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
     reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
+    whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: countAsActivity(showWhiteboard) },
+    compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },
+    'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
+    'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },

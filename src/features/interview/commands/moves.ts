@@ -23,12 +23,13 @@ import {
   requireActiveInterview,
   requireInterviewProblem,
 } from '../access.ts';
-import type { MockInterviewActionArgs } from '../actions.ts';
+import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { endBehavioralRound } from '../behavioral/commands.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
 import { findRevealedTask } from '../design/task.ts';
+import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt } from '../feedback/form.ts';
 import {
   getPosition,
@@ -53,6 +54,7 @@ import {
   takeQuestion,
 } from '../turn.ts';
 import { showEffects } from '../views/effects.ts';
+import { buildEndQuestion } from '../views/end-confirmation.ts';
 import {
   buildInterviewEndBlocks,
   buildInterviewStatusBlocks,
@@ -134,8 +136,10 @@ export async function leaveQuestion(
     : playMove(interviewId, { type: 'next', position }, context);
 }
 
-export const playAnswer = async (id: number, answer: string, context: InterviewContext): Promise<Reply> =>
-  presentFormTurn(await takeMessage(id, answer, context), answer, context);
+export async function playAnswer(id: number, answer: string, context: InterviewContext): Promise<Reply> {
+  const notice = await receiveDrawing(await loadInterview(id, context), answer, context);
+  return presentFormTurn(await takeMessage(id, answer, context), answer, context, notice);
+}
 
 export const playQuestion = async (id: number, question: string, context: InterviewContext): Promise<Reply> =>
   presentFormTurn(await takeQuestion(id, question, context), question, context);
@@ -172,6 +176,7 @@ async function presentFormTurn(
   result: TurnResult,
   message: string,
   context: InterviewContext,
+  notice: readonly MessageBlock[] = [],
 ): Promise<Reply> {
   const response = isListening(result)
     ? reply(...buildReminder(result.record, context.now()))
@@ -182,7 +187,7 @@ async function presentFormTurn(
     isTeamInterview(result.record.state) && response.blocks.length === 0
       ? [buttons(createButtonFactory(result.record.id)('kit', 'Interviewer guide'))]
       : response.blocks;
-  return shareResponse(result.record, { ...response, blocks: [echo, ...rest] }, context, []);
+  return shareResponse(result.record, { ...response, blocks: [echo, ...notice, ...rest] }, context, []);
 }
 
 /** A move can come from a private copy of the controls, but its result continues the interview in its thread. */
@@ -205,8 +210,7 @@ export async function askBeforeEnding(id: number, context: InterviewContext): Pr
     return playMove(id, { type: 'end' }, context);
   assertCanMove(record.state, 'end');
   return (isTeamInterview(record.state) || context.chatEvent.private ? privateReply : reply)(
-    text('End the interview now? It can’t be resumed. To keep going, ignore this message.'),
-    buttons({ ...createButtonFactory(id)('quit', 'End now'), style: 'danger' }),
+    ...buildEndQuestion('End the interview now?', mockInterviewActions.quit.id({ interviewId: id })),
   );
 }
 
@@ -253,16 +257,24 @@ export async function handleInterviewThreadMessage(
   const isTeam = isTeamInterview(record.state);
   if (record.learner !== learner.id && !(isTeam && (await findOwnParticipant(record.id, context))))
     return undefined;
-  if (!message.ignoredContent) return handleParticipantText(record, message, context);
+  const { ignoredContent } = message;
+  const notice =
+    record.learner === learner.id && ignoredContent !== 'edit'
+      ? await receiveDrawing(record, message.text, context)
+      : [];
   // People read each other's messages, so a team loses nothing when the bot can't.
-  const notice = isTeam ? [] : await reportUnreadContent(record, message.ignoredContent, context);
-  const response = message.text === '' ? EMPTY_REPLY : await handleParticipantText(record, message, context);
+  if (ignoredContent && !isTeam && notice.length === 0)
+    notice.push(...(await reportUnreadContent(record, ignoredContent, context)));
+  const response =
+    ignoredContent && message.text === ''
+      ? EMPTY_REPLY
+      : await handleParticipantText(record, message, context);
   return { ...response, blocks: [...notice, ...response.blocks] };
 }
 
 const UNREAD_NOTICES: Readonly<Record<NonNullable<ThreadMessage['ignoredContent']>, string>> = {
   attachment:
-    'I can’t read attachments, so that one isn’t in your transcript. Describe it in a message, or paste its text.',
+    'I can’t read that attachment, so it isn’t in your transcript. Describe it in a message, or paste its text.',
   text: UNREAD_TEXT_NOTICE,
   edit: 'I don’t read edits, so your transcript keeps what you first sent. Send the correction as a new message.',
 };

@@ -21,6 +21,8 @@ import { getProblemCatalog, type Problem } from '../../../content/problems/index
 import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { loadDraftDrawing } from '../drawing/load.ts';
+import { buildDrawingComparison } from '../drawing/views.ts';
 import type { InterviewContext } from '../services.ts';
 import {
   assertCanReadAnswer,
@@ -76,7 +78,10 @@ export async function showSketchTask(
         ? [{ action: crossFeatureActions.judge.brief.id({ problemId }), label: 'Solve it first' }]
         : []),
       { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
-      ...createBrowserButtons(`answers/${problemId}`, context),
+      ...createBrowserButtons(`answers/${problemId}`, context).map((button) => ({
+        ...button,
+        label: 'Open the whiteboard',
+      })),
     ),
   );
 }
@@ -121,8 +126,11 @@ export async function showSketchPoints(
   await assertCanReadAnswer(problem, context);
   await revealModelAnswer(problem, context);
   const points = listSketchPoints(problem);
+  const drawing = await loadDraftDrawing(context.learner.id, getSketchDraftName(problemId), context);
+  const testAction = mockInterviewActions['test-sketch'].id({ problemId });
   return privateReply(
     heading(`Check your sketch: ${problem.title}`),
+    ...(await buildDrawingComparison(drawing, problem, testAction, context)),
     ...(await buildNotesBlocks(problem, context)),
     text(points.map((point, i) => `${i + 1}. **${upperFirst(point.term)}:** ${point.text}`).join('\n')),
     {

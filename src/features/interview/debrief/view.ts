@@ -8,7 +8,7 @@ import { formatHeadline } from '@quorum/judge/report';
 import { formatCountWithNoun, joinWithAnd, joinWithOr, truncateAtWord } from '@quorum/util';
 import { uniq, uniqBy } from 'es-toolkit';
 import { createContinueButton } from '../../../bot/links.ts';
-import { buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, footnote, heading, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import {
   findInterviewProblem,
   type Problem,
@@ -22,6 +22,7 @@ import { formatPoint, getTopicTitle, LEVEL_NAMES, listEstimates, OPENING_TOPIC_I
 import { buildStoryDebrief } from '../amazon/debrief.ts';
 import { formatFactSubject } from '../conversation/facts.ts';
 import { summarizeVerdict } from '../design/task.ts';
+import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
 import { isFeedbackClosed } from '../feedback/follow-up.ts';
 import { buildFeedbackBlocks } from '../feedback/view.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../general-problems.ts';
@@ -60,12 +61,15 @@ export async function buildDebriefBlocks(
     !isFeedbackClosed(state, context.now()) &&
     (await context.store.interviews.listParticipants(record.id)).some(owesFeedback);
   return [
-    heading(
-      `Debrief: ${state.stories ? 'Amazon round, ' : ''}${problem?.title ?? state.problem}, ${LEVEL_NAMES[state.level]}`,
-    ),
+    {
+      role: 'debrief',
+      ...heading(
+        `Debrief: ${state.stories ? 'Amazon round, ' : ''}${problem?.title ?? state.problem}, ${LEVEL_NAMES[state.level]}`,
+      ),
+    },
     ...(await buildFeedbackBlocks(record, context)),
     ...(isWaiting
-      ? [footnote('Feedback is still to come. I’ll mention you in the thread when it arrives.')]
+      ? [markChatOnly(footnote('Feedback is still to come. I’ll mention you in the thread when it arrives.'))]
       : []),
     ...(await buildResultBlocks(record, context)),
   ];
@@ -130,6 +134,7 @@ export async function buildResultBlocks(
       ),
     ),
     ...(getModelReview(state) ? [] : [text(describeBar(problem, state.level))]),
+    ...(await buildDebriefDrawingBlocks(record, problem, context)),
     ...(await buildStoryDebrief(record, context)),
     text(`**Practice next:** ${nextStep.advice}`),
     ...(notes.length > 0 ? [footnote(notes.join(' '))] : []),

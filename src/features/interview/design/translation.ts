@@ -3,27 +3,33 @@ import { InvalidInputError } from '@quorum/util';
 import { hashDraftText } from '../../../bot/form-drafts.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { formatTranslationQuestions, type ReviewedTranslation } from '../../design/index.ts';
-import { type InterviewState, isTeamInterview } from '../interview.ts';
+import { describeDrawingForModel } from '../drawing/load.ts';
+import { isTeamInterview } from '../interview.ts';
+import type { InterviewContext } from '../services.ts';
 import { assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
-import { listCandidateMessages, type TranscriptLine } from '../store/interviews.ts';
+import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { loadDesignTask } from './task.ts';
 
 /** @throws InvalidInputError if the interview takes no translation now. */
 export async function loadTranslationSource(
-  interview: InterviewState,
+  record: InterviewRecord,
   problem: Problem,
-  transcript: readonly TranscriptLine[],
+  context: InterviewContext,
 ) {
+  const { id, state: interview } = record;
   if (isTeamInterview(interview))
     throw new InvalidInputError('A design can be translated only in a solo interview.');
   assertCanEnterDesign(interview, problem);
   const { latest, submissions, awaiting } = interview.design;
+  const { drawing } = await describeDrawingForModel(record, context);
+  // The drawing comes first, because nothing says when it was drawn. It therefore can't pass for a repair after a verdict.
+  const drawn = drawing ? [`My whiteboard:\n${drawing}`] : [];
   return {
     brief: (await loadDesignTask(problem)).brief,
-    messages: listCandidateMessages(transcript),
+    messages: [...drawn, ...listCandidateMessages(await context.store.interviews.getTranscript(id))],
     previousDesign: latest?.text,
     shownDesign: awaiting.kind === 'confirmation' ? awaiting.text : undefined,
-    judgedMessageCount: submissions.length > 0 ? latest?.messageCount : undefined,
+    judgedMessageCount: latest && submissions.length > 0 ? drawn.length + latest.messageCount : undefined,
   };
 }
 

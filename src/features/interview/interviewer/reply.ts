@@ -4,6 +4,7 @@
  */
 
 import { InvalidInputError } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
 import {
@@ -36,7 +37,7 @@ import { nextQuestion } from './topics.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
 
 const MESSAGE_FORMAT =
-  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` is the candidate’s text. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
+  'User messages are JSON. `candidate` holds the candidate’s words, and `quorum` holds Quorum’s report, in which `design` and `drawing` are the candidate’s work. Your reply goes to the candidate as it is, so write plain text. Quorum itself shows readbacks and verdicts, and some of the earlier interviewer turns are its own.';
 
 const TRANSLATION_FAILURE_TEXT =
   'The language model couldn’t write that down. Everything that you said is kept, so ask me to try again, or just go on.';
@@ -175,12 +176,8 @@ async function translate(
   problem: Problem,
   context: InterviewContext,
 ): Promise<Transition | 'over-budget'> {
-  const { id, state } = record;
-  const source = await loadTranslationSource(
-    state,
-    problem,
-    await context.store.interviews.getTranscript(id),
-  );
+  const { state } = record;
+  const source = await loadTranslationSource(record, problem, context);
   const reviewed = await requestTranslation(model, getAccount(record), source, context);
   if (reviewed === 'over-budget') return reviewed;
   const move: InterviewMove = reviewed
@@ -219,7 +216,6 @@ async function buildRequest(
 ): Promise<{ request: ModelTurnRequest; copy: WorkingCopy }> {
   const { id, state } = record;
   const transcript = await context.store.interviews.getTranscript(id);
-  const copy = { interview: state, effects: [], problem, messages: listCandidateMessages(transcript) };
   // The opening line quotes the candidate's own question, which must not pass for the model's words.
   const omitQuestion = (line: string) => (state.question ? line.replace(problem.prompt, '') : line);
   const quorum = {
@@ -227,6 +223,12 @@ async function buildRequest(
     status: formatStatus(state, context.now()),
     ...(await describeDesign(record, context)),
     task,
+  };
+  const copy = {
+    interview: state,
+    effects: [],
+    problem,
+    messages: compact([quorum.drawing, ...listCandidateMessages(transcript)]),
   };
   const request: ModelTurnRequest = {
     account: getAccount(record),

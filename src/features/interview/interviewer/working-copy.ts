@@ -10,7 +10,7 @@ export interface WorkingCopy {
   /** What Quorum itself has to tell the candidate, such as a trace. */
   effects: readonly InterviewEffect[];
   readonly problem: Problem;
-  /** The candidate's messages. */
+  /** What a model may quote: the text of the candidate's drawing, and their messages. */
   readonly messages: readonly string[];
 }
 

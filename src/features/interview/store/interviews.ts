@@ -3,6 +3,7 @@
 import { and, desc, eq, inArray, isNull, lte, max, ne, sql } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
+import { selectDraftVersions } from '../../../infra/db/repositories/drafts.ts';
 import {
   defineLearnerForeignKey,
   learnerTables,
@@ -25,6 +26,8 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
+import { getInterviewDraftName } from '../../../lib/drafts.ts';
+import { type Drawing, getDrawing } from '../../../lib/drawing.ts';
 import { formatReplyText, type InterviewEffect } from '../effects.ts';
 import { type InterviewState, isInterviewOver, isTeamInterview } from '../interview.ts';
 import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../participants.ts';
@@ -64,6 +67,16 @@ export const listReplyEffects = (lines: readonly TranscriptLine[]): InterviewEff
 
 export const listCandidateMessages = (lines: readonly TranscriptLine[]): string[] =>
   lines.flatMap(({ speaker, text }) => (speaker === 'candidate' ? text : []));
+
+/** What an interview keeps of the candidate's drawing. The live one is in their draft. */
+interface DrawingRecord {
+  /** The drawing at the end. An interview that is running, or that ended before version 4.0, has none. */
+  readonly final?: Drawing;
+  /** What the last drawing from chat added to the whiteboard, so that the next one can take its place. */
+  readonly imported?: Drawing;
+  /** The candidate's messages with a file that Quorum can't read. `url` is absent if the platform gave none. */
+  readonly attachments?: readonly { readonly event: string; readonly url?: string }[];
+}
 
 /** The result of a move. It must depend only on the stored state, so that the transaction can be retried. */
 interface InterviewUpdate {
@@ -140,7 +153,21 @@ export const interviewTables = defineTables((schema) => {
     (t) => [primaryKey(t.interview, t.learner), index('participants_learner').on(t.learner)],
   );
 
-  return { interviews, transcriptLines, participants };
+  /** These are kept apart from the state, which every move rewrites. */
+  const interviewDrawings = table(
+    'interview_drawings',
+    {
+      interview: interviewReference(),
+      /** The candidate. */
+      learner: defineLearnerForeignKey(schema).notNull(),
+      final: json<Drawing>(),
+      imported: json<Drawing>(),
+      attachments: json<DrawingRecord['attachments']>(),
+    },
+    (t) => [primaryKey(t.interview), index('interview_drawings_learner').on(t.learner)],
+  );
+
+  return { interviews, transcriptLines, participants, interviewDrawings };
 });
 
 type InterviewRow = RowOf<typeof interviewTables, 'interviews'>;
@@ -151,7 +178,12 @@ const toInterview = (row: InterviewRow): InterviewRecord =>
 export type InterviewRepository = ReturnType<typeof createInterviewRepository>;
 
 export function createInterviewRepository(database: Database) {
-  const { interviews, transcriptLines, participants: seats } = interviewTables(database);
+  const {
+    interviews,
+    transcriptLines,
+    participants: seats,
+    interviewDrawings: drawings,
+  } = interviewTables(database);
   const { learners } = learnerTables(database);
   const isRunning = eq(interviews.isOver, false);
   const isParticipant = (id: number, learner: number) =>
@@ -238,6 +270,17 @@ export function createInterviewRepository(database: Database) {
     await db.update(interviews).set(changes).where(eq(interviews.id, id));
   }
 
+  async function updateDrawing(
+    db: DatabaseConnection,
+    { id, learner }: InterviewRecord,
+    changes: DrawingRecord,
+  ): Promise<void> {
+    await db
+      .insert(drawings)
+      .values({ interview: id, learner, ...changes })
+      .onConflictDoUpdate({ target: drawings.interview, set: changes });
+  }
+
   async function appendLines(
     tx: Transaction,
     interview: InterviewRecord,
@@ -307,6 +350,11 @@ export function createInterviewRepository(database: Database) {
         const isOver = isInterviewOver(state);
         const needsFollowUp = isOver && !row.isOver && isTeamInterview(state);
         await update(tx, id, { state, isOver, ...(needsFollowUp && { followUpAt: state.clock.since }) });
+        // Every ending passes through here, including those that no request causes.
+        if (isOver && !row.isOver) {
+          const [draft] = await selectDraftVersions(tx, interview.learner, getInterviewDraftName(id));
+          await updateDrawing(tx, interview, { final: getDrawing(draft?.whiteboard) });
+        }
         // A candidate who continues alone unseats everyone.
         if (isTeamInterview(interview.state) && !isTeamInterview(state))
           await tx.delete(seats).where(eq(seats.interview, id));
@@ -345,6 +393,12 @@ export function createInterviewRepository(database: Database) {
         ...joined.map(({ row, role }) => ({ ...toInterview(row), role })),
       ];
     },
+    async getDrawingRecord(id: number): Promise<DrawingRecord> {
+      const [row] = await database.read((db) => db.select().from(drawings).where(eq(drawings.interview, id)));
+      return row ? omitNulls(row) : {};
+    },
+    updateDrawingRecord: (interview: InterviewRecord, changes: Omit<DrawingRecord, 'final'>): Promise<void> =>
+      database.write((db) => updateDrawing(db, interview, changes)),
     getTranscript: (id: number): Promise<readonly TranscriptLine[]> =>
       database.read((db) => selectTranscript(db, { id })),
     /** Returns the lines that `applyUpdate` saved for an event, which are none if it has not been applied. */

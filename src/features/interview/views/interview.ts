@@ -24,6 +24,8 @@ import type { InterviewRecord } from '../store/interviews.ts';
 import { hasDesignTask, isBriefRevealed } from '../transitions.ts';
 import { buildAgendaSelect } from './agenda.ts';
 
+export const WHITEBOARD_HINT = markChatOnly(footnote('To draw, press More and then Whiteboard.'));
+
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(
   record: InterviewRecord,
@@ -71,7 +73,7 @@ function buildStepChoices(
     return buildTickControls('assess', interviewId, getTopic(problem, topic));
   if (canEnterFigures(state, problem)) {
     const action = mockInterviewActions.figures.id({ interviewId, problemId: problem.id });
-    return [buttons({ action, label: 'Enter my figures', role: 'turn' })];
+    return [buttons({ action, label: 'Enter my figures', role: 'send' })];
   }
   if (getPosition(state) === 'design' && isLedByQuorum(state) && hasDesignTask(problem) && !showsAll)
     return [buttons(createButtonFactory(interviewId)('brief', 'Design brief'))];
@@ -138,7 +140,6 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
 type ButtonName =
   | InterviewControlAction
   | 'ask'
-  | 'quit'
   | 'kit'
   | 'brief'
   | 'test'
@@ -149,6 +150,8 @@ type ButtonName =
   | 'alone'
   | 'card'
   | 'colleague'
+  | 'whiteboard'
+  | 'compare'
   | 'quiz'
   | 'reference'
   | 'transcript';
@@ -156,10 +159,10 @@ type ButtonName =
 const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   brief: 'chat-only',
   verdict: 'chat-only',
+  whiteboard: 'chat-only',
   kit: 'chat-only',
   card: 'chat-only',
   extend: 'turn',
-  quit: 'turn',
   pause: 'stop',
   end: 'stop',
   more: 'more',
@@ -210,7 +213,8 @@ const createDoneButton = ({ id, state }: InterviewRecord): Button => ({
   action: mockInterviewActions.done.id({ interviewId: id, position: getPosition(state) }),
   label: 'Done',
   style: 'primary',
-  role: 'done',
+  // In Requirements, most messages are questions, which must not end the topic.
+  role: getPosition(state) === 'clarify' ? 'done' : 'send',
 });
 
 const isAnswerExpected = ({ step, design }: InterviewState): boolean =>
@@ -248,7 +252,12 @@ export function buildInterviewControls(
           canRequestTest(state, problem) && create('test', 'Test my design'),
           canDesign && showsDesign && createDesignButton(record, problem),
           ...(showsAll
-            ? [canDesign && create('brief', 'Design brief'), create('pause', 'Pause'), end]
+            ? [
+                canDesign && create('brief', 'Design brief'),
+                create('whiteboard', 'Whiteboard'),
+                create('pause', 'Pause'),
+                end,
+              ]
             : [create('more', 'More')]),
         ];
   return { ...buttons(...controls.filter((control) => control !== false)), role: 'interview-controls' };

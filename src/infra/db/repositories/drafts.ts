@@ -26,35 +26,35 @@ export const draftTables = defineTables((schema) => {
   return { drafts };
 });
 
+/** Returns a draft's versions, newest first. */
+export async function selectDraftVersions(
+  db: DatabaseConnection,
+  learner: number,
+  name: string,
+): Promise<DraftVersion[]> {
+  const { drafts } = draftTables(db);
+  const rows = await db
+    .select()
+    .from(drafts)
+    .where(and(eq(drafts.learner, learner), eq(drafts.name, name)))
+    .orderBy(desc(drafts.at), drafts.version);
+  return rows.map(({ version, at, text, whiteboard }) => ({
+    version,
+    savedAt: at,
+    text: text ?? undefined,
+    whiteboard: whiteboard ?? undefined,
+  }));
+}
+
 export type DraftRepository = ReturnType<typeof createDraftRepository>;
 
 export function createDraftRepository(database: Database) {
   const { drafts } = draftTables(database);
-  const matchDraft = (learner: number, name: string) =>
-    and(eq(drafts.learner, learner), eq(drafts.name, name));
-
-  async function selectVersions(
-    db: DatabaseConnection,
-    learner: number,
-    name: string,
-  ): Promise<DraftVersion[]> {
-    const rows = await db
-      .select()
-      .from(drafts)
-      .where(matchDraft(learner, name))
-      .orderBy(desc(drafts.at), drafts.version);
-    return rows.map(({ version, at, text, whiteboard }) => ({
-      version,
-      savedAt: at,
-      text: text ?? undefined,
-      whiteboard: whiteboard ?? undefined,
-    }));
-  }
 
   return {
     /** Returns a draft's versions, newest first. There is more than one only after conflicting edits. */
     listVersions: (learner: number, name: string): Promise<DraftVersion[]> =>
-      database.read((db) => selectVersions(db, learner, name)),
+      database.read((db) => selectDraftVersions(db, learner, name)),
     /**
      * Saves a version in place of those that it replaces. Repeating a save changes nothing.
      *
@@ -67,8 +67,14 @@ export function createDraftRepository(database: Database) {
         await lockLearners(tx, [learner]);
         await tx
           .delete(drafts)
-          .where(and(matchDraft(learner, name), inArray(drafts.version, [...replaces, version])));
-        const others = await selectVersions(tx, learner, name);
+          .where(
+            and(
+              eq(drafts.learner, learner),
+              eq(drafts.name, name),
+              inArray(drafts.version, [...replaces, version]),
+            ),
+          );
+        const others = await selectDraftVersions(tx, learner, name);
         if (text === undefined && whiteboard === undefined) return others;
         if (others.length >= DRAFT_LIMITS.versionsPerDraft)
           throw new InvalidInputError(
@@ -79,7 +85,7 @@ export function createDraftRepository(database: Database) {
         const { versionsPerLearner, lengthPerLearner } = DRAFT_LIMITS;
         if (kept.length >= versionsPerLearner || sumBy(kept, (row) => row.size) + size > lengthPerLearner)
           throw new InvalidInputError(
-            `An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. Save them with \`/privacy export\`, and then delete them in your account dialog.`,
+            `Your account is full. An account holds at most ${versionsPerLearner} drafts, with ${lengthPerLearner.toLocaleString('en-US')} characters in all. Save them with \`/privacy export\`, and then delete them in the web app’s account dialog.`,
           );
         await tx.insert(drafts).values({ learner, name, version, at, size, text, whiteboard });
         return others;

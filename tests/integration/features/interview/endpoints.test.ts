@@ -156,7 +156,6 @@ it('gives each role in a panel only what chat gives it [API-2]', async () => {
   });
   expect((await call(createUser('Eva'), 'mock/room', ROOM)).draft).toEqual({
     text: 'Ana',
-    whiteboard: WHITEBOARD,
   });
   await ana.runCommand('/mock end');
   await saveDraft(ana, 'Written afterward');
@@ -178,7 +177,7 @@ it.each([
     ...names.map((name) => Object.assign(createUser(name), place)),
   );
   const eva = createUser('Eva');
-  for (const endpoint of ['mock/room', 'mock/kit'] as const)
+  for (const endpoint of ['mock/room', 'mock/drawing', 'mock/kit'] as const)
     await expect(call(eva, endpoint, ROOM)).rejects.toThrow(/someone else’s interview|haven’t joined/);
   expect(await call(eva, 'mock/interviews', {})).toEqual({ ownInterviews: [], invitations: [], lobbies: [] });
 });
@@ -231,8 +230,10 @@ it('opens the form in chat with the room’s draft, and keeps an edit that the f
   expect(await listTexts()).toEqual(['# From the form']);
   expect((await call(ana, 'mock/room', ROOM)).draft).toEqual({
     text: '# From the form',
-    whiteboard: WHITEBOARD,
   });
+  expect((await call(ana, 'settings/draft', { name: DRAFT_NAME })).versions[0]?.whiteboard).toEqual(
+    WHITEBOARD,
+  );
 
   const { action, fields } = ana.form('Edit design');
   expect(fields[0]?.value).toBe('# From the form');

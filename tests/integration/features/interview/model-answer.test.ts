@@ -109,7 +109,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   const refusal = 'The model answer is available once you finish';
   expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(refusal);
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(refusal);
-  for (const name of ['sketch', 'sketch-points', 'sketched'])
+  for (const name of ['sketch', 'sketch-points', 'sketched', 'test-sketch'])
     expect(await ana.sendEvent({ kind: 'press', action: `mock:${name}:${problem.id}` })).toContain(refusal);
   await ana.sendEvent({ kind: 'press', action: 'mock:reference:1' });
   expect(ana.reply?.isRejection).toBe(true);

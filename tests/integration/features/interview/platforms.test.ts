@@ -15,11 +15,13 @@ import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts'
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
 import { createRecordingLog } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
+import { BOOKING_DRAWING } from '../../../support/drawings.ts';
 import { signInAsGuest } from '../../../support/guests.ts';
 import { getListedDesign, getProblem, getRequirement, startFromLobby } from '../../../support/interviews.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { createTestApp } from '../../../support/test-app.ts';
+import { PIXEL_PICTURE } from '../../../support/workers.ts';
 
 const START = '/mock start problem=ticket-sales';
 const OPENING = /interview takes 45 minutes/;
@@ -156,9 +158,38 @@ describe.each([
     await bo.writeInThread('', thread, DIAGRAM);
     await ada.writeInThread('', thread, DIAGRAM);
     await ada.writeInThread('Here is my design.', thread, DIAGRAM);
-    await waitForMatch(ada, /I can’t read attachments/, 2);
+    await waitForMatch(ada, /I can’t read that attachment/, 2);
     await waitForMatch(ada, /I don’t read edits/);
     expect(await loadCandidateMessages(platform)).toEqual([requirement.question, 'Here is my design.']);
+  });
+
+  it('puts an attached drawing on the whiteboard, and gives both people its picture and a link to a photo', async () => {
+    const platform = await start();
+    const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
+    await ada.command(START);
+    await startFromLobby(ada, 'Ada', bo);
+    const { thread = '' } = await waitForMatch(ada, OPENING);
+    await ada.writeInThread('Here it is.', thread, {
+      name: 'shop.excalidraw',
+      bytes: Buffer.from(BOOKING_DRAWING),
+    });
+    await waitForMatch(ada, /on the whiteboard, with 4 boxes/);
+    await ada.writeInThread('', thread, { name: 'photo.png', bytes: PIXEL_PICTURE.bytes });
+    await waitForMatch(ada, /debrief will link/);
+    expect(await loadCandidateMessages(platform)).toEqual(['Here it is.']);
+    await ada.command('/mock end');
+    const card = await waitForMatch(bo, /end of the interview/);
+    for (const [person, label] of [
+      [bo, 'Whiteboard'],
+      [ada, 'My debrief'],
+    ] as const) {
+      await person.press(card, label);
+      const link = await waitForMatch(person, /Attachment 1/);
+      expect(link.text).toMatch(
+        new RegExp(`discord.com/channels/\\d+/${thread}/\\d+|slack.com/archives/\\w+/p\\d+`),
+      );
+      await person.waitForMessages((all) => all.some(({ images }) => images[0]?.alt.includes('"Client"')));
+    }
   });
 
   it('shows everyone a move that was made in the private guide or outside the thread', async () => {

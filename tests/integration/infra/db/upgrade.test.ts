@@ -11,6 +11,7 @@ import { openStore } from '../../../../src/app/store/index.ts';
 import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
 import { convertDesigns } from '../../../../src/app/store/upgrade-2.0/designs.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
+import { loadInterviewDrawing } from '../../../../src/features/interview/drawing/load.ts';
 import { isCompletedInterview } from '../../../../src/features/interview/interview.ts';
 import { createBackup, restoreBackup } from '../../../../src/infra/backup/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
@@ -249,6 +250,18 @@ describe.each(['SQLite', 'Postgres'])('a 2.0 database on %s', (engine) => {
     expect(await store.drafts.listVersions(scored.learner, 'whiteboard/interview/2')).toMatchObject([
       { text: 'An unfinished design' },
     ]);
+    const whiteboard = { positions: [], notes: [{ id: 'note', text: 'From before', x: 0, y: 0 }] };
+    await store.drafts.save(
+      scored.learner,
+      { name: 'whiteboard/interview/2', version: 'notes', replaces: [], whiteboard },
+      Date.now(),
+    );
+    const learner = await store.learners.get(scored.learner);
+    expect((await loadInterviewDrawing(scored, { store, learner })).drawing.notes).toEqual(whiteboard.notes);
+    expect(
+      (await loadInterviewDrawing(scored, { store })).drawing.notes,
+      'only the candidate sees old notes',
+    ).toEqual([]);
     const newcomer = { platform: 'page', workspaceId: 'page', id: 'new', name: 'Newcomer' } as const;
     expect((await store.learners.getOrCreate(newcomer, 0)).id, 'an erased learner’s ID is skipped').toBe(7);
     const credential = (await store.certificates.get('earlier'))!.credential!;

@@ -4,6 +4,7 @@ import { allowAll } from '../../../../bot/command.ts';
 import { defineEndpoints } from '../../../../bot/endpoints.ts';
 import { clearFormDrafts, refreshFormDraft } from '../../../../bot/form-drafts.ts';
 import { DRAFT_LIMITS, isEditableInChat } from '../../../../lib/drafts.ts';
+import { BOX_SHAPES, DRAWING_LIMITS, type Drawing, getDrawing } from '../../../../lib/drawing.ts';
 import type { AccountApi } from '../../api.ts';
 import type { AccountServices } from '../../services.ts';
 import { createAssistantToken } from './assistant.ts';
@@ -12,13 +13,40 @@ import { createLinkCode, mergeAccounts, previewLink } from './link.ts';
 const linkCodeInput = z.object({ code: z.string().max(20) });
 const name = z.string().min(1).max(250);
 const version = z.string().regex(/^[\w-]{1,40}$/);
-const point = { x: z.number(), y: z.number() };
-const whiteboard = z.object({
-  positions: z.array(z.object({ name: z.string().max(200), ...point })).max(DRAFT_LIMITS.positions),
-  notes: z
-    .array(z.object({ id: z.string().max(100), text: z.string().max(DRAFT_LIMITS.noteLength), ...point }))
-    .max(DRAFT_LIMITS.notes),
+/** The bound keeps the size of a drawing's picture finite. */
+const coordinate = z.number().min(-1e9).max(1e9);
+const point = { x: coordinate, y: coordinate };
+const id = z.string().max(100);
+const box = z.object({
+  id,
+  name: z.string().max(DRAWING_LIMITS.nameLength),
+  shape: z.enum(BOX_SHAPES),
+  ...point,
 });
+const arrow = z.object({
+  id,
+  from: id,
+  to: id,
+  label: z.string().max(DRAWING_LIMITS.labelLength),
+  heads: z.enum(['none', 'both']).optional(),
+});
+const whiteboard = z
+  .object({
+    positions: z.array(z.object({ name: z.string().max(200), ...point })).max(DRAFT_LIMITS.positions),
+    notes: z
+      .array(z.object({ id, text: z.string().max(DRAFT_LIMITS.noteLength), ...point }))
+      .max(DRAFT_LIMITS.notes),
+    boxes: z.array(box).max(DRAWING_LIMITS.boxes).optional(),
+    arrows: z.array(arrow).max(DRAWING_LIMITS.arrows).optional(),
+  })
+  .refine(hasValidIds, 'Every ID in a drawing must be unique, and every arrow must join its boxes or notes.');
+
+function hasValidIds(drawing: Partial<Drawing>): boolean {
+  const { boxes, arrows, notes } = getDrawing(drawing);
+  const ids = [...boxes, ...notes, ...arrows].map((item) => item.id);
+  const ends = new Set([...boxes, ...notes].map((item) => item.id));
+  return new Set(ids).size === ids.length && arrows.every(({ from, to }) => ends.has(from) && ends.has(to));
+}
 
 export const accountEndpoints = defineEndpoints<AccountApi, AccountServices>({
   'settings/create-link-code': {

@@ -4,6 +4,7 @@
  */
 
 import { formatJudgeNotationHelp } from '@quorum/judge/notation';
+import { compact } from 'es-toolkit';
 import * as z from 'zod';
 import { assistantsOnlyPolicy } from '../../../../bot/assistant-policy.ts';
 import { type Endpoint, UserError } from '../../../../bot/command.ts';
@@ -13,6 +14,8 @@ import { requireInterviewProblem } from '../../access.ts';
 import { BEHAVIORAL_ACTIONS } from '../../behavioral/assistant.ts';
 import { buildDebriefBlocks } from '../../debrief/view.ts';
 import { requireRevealedTask } from '../../design/task.ts';
+import { describeDrawingForModel } from '../../drawing/load.ts';
+import { receiveDrawing } from '../../drawing/receive.ts';
 import {
   assistantChoiceSchema,
   buildGeneralNotices,
@@ -87,7 +90,8 @@ const start = {
 } satisfies AssistantAction<z.infer<typeof startInput>>;
 
 const resume = {
-  description: 'Get the brief, the transcript, the design and the verdict of the interview in progress.',
+  description:
+    'Get the brief, the transcript, the drawing, the design and the verdict of the interview in progress.',
   input: z.object({}),
   async run(_input, context) {
     const record = await requireAssistantInterview(context);
@@ -143,11 +147,18 @@ const messageInput = z.object({
 });
 
 const recordMessage = {
-  description: 'Add the user’s message to the transcript, and get the clock.',
+  description: 'Add the user’s message to the transcript, and get the clock and their drawing.',
   input: messageInput,
   async run({ message, previousTurn }, context) {
-    const { id } = await requireAssistantInterview(context);
-    return reportTurn('Recorded.', await takeMessage(id, message, context, { previousTurn }), context);
+    const record = await requireAssistantInterview(context);
+    const notice = await receiveDrawing(record, message, context);
+    const turn = await takeMessage(record.id, message, context, { previousTurn });
+    const { drawing } = await describeDrawingForModel(record, context);
+    return [
+      ...notice,
+      ...(await reportTurn('Recorded.', turn, context)),
+      ...(drawing ? [code(JSON.stringify({ drawing }), 'json')] : []),
+    ];
   },
 } satisfies AssistantAction<z.infer<typeof messageInput>>;
 
@@ -157,11 +168,12 @@ async function runAction(run: InterviewerAction['run'], input: unknown, context:
   let result = 'Done.';
   const turn = await saveSlowUpdate(id, context.eventKey, context, async (record) => {
     const messages = listCandidateMessages(await context.store.interviews.getTranscript(id));
+    const { drawing } = await describeDrawingForModel(record, context);
     const copy: WorkingCopy = {
       interview: record.state,
       effects: [],
       problem: requireInterviewProblem(record),
-      messages,
+      messages: compact([drawing, ...messages]),
     };
     result = await run(input, copy, context);
     return addTestOffer(copy, copy.problem);

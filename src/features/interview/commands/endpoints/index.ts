@@ -18,6 +18,7 @@ import {
 import type { InterviewIdArgs } from '../../actions.ts';
 import type { InterviewApi } from '../../api.ts';
 import { loadRound, roundRoomPolicy } from '../../behavioral/access.ts';
+import { loadInterviewDrawing } from '../../drawing/load.ts';
 import { buildFeedbackPrompt } from '../../feedback/form.ts';
 import { isInterviewOver } from '../../interview.ts';
 import { buildInterviewerKit } from '../../kit.ts';
@@ -26,6 +27,7 @@ import { describeSketchTask, finishSketch } from '../../sketch.ts';
 import { requireProblem } from '../../start.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
 import { loadInterviewSheet } from '../sheet.ts';
+import { offerDebrief, roomCandidatePolicy } from './debrief.ts';
 import { chooseOwnProblem, findRoomInThread, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
@@ -99,6 +101,14 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     policy: reuseButtonPolicy(interviewRoomPolicy),
     run: async ({ interviewId }, context) => describeRoom(await loadInterview(interviewId, context), context),
   },
+  'mock/drawing': {
+    input: interviewInput,
+    policy: reuseButtonPolicy(interviewRoomPolicy),
+    async run({ interviewId }, context) {
+      const { drawing } = await loadInterviewDrawing(await loadInterview(interviewId, context), context);
+      return { drawing };
+    },
+  },
   'mock/behavioral-room': {
     input: z.object({ roundId: counter }),
     policy: {
@@ -110,6 +120,11 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     },
     run: async (args, context) =>
       describeBehavioralRoom(await loadRound({ args, selectedValues: [] }, context), context),
+  },
+  'mock/offer-debrief': {
+    input: z.union([interviewInput, z.object({ roundId: counter })]),
+    policy: roomCandidatePolicy,
+    run: offerDebrief,
   },
   'mock/speech': {
     input: noInput,

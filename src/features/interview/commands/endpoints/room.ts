@@ -6,6 +6,7 @@ import { requireInterviewProblem } from '../../access.ts';
 import { mockInterviewActions } from '../../actions.ts';
 import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../agenda.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
+import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
 import { describeStoryTime } from '../../behavioral/views.ts';
@@ -31,6 +32,7 @@ export async function describeRoom(
   const people = [{ learner: record.learner, name: candidate, role: 'candidate' as const }, ...participants];
   const role = people.find(({ learner }) => learner === context.learner.id)?.role ?? 'onlooker';
   const { brief, starter = '' } = (await findRevealedTask(state, problem)) ?? {};
+  const { version, ...draft } = await loadDesignDraft(record, starter, context);
   return {
     id,
     problemId: problem.id,
@@ -51,7 +53,9 @@ export async function describeRoom(
       totalMs: state.clock.totalMs,
     },
     debriefAction: mockInterviewActions.card.id({ interviewId: id }),
-    draft: await loadDesignDraft(record, starter, context),
+    lacksModel: !context.interviewerModel && state.interviewer.kind === 'quorum',
+    draft,
+    drawingVersion: isInterviewOver(state) ? 'final' : version,
     brief,
     starter,
     acceptsDesign: brief !== undefined && !isInterviewOver(state),
@@ -82,15 +86,17 @@ function describeVenue(channelRef: ChannelRef, { outbox }: InterviewContext): In
     : { platformName: PLATFORM_TRAITS[platform].name, url: outbox(platform)?.getChannelUrl?.(channelRef) };
 }
 
-export function describeBehavioralRoom(
-  { state, channelRef }: BehavioralRound,
-  context: InterviewContext,
-): BehavioralRoom {
+export function describeBehavioralRoom(round: BehavioralRound, context: InterviewContext): BehavioralRoom {
+  const { id, state, channelRef, partner } = round;
+  const role = getRoundRole(round, context) ?? 'onlooker';
   const getTitle = (number: number) =>
     findQuestion(state.stories.findLast((story) => story.number === number)?.questionId ?? '')?.principle
       .name ?? `Story ${number}`;
   return {
     venue: describeVenue(channelRef, context),
+    role: role === 'partner' ? 'interviewer' : role,
+    debriefAction: mockInterviewActions['star-summary'].id({ roundId: id }),
+    lacksModel: !context.interviewerModel && !partner,
     title: nameRound(state).title,
     timeText: state.amazon ? describeStoryTime(state, context.now()) : 'No time limit',
     interviewId: state.amazon?.interviewId,

@@ -46,13 +46,9 @@ async function translateInInterview(
   translation: Translation,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  const { id, state } = record;
+  const { id } = record;
   const problem = requireInterviewProblem(record);
-  const source = await loadTranslationSource(
-    state,
-    problem,
-    await context.store.interviews.getTranscript(id),
-  );
+  const source = await loadTranslationSource(record, problem, context);
   const reviewed = await context.workers.run(reviewTranslationJob, { ...translation, ...source });
   const result = await saveMove(id, createTranslationMove(reviewed, context.eventKey), context);
   const blocks = await showEffects(result, context);

@@ -1,0 +1,134 @@
+/** Puts a drawing that the candidate sends in chat on their whiteboard, and keeps a link to any other file. */
+
+import { randomUUID } from 'node:crypto';
+import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
+import { compact, uniqBy } from 'es-toolkit';
+import { UserError } from '../../../bot/command.ts';
+import { readTextAttachment } from '../../../chat/attachments.ts';
+import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
+import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../../lib/drafts.ts';
+import { getDrawing } from '../../../lib/drawing.ts';
+import { buildJudgeText } from '../../design/index.ts';
+import { recordActivity } from '../clock.ts';
+import { isInterviewOver, isTeamInterview } from '../interview.ts';
+import { readDrawingJob } from '../jobs.ts';
+import type { InterviewContext } from '../services.ts';
+import { assertCanMove } from '../state-machine.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { createButtonFactory } from '../views/interview.ts';
+import { replaceImportedDrawing } from './revise.ts';
+
+/** Only the latest ones are kept, so that their links fit in the debrief. */
+const MAX_ATTACHMENTS = 8;
+/** Such a file may hold anything. Discord turns a long paste into a `.txt`, for example. */
+const GENERAL_FILE_NAME = /\.(txt|md|json|xml)$/i;
+
+/**
+ * Takes one drawing from the request's files or else from the candidate's message, and notes any other file. Repeating
+ * it adds nothing. It reports a bad drawing instead of throwing, so that the caller can go on to save the message.
+ *
+ * @returns What to tell the candidate, which is nothing if they sent only words.
+ */
+export async function receiveDrawing(
+  record: InterviewRecord,
+  message: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  if (isInterviewOver(record.state)) return [];
+  const files = context.files.file ?? [];
+  const blocks: MessageBlock[] = [];
+  let unreadCount = files.length;
+  try {
+    const attached = await readDrawingFile(context);
+    const source = attached ?? (looksLikeDrawing(message) ? message : undefined);
+    if (source) blocks.push(...(await addToWhiteboard(record, source, context)));
+    if (attached) unreadCount--;
+  } catch (error) {
+    if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
+    blocks.push(buildJudgeText(`I couldn’t put that on the whiteboard. ${error.message}`));
+  }
+  if (unreadCount === 0) return blocks;
+  const url = await saveAttachmentLink(record, context);
+  const outcome = url ? 'Your debrief will link to this message.' : 'It won’t be in your debrief.';
+  if (unreadCount < files.length)
+    return [...blocks, footnote(`I read one file per message, so I skipped the rest. ${outcome}`)];
+  // A team can see the file for itself.
+  if (blocks.length > 0 || isTeamInterview(record.state))
+    return [...blocks, footnote(`I can’t read that attachment. ${outcome}`)];
+  return [
+    text(
+      `I can’t read that attachment. ${outcome} Describe it in words, or send an Excalidraw, draw.io or Mermaid file.`,
+    ),
+  ];
+}
+
+async function readDrawingFile({ files }: InterviewContext): Promise<string | undefined> {
+  const readable = (files.file ?? []).filter(({ name }) =>
+    CHAT_DRAWING_FILES.endings.some((ending) => name.toLowerCase().endsWith(ending)),
+  );
+  const drawingFile = readable.find(({ name }) => !GENERAL_FILE_NAME.test(name));
+  const file = await readTextAttachment(
+    drawingFile ? [drawingFile] : readable.slice(0, 1),
+    CHAT_DRAWING_FILES,
+  );
+  return file && (drawingFile || looksLikeDrawing(file.text)) ? file.text : undefined;
+}
+
+/** A drawing always replaces the one that was sent before it, because a file's name doesn't tell whether it is a revision. */
+async function addToWhiteboard(
+  record: InterviewRecord,
+  source: string,
+  { store, workers, now }: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { id, learner } = record;
+  const { drawing: received, notice } = await workers.run(readDrawingJob, source);
+  await store.transaction(async () => {
+    // This locks the interview, which may have ended while the file was being read.
+    await store.interviews.applyUpdate(id, 'drawing', ({ state }) => {
+      assertCanMove(state, 'message');
+      return { state: { ...state, clock: recordActivity(state.clock, now()) }, lines: [] };
+    });
+    const name = getInterviewDraftName(id);
+    const [newest] = await store.drafts.listVersions(learner, name);
+    const previous = getDrawing((await store.interviews.getDrawingRecord(id)).imported);
+    const { drawing, imported } = replaceImportedDrawing(getDrawing(newest?.whiteboard), previous, received);
+    const whiteboard = { ...(newest?.whiteboard ?? EMPTY_WHITEBOARD), ...drawing };
+    await store.drafts.save(
+      learner,
+      { name, version: randomUUID(), replaces: compact([newest?.version]), text: newest?.text, whiteboard },
+      Math.max(now(), (newest?.savedAt ?? 0) + 1),
+    );
+    await store.interviews.updateDrawingRecord(record, { imported });
+  });
+  const { boxes, arrows, notes } = received;
+  const counts = compact([
+    boxes.length > 0 && formatCountWithNoun(boxes.length, 'box', 'boxes'),
+    arrows.length > 0 && formatCountWithNoun(arrows.length, 'arrow'),
+    notes.length > 0 && formatCountWithNoun(notes.length, 'note'),
+  ]);
+  return [
+    buildJudgeText(`Your drawing is on the whiteboard, with ${joinWithAnd(counts)}. ${notice ?? ''}`.trim()),
+    footnote(
+      'Each drawing that you send replaces the last one. What you drew on the whiteboard itself stays.',
+    ),
+    buttons(createButtonFactory(id)('whiteboard', 'Whiteboard')),
+  ];
+}
+
+/** Links to the message, because the address of a file can expire or bypass the channel's permissions. */
+async function saveAttachmentLink(
+  record: InterviewRecord,
+  { store, outbox, channelRef, chatEvent, eventKey }: InterviewContext,
+): Promise<string | undefined> {
+  // The candidate is told that there is no link, and the words in their message still count.
+  const url = await outbox(channelRef.platform)
+    ?.getMessageUrl?.(channelRef, chatEvent.id)
+    .catch(() => undefined);
+  const { attachments: earlier = [] } = await store.interviews.getDrawingRecord(record.id);
+  const attachments = uniqBy([...earlier, { event: eventKey, url }], ({ event }) => event).slice(
+    -MAX_ATTACHMENTS,
+  );
+  await store.interviews.updateDrawingRecord(record, { attachments });
+  return url;
+}

@@ -1,0 +1,106 @@
+/** Shows a drawing in chat. The web app's room has the whiteboard itself, so it leaves out the picture and its buttons. */
+
+import { InvalidInputError } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import {
+  type Button,
+  buttons,
+  code,
+  footnote,
+  type MessageBlock,
+  markChatOnly,
+  text,
+} from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { drawingRenderJob } from '../../../infra/render/jobs.ts';
+import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
+import { buildFigureBlock } from '../../course/index.ts';
+import { mockInterviewActions } from '../actions.ts';
+import type { InterviewContext } from '../services.ts';
+import { revealModelAnswer } from '../sketch.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { hasDesignTask } from '../transitions.ts';
+import { createButtonFactory } from '../views/interview.ts';
+import { listDesignFigures } from './design-figures.ts';
+import { loadInterviewDrawing } from './load.ts';
+
+/** Discord's limit. */
+const MAX_ALT_LENGTH = 1024;
+
+/** Builds a drawing's picture below a title, or nothing if it is empty. */
+export async function buildDrawingBlocks(
+  title: string,
+  drawing: Drawing,
+  { workers, channelRef }: InterviewContext,
+): Promise<MessageBlock[]> {
+  if (isDrawingEmpty(drawing)) return [];
+  const caption = text(`**${title}**`);
+  const alt = describeDrawing(
+    drawing,
+    PLATFORM_TRAITS[channelRef.platform].isReadByModel ? undefined : MAX_ALT_LENGTH,
+  );
+  try {
+    const { bytes, mime } = await workers.run(drawingRenderJob, { drawing });
+    return [caption, { kind: 'image', name: 'drawing.png', bytes, mime, alt }];
+  } catch (error) {
+    // A busy pool or a drawing that takes too long must not keep a debrief from opening.
+    if (!(error instanceof UserError || error instanceof InvalidInputError)) throw error;
+    return [caption, code(alt), footnote('I couldn’t draw the picture this time.')];
+  }
+}
+
+export const buildAttachmentLinks = (urls: readonly string[]): MessageBlock[] =>
+  urls.length > 0
+    ? [text(`**Pictures and files:** ${urls.map((url, i) => `[Attachment ${i + 1}](${url})`).join(', ')}`)]
+    : [];
+
+const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
+  hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Test it with the judge' }] : [];
+
+/** The model answer's diagram takes another press, because seeing it counts as help and opening a debrief must not. */
+export async function buildDebriefDrawingBlocks(
+  record: InterviewRecord,
+  problem: Problem,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
+  const blocks = await buildDrawingBlocks('Your drawing', drawing, context);
+  if (blocks.length > 0 && !problem.general)
+    blocks.push(
+      ...(hasDesignTask(problem)
+        ? [footnote('Comparing it counts as help with the judged design for a day.')]
+        : []),
+      buttons(
+        createButtonFactory(record.id)('compare', 'Compare with the answer'),
+        ...createTestButtons(
+          mockInterviewActions['test-drawing'].id({ interviewId: record.id }),
+          drawing,
+          problem,
+        ),
+      ),
+    );
+  return [...blocks.map(markChatOnly), ...buildAttachmentLinks(attachmentUrls)];
+}
+
+/**
+ * Builds the learner's drawing and the model answer's diagram, or nothing if they drew nothing.
+ *
+ * @throws UserError like `revealModelAnswer`, which it calls.
+ */
+export async function buildDrawingComparison(
+  drawing: Drawing,
+  problem: Problem,
+  testAction: string,
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
+  if (isDrawingEmpty(drawing)) return [];
+  await revealModelAnswer(problem, context);
+  const blocks = [
+    ...(await buildDrawingBlocks('Your drawing', drawing, context)),
+    text('**The model answer**'),
+  ];
+  for (const figure of listDesignFigures(Object.values(problem.modelAnswer).flat()))
+    blocks.push(await buildFigureBlock(figure, context.workers));
+  return [...blocks, ...createTestButtons(testAction, drawing, problem).map((button) => buttons(button))];
+}

@@ -1,0 +1,255 @@
+/** Follows a drawing from the whiteboard or a message to the model, the debrief and the judge. */
+
+import { HOUR_MS } from '@quorum/util';
+import { range } from 'es-toolkit';
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
+import privacy from '../../../../src/features/account/commands/privacy/index.ts';
+import settings from '../../../../src/features/account/commands/settings/index.ts';
+import design from '../../../../src/features/design/commands/index.ts';
+import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
+import mock from '../../../../src/features/interview/commands/index.ts';
+import { tickActiveInterviews } from '../../../../src/features/interview/timekeeper.ts';
+import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
+import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
+import { FakePlatform } from '../../../support/daily.ts';
+import {
+  skipToTopic,
+  startMockInterview,
+  startTeamInterview,
+  TeamMember,
+  writeInThread,
+} from '../../../support/interviews.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/llm-server.ts';
+import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
+import { startTestWebApp } from '../../../support/web-server.ts';
+import { WebUser } from '../../../support/web-user.ts';
+
+let site: TestApp;
+let now: number;
+let ana: TestUser;
+let ben: TestUser;
+beforeEach(async () => {
+  now = 1_800_000_000_000;
+  const outbox = new FakePlatform(() => now);
+  site = await createTestApp(
+    'file::memory:',
+    [mock, design, privacy, settings],
+    () => now,
+    () => outbox,
+  );
+  ana = new TeamMember(() => site, 'Ana');
+  ben = new TeamMember(() => site, 'Ben');
+});
+afterEach(async () => {
+  await site.store.close();
+  expect(site.errors).toEqual([]);
+});
+
+const ROOM = { interviewId: 1 };
+const NOTE = 'Holds expire after ten minutes';
+const createBox = (name: string) => ({ id: name, name, shape: 'store' as const, x: 0, y: 0 });
+const DRAWING: Drawing = {
+  boxes: [createBox('Seats')],
+  arrows: [],
+  notes: [{ id: 'note', text: NOTE, x: 0, y: 90 }],
+};
+const MERMAID = 'flowchart LR\n  Shop -->|hold| Orders\n  Shop --> Mailer';
+
+const listVersions = async (name: string) => site.store.drafts.listVersions((await ana.learner()).id, name);
+async function saveDraft(name: string, content: object) {
+  const replaces = (await listVersions(name)).map(({ version }) => version);
+  await ana.callEndpoint('settings/save-draft', { name, version: crypto.randomUUID(), replaces, ...content });
+}
+const draw = (drawing: Drawing, name = getInterviewDraftName(1)) =>
+  saveDraft(name, { whiteboard: { positions: [], ...drawing } });
+const loadDrawing = async (user = ana) =>
+  (await user.callEndpoint<{ drawing: Drawing }>('mock/drawing', ROOM)).drawing;
+const listImages = ({ reply }: TestUser) =>
+  reply!.blocks.flatMap((block) => (block.kind === 'image' ? block.name : []));
+const attach = (user: TestUser, name: string, content: string, text = '') =>
+  user.sendEvent({
+    kind: 'message',
+    text,
+    overheard: true,
+    ignoredContent: 'attachment',
+    files: { file: [{ name, sizeBytes: 0, read: async () => Buffer.from(content) }] },
+  });
+
+it('saves the largest drawing over HTTP, and no broken one [API-6]', async () => {
+  const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
+  onTestFinished(page.close);
+  const user = await WebUser.join(new URL(page.url).origin, 'Cem');
+  const boxes = range(DRAWING_LIMITS.boxes).map((i) => createBox(`b${i}`));
+  const arrows = range(DRAWING_LIMITS.arrows).map((i) => ({
+    id: `a${i}`,
+    from: 'b0',
+    to: 'b1',
+    label: '字'.repeat(DRAWING_LIMITS.labelLength),
+    heads: 'both',
+  }));
+  const notes = range(DRAFT_LIMITS.notes).map((i) => ({ id: `n${i}`, text: NOTE, x: 0, y: 0 }));
+  const positions = range(DRAFT_LIMITS.positions).map((i) => ({ name: `p${i}`, x: 0, y: 0 }));
+  const whiteboard = { boxes, arrows, notes, positions };
+  const draft = { name: 'sketch/chat', version: 'one', replaces: [], whiteboard };
+  await user.call('settings/save-draft', draft);
+  for (const broken of [
+    { boxes: boxes.slice(1) },
+    { boxes: [...boxes, createBox('Extra')] },
+    { arrows: [arrows[0], arrows[0]] },
+  ])
+    await expect(
+      ana.callEndpoint('settings/save-draft', { ...draft, whiteboard: { ...whiteboard, ...broken } }),
+    ).rejects.toThrow();
+  expect(await user.call('settings/draft', { name: draft.name })).toMatchObject({
+    versions: [{ whiteboard }],
+  });
+});
+
+it('keeps the drawing of an abandoned interview for both people, and later saves private', async () => {
+  await startTeamInterview(ana, 'ticket-sales', ben);
+  const loadVersion = async () => (await ben.callEndpoint<InterviewRoom>('mock/room', ROOM)).drawingVersion;
+  expect(await loadVersion()).toBeUndefined();
+  await draw(DRAWING);
+  expect(await loadVersion()).toBeDefined();
+  await attach(ben, 'mine.mmd', MERMAID);
+  expect(await loadDrawing(ben)).toEqual(DRAWING);
+  const deadline = now + 2 * HOUR_MS;
+  for (; now < deadline; now += 60_000) await tickActiveInterviews(site.services);
+  await draw({ ...DRAWING, notes: [] });
+  expect(await loadDrawing(ben)).toEqual(DRAWING);
+  expect(await ben.press('Whiteboard')).toContain(NOTE);
+  expect(await ben.press('My debrief')).toContain('someone else’s');
+  expect(await ana.press('My debrief')).toContain(NOTE);
+});
+
+it('merges, exports and erases the final drawing', async () => {
+  const other = new TeamMember(() => site, 'Ana', 'discord');
+  const { code } = await other.callEndpoint<{ code: string }>('settings/create-link-code', {});
+  await startMockInterview(ana, 'chat');
+  await draw(DRAWING);
+  await ana.runCommand('/mock end');
+  await ana.callEndpoint('settings/delete-drafts', {});
+  await ana.linkAccount(code);
+  await other.runCommand('/privacy export');
+  expect(other.file('.json')).toContain(NOTE);
+  await other.runCommand('/privacy erase');
+  await other.press(other.buttons.find(({ style }) => style === 'danger')!.label);
+  expect(await site.store.interviews.getDrawingRecord(1)).toEqual({});
+});
+
+it('replaces an earlier file, and keeps what was drawn by hand', async () => {
+  await startMockInterview(ana, 'chat');
+  expect(await attach(ana, 'one.mmd', MERMAID)).toContain('3 boxes and 2 arrows');
+  const first = await loadDrawing();
+  const arrows = first.boxes
+    .slice(1)
+    .map(({ id, name }) => ({ id: name, from: 'Seats', to: id, label: 'mine' }));
+  await draw({
+    ...DRAWING,
+    boxes: [...first.boxes.map((box) => ({ ...box, y: 500 })), ...DRAWING.boxes],
+    arrows: [...first.arrows, ...arrows],
+  });
+  for (const _ of range(2)) await attach(ana, 'message.txt', 'flowchart LR\n  Gateway --> Orders');
+  const revised = await loadDrawing();
+  expect(revised.boxes.map(({ name }) => name).sort()).toEqual(['Gateway', 'Mailer', 'Orders', 'Seats']);
+  expect(describeDrawing(revised).match(/.* -> .*/g)).toEqual([
+    '"Seats" -> "Orders": "mine"',
+    '"Seats" -> "Mailer": "mine"',
+    '"Gateway" -> "Orders"',
+  ]);
+  expect(revised.notes).toEqual(DRAWING.notes);
+  expect(await listVersions(getInterviewDraftName(1))).toHaveLength(1);
+});
+
+it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
+  await startMockInterview(ana, 'chat');
+  for (const fence of ['```mermaid\n', '```\n', '```'])
+    expect(await writeInThread(ana, `Like this:\n${fence}${MERMAID}\n\`\`\`\nIt scales.`)).toContain(
+      '3 boxes and 2 arrows',
+    );
+  expect(await attach(ana, 'a.excalidraw', '{"elements": [', 'It is sharded.')).toContain(
+    'couldn’t put that',
+  );
+  expect(await attach(ana, 'a.drawio', 'x'.repeat(500_001))).toContain('too large');
+  expect((await loadDrawing()).boxes).toHaveLength(3);
+  expect(JSON.stringify(await site.store.interviews.getTranscript(1))).toMatch(/It scales.*It is sharded/);
+});
+
+it('gives a model the drawing as data, tells it of a picture, and lets it quote a note', async () => {
+  const review = {
+    summary: 'Good.',
+    points: [],
+    errors: [],
+    strengths: [{ quote: NOTE, comment: 'Seats come back.' }],
+    nextStep: 'Go on.',
+  };
+  const server = await startScriptedModelServer(({ messages }) =>
+    messages.at(-1)!.content.includes('write_debrief') ? { write_debrief: review } : 'Go on.',
+  );
+  onTestFinished(server.close);
+  Object.assign(site.services, { interviewerModel: createFakeInterviewerModel(server) });
+  await startMockInterview(ana, 'ticket-sales');
+  await skipToTopic(ana, 'design');
+  await draw(DRAWING);
+  await attach(ana, 'photo.png', '', 'What about my note?');
+  const { messages } = server.requests[0]!;
+  expect(JSON.parse(messages.at(-1)!.content.split('\n').at(-1)!).quorum).toMatchObject({
+    drawing: expect.stringContaining(NOTE),
+    unseenAttachments: 1,
+  });
+  expect(messages[0]!.content).not.toContain(NOTE);
+  await ana.press('Test my design');
+  expect(JSON.parse(server.requests[1]!.messages.at(-1)!.content).candidateMessages[0]).toContain(NOTE);
+  await ana.runCommand('/mock end');
+  expect(await ana.press('My debrief')).toContain('Seats come back.');
+});
+
+it('gives an assistant the drawing with each message', async () => {
+  const { call, adapter } = await connectMcpClient(site.bot);
+  onTestFinished(adapter.close);
+  await call('interviewer', { action: 'start', problem: 'chat' });
+  await call('interviewer', { action: 'record_message', message: MERMAID });
+  for (const input of [{ action: 'record_message', message: 'See above.' }, { action: 'resume' }])
+    expect(getResultText(await call('interviewer', input))).toMatch(/"drawing":"Boxes.*Mailer/);
+});
+
+it('reveals the answer’s diagram only on request, and adds the boxes to an existing draft', async () => {
+  await startMockInterview(ana, 'ticket-sales');
+  await draw(DRAWING);
+  await saveDraft('judge/ticket-sales', { text: '# Mine' });
+  expect(await ana.sendEvent({ kind: 'press', action: 'mock:compare:1' })).toContain('after the interview');
+  await ana.runCommand('/mock end');
+  await ana.press('My debrief');
+  const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
+  expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
+  await ana.press('Compare with the answer');
+  expect([listImages(ana), await listViewed()]).toEqual([['drawing.png', 'figure.png'], ['ticket-sales']]);
+  await ana.press('Test it with the judge');
+  expect(ana.form('Edit design').fields[0]?.value).toBe('seats: postgres # Seats\n# Mine');
+});
+
+it('shows a sketch with the answer’s diagram, and takes it to the judge', async () => {
+  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:payments' });
+  await draw(DRAWING, 'sketch/payments');
+  await ana.fill('Write notes', { notes: 'An outbox.' });
+  await ana.press('Read the answer');
+  await ana.press('Check my sketch');
+  expect(listImages(ana)).toEqual(['drawing.png', 'figure.png']);
+  expect(await ana.press('Test it with the judge')).toContain('Seats: postgres');
+});
+
+it('says that the account is full, and gives the text back', async () => {
+  await ana.sendEvent({ kind: 'press', action: 'mock:sketch:chat' });
+  const { lengthPerLearner, textLength } = DRAFT_LIMITS;
+  for (const i of range(lengthPerLearner / textLength))
+    await saveDraft(`filler/${i}`, { text: 'x'.repeat(textLength) });
+  expect(await ana.fill('Write notes', { notes: NOTE })).toMatch(/account is full.*Holds expire/s);
+  await ana.runCommand('/design submit payments');
+  expect(await ana.fill('Write design', { design: 'mine: postgres' })).toMatch(
+    /account is full.*mine: postgres/s,
+  );
+  expect(ana.reply?.isRejection).toBeUndefined();
+  await startMockInterview(ana, 'chat');
+  expect(await attach(ana, 'one.mmd', MERMAID)).toContain('account is full');
+});
