@@ -1,5 +1,5 @@
 /** Proposes a name and a kind for one box of a sketch. */
-import { type SketchBox, splitLabelIntoLines } from './sketch.ts';
+import { type SketchArrow, type SketchBox, splitLabelIntoLines } from './sketch.ts';
 import { findProductTerm, isStorage, recognizeTerm, refineTerm, type Term } from './vocabulary.ts';
 
 /** A line that only finishes the name above it, as in `Metadata<br>Service`. */
@@ -29,10 +29,10 @@ export function splitBoxText({ id, text }: SketchBox): { name: string; captions:
 /**
  * The name counts first, followed by the shape and the first caption.
  *
- * @param isEntrance Whether arrows leave the box and none arrives, which makes `Web App` a client.
+ * @param arrows All of the sketch's arrows. `Web App` is a client if some leave it and none arrives.
  * @returns The term, or `undefined` if nothing says what the box is.
  */
-export function classifyBox(box: SketchBox, isEntrance: boolean): Term | undefined {
+export function classifyBox(box: SketchBox, arrows: readonly SketchArrow[]): Term | undefined {
   const { stereotype, suggestedKind } = box;
   const { name, captions } = splitBoxText(box);
   if (stereotype === 'person') return { kind: 'client' };
@@ -44,6 +44,7 @@ export function classifyBox(box: SketchBox, isEntrance: boolean): Term | undefin
     suggestedKind !== undefined && (named === undefined || (named.isGeneric === true && !isStorage(named)));
   if (isOverruled) return refineTerm({ kind: suggestedKind, isGeneric: true }, product);
   const term = named ? refineTerm(named, product) : recognizeTerm(captions[0] ?? '');
+  const isEntrance = arrows.some(({ from }) => from === box.id) && !arrows.some(({ to }) => to === box.id);
   return term?.role === 'frontend' && isEntrance ? { kind: 'client' } : term;
 }
 

@@ -4,11 +4,16 @@
  */
 
 import { formatThousands, InvalidInputError } from '@quorum/util';
-import { minBy } from 'es-toolkit';
+import { clamp, memoize, minBy } from 'es-toolkit';
+import { getCenter } from '../infra/render/drawing/geometry.ts';
 import {
   checkDiagramSize,
+  flattenLabel,
+  JUNCTION_TEXT,
+  orientArrow,
   type Sketch,
   type SketchArrow,
+  type SketchNote,
   type SketchPoint,
   splitLabelIntoLines,
 } from './sketch.ts';
@@ -39,6 +44,9 @@ export interface CanvasShape {
 }
 
 export interface CanvasConnector {
+  readonly id: string;
+  /** The points that it runs through. It is empty if the file leaves the route to the editor. */
+  readonly path: readonly SketchPoint[];
   readonly start: ConnectorEnd;
   readonly end: ConnectorEnd;
   readonly label: string;
@@ -55,7 +63,23 @@ export interface ConnectorEnd {
 const MAX_ELEMENTS = 3000;
 /** Text this close to an icon, in pixels, is its caption. */
 const MAX_CAPTION_DISTANCE = 40;
+/** Text this close to a single unlabeled arrow, in pixels, is its label. */
+const MAX_LABEL_DISTANCE = 25;
 const MAX_LABEL_LENGTH = 2000;
+/** Things this close together, in pixels, touch. */
+const TOUCH_DISTANCE = 15;
+/** How far, in pixels, an arrow may stop short of the shape that it points at. */
+const MAX_SNAP_DISTANCE = 50;
+/** An unlabeled shape up to this size, in pixels, is a dot where lines meet. */
+const MAX_JUNCTION_SIZE = 20;
+/** Longer text is a remark, even if it lies on an arrow or an arrow points at it. */
+const MAX_NAME_LENGTH = 50;
+/** Beyond these, nothing is taken to touch a line, which bounds the time. */
+const MAX_TRACED = { connectors: 200, points: 12, branches: 4 };
+
+/** A dot, a bar or a crow's foot at the end of a line gives it no direction. */
+export const isArrowhead = (name: string | null | undefined): boolean =>
+  !!name && !/^(?:none|oval|circle|dot|bar|dash|diamond|ER|crowfoot|cardinality)/.test(name);
 
 /** @throws InvalidInputError if a drawing has too many elements. */
 export function checkElementCount(count: number): void {
@@ -65,10 +89,6 @@ export function checkElementCount(count: number): void {
     );
 }
 
-const getCenter = ({ x, y, width, height }: CanvasRect): SketchPoint => ({
-  x: x + width / 2,
-  y: y + height / 2,
-});
 const getArea = ({ rect }: CanvasShape): number => rect.width * rect.height;
 
 /** Returns the gap between two rectangles, which is 0 if they touch. A point is a rectangle without a size. */
@@ -96,10 +116,159 @@ const findContainer = (shape: CanvasShape, candidates: readonly CanvasShape[]): 
 
 const splitLabel = (label: string): string[] => splitLabelIntoLines(label.slice(0, MAX_LABEL_LENGTH));
 
+const listIds = ({ id, partIds = [] }: CanvasShape): string[] => [id, ...partIds];
+const orient = ({ start, end }: CanvasConnector) => orientArrow(start, end, start.hasHead, end.hasHead);
+
+/** Returns the gap between a rectangle and the point of a path that is nearest to its center. */
+function measureGapToPath(rect: CanvasRect, path: readonly SketchPoint[]): number {
+  const { x, y } = getCenter(rect);
+  return path.reduce((gap, to, i) => {
+    const from = path[i - 1];
+    if (!from) return gap;
+    const [dx, dy] = [to.x - from.x, to.y - from.y];
+    const share = clamp(((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+    return Math.min(gap, measureGap(rect, { x: from.x + share * dx, y: from.y + share * dy }));
+  }, Infinity);
+}
+
+const listTouching = (
+  rect: CanvasRect,
+  connectors: readonly CanvasConnector[],
+  maxGap = TOUCH_DISTANCE,
+): CanvasConnector[] =>
+  connectors.length > MAX_TRACED.connectors
+    ? []
+    : connectors.filter(
+        ({ path }) => path.length <= MAX_TRACED.points && measureGapToPath(rect, path) <= maxGap,
+      );
+
+/** Outlines that nearly cover each other stand for the instances of one component, unless their labels differ. */
+function mergeStacks(shapes: readonly CanvasShape[]): CanvasShape[] {
+  const isStacked = (one: CanvasShape, other: CanvasShape) => {
+    if (one.isText || other.isText || (one.label && other.label && one.label !== other.label)) return false;
+    const [a, b] = [one.rect, other.rect];
+    const width = Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
+    const height = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
+    return width > 0 && width * height > 0.6 * Math.max(getArea(one), getArea(other));
+  };
+  const merged: CanvasShape[] = [];
+  for (const shape of shapes) {
+    const index = merged.findIndex((one) => isStacked(one, shape));
+    const below = merged[index];
+    if (!below) merged.push(shape);
+    else
+      merged[index] = {
+        ...shape,
+        label: shape.label || below.label,
+        suggestedKind: shape.suggestedKind ?? below.suggestedKind,
+        partIds: [...listIds(below), ...(shape.partIds ?? [])],
+      };
+  }
+  return merged;
+}
+
+/** Binds each loose end of an arrow to the shape or text that it touches, or that it points at from nearby. */
+function snapArrows({ shapes, connectors }: Canvas): CanvasConnector[] {
+  const ids = new Set([...shapes.flatMap(listIds), ...connectors.map(({ id }) => id)]);
+  const isFrame = memoize((shape: CanvasShape) =>
+    shapes.some(
+      (inner) => !inner.isText && isInside(inner, shape) && (inner.label !== '' || shape.label === ''),
+    ),
+  );
+  const snap = (end: ConnectorEnd, previous: SketchPoint | undefined): ConnectorEnd => {
+    const { point, boundId = '' } = end;
+    if (!point || ids.has(boundId)) return end;
+    const { x, y } = point;
+    const [dx, dy] = previous ? [x - previous.x, y - previous.y] : [0, 0];
+    const length = Math.hypot(dx, dy);
+    const reached = shapes.filter((shape) => {
+      const { rect } = shape;
+      const gap = measureGap(rect, point);
+      if (gap > MAX_SNAP_DISTANCE) return false;
+      // The empty space in a frame is not the frame.
+      const depth = Math.min(x - rect.x, y - rect.y, rect.x + rect.width - x, rect.y + rect.height - y);
+      if (depth > TOUCH_DISTANCE) return !isFrame(shape);
+      if (gap <= TOUCH_DISTANCE || length === 0) return gap <= 2 * TOUCH_DISTANCE;
+      return measureGap(rect, { x: x + (dx * gap) / length, y: y + (dy * gap) / length }) <= gap / 2;
+    });
+    // A box wins over the frame around it, and over text, which may be the arrow's own label.
+    const target = minBy(
+      reached,
+      (shape) => measureGap(shape.rect, point) + (shape.isText || isFrame(shape) ? MAX_SNAP_DISTANCE : 0),
+    );
+    return { ...end, boundId: target?.id };
+  };
+  // A plain line may be a divider or an underline, so it must not make a box of whatever it touches.
+  return connectors.map((one) =>
+    orient(one).heads === 'none'
+      ? one
+      : { ...one, start: snap(one.start, one.path[1]), end: snap(one.end, one.path.at(-2)) },
+  );
+}
+
+/**
+ * Finds the two shapes that each connector joins. An arrow that branches off another line shares its source, and one
+ * that merges into another line shares its target.
+ */
+function traceConnectors(
+  connectors: readonly CanvasConnector[],
+  findShape: (end: ConnectorEnd) => CanvasShape | undefined,
+) {
+  const findTrunk = memoize((end: ConnectorEnd) => {
+    const touching = end.point
+      ? listTouching({ ...end.point, width: 0, height: 0 }, connectors)
+      : connectors.filter(({ id }) => id === end.boundId);
+    const others = touching.filter((one) => one.start !== end && one.end !== end);
+    return others.length === 1 ? others[0] : undefined;
+  });
+  const trunks = new Set<CanvasConnector>();
+  const trace = (
+    end: ConnectorEnd,
+    side: 'from' | 'to',
+    route: readonly CanvasConnector[],
+  ): CanvasShape | undefined => {
+    const shape = findShape(end);
+    const trunk = shape || route.length > MAX_TRACED.branches ? undefined : findTrunk(end);
+    if (!trunk || route.includes(trunk)) return shape;
+    const ends = orient(trunk);
+    const found = (ends.heads ? [ends.from, ends.to] : [ends[side]]).flatMap(
+      (next) => trace(next, side, [...route, trunk]) ?? [],
+    );
+    if (found.length !== 1) return undefined;
+    trunks.add(trunk);
+    return found[0];
+  };
+  const links = connectors.map((connector) => {
+    const { from, to, heads } = orient(connector);
+    const [source, target] = [findShape(from), findShape(to)];
+    // An arrow between text and a line comments on that line.
+    const canBranch = !heads && !source?.isText && !target?.isText;
+    return {
+      connector,
+      heads,
+      from: canBranch ? trace(from, 'from', [connector]) : source,
+      to: canBranch ? trace(to, 'to', [connector]) : target,
+    };
+  });
+  // Arrows drawn end to end are one connection, and a line that only carries branches is none.
+  const seen = new Set<string>();
+  return links.filter(({ connector, from, to }) => {
+    if (!trunks.has(connector) || connector.label !== '') return true;
+    const key = `${from?.id}\n${to?.id}`;
+    return from && to && !seen.has(key) && seen.add(key);
+  });
+}
+
 /** @throws InvalidInputError if the canvas has no boxes, or too many. */
-export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sketch {
+export function convertCanvasToSketch(canvas: Canvas): Sketch {
+  checkDiagramSize(
+    'arrows',
+    canvas.connectors.filter(({ start, end }) => start.hasHead || end.hasHead).length,
+  );
+  const drawn = mergeStacks(canvas.shapes);
+  const connectors = snapArrows({ ...canvas, shapes: drawn });
   const boundIds = new Set(connectors.flatMap(({ start, end }) => [start.boundId, end.boundId]));
-  const isBound = ({ id, partIds = [] }: CanvasShape) => [id, ...partIds].some((one) => boundIds.has(one));
+  const isBound = (shape: CanvasShape) => listIds(shape).some((one) => boundIds.has(one));
   const shapes = attachFreeText(drawn, isBound);
   const isLabeled = ({ label }: CanvasShape) => splitLabel(label).length > 0;
   const outlines = shapes.filter((shape) => isBound(shape) || (!shape.isText && isLabeled(shape)));
@@ -110,28 +279,62 @@ export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sk
   const containers = new Map(outlines.map((shape) => [shape, findContainer(shape, outlines)]));
   // An icon inside a box does not make the box a group.
   const groups = new Set(outlines.filter(isLabeled).flatMap((shape) => containers.get(shape) ?? []));
-  const boxes = outlines.filter((shape) => !groups.has(shape));
+  const findOwner = (shape: CanvasShape): CanvasShape => {
+    const container = containers.get(shape);
+    return container && !groups.has(container) ? findOwner(container) : shape;
+  };
+  const isNote = (shape: CanvasShape) =>
+    shape.isText
+      ? !isBound(shape) || shape.label.length > MAX_NAME_LENGTH
+      : isBound(shape) && isDot(shape) && findOwner(shape) === shape;
+  const boxes = outlines.filter(
+    (shape) => !groups.has(shape) && !isNote(shape) && findOwner(shape) === shape,
+  );
   checkDiagramSize('boxes', boxes.length);
 
   const shapesById = new Map(
-    outlines.flatMap((shape) => [shape.id, ...(shape.partIds ?? [])].map((id) => [id, shape] as const)),
+    outlines.flatMap((shape) => listIds(shape).map((id) => [id, findOwner(shape)] as const)),
   );
-  const findBound = ({ boundId = '' }: ConnectorEnd) => shapesById.get(boundId);
-  const attach = (end: ConnectorEnd) => {
-    const { point } = end;
-    return findBound(end) ?? (point && minBy(boxes, ({ rect }) => measureGap(rect, point)));
-  };
-  // A line without heads that is bound to nothing is a divider or part of a picture.
-  const candidates = connectors.filter(({ start, end }) =>
-    [start, end].some((one) => one.hasHead || findBound(one)),
-  );
-  const arrows = candidates.flatMap(({ start, end, label }): SketchArrow[] => {
-    const [from, to] = (start.hasHead && !end.hasHead ? [end, start] : [start, end]).map(attach);
-    return from && to && from !== to ? [{ from: from.id, to: to.id, label }] : [];
+  const findShape = memoize(({ boundId = '', point }: ConnectorEnd) => {
+    if (!point || shapesById.has(boundId)) return shapesById.get(boundId);
+    const nearest = minBy(boxes, ({ rect }) => measureGap(rect, point));
+    return nearest && measureGap(nearest.rect, point) <= TOUCH_DISTANCE ? nearest : undefined;
   });
+  const links = traceConnectors(connectors, findShape);
 
   const getText = (shape: CanvasShape) => (isLabeled(shape) ? splitLabel(shape.label) : ['Unlabeled']);
   const locate = (shape: CanvasShape) => ({ id: shape.id, center: getCenter(shape.rect) });
+  const notes: SketchNote[] = [];
+  const labels = new Map(connectors.map((one) => [one, one.label.trim()]));
+  const joining = links.filter(({ from, to }) => from && to && from !== to).map(({ connector }) => connector);
+  for (const shape of shapes.filter(isNote)) {
+    const canLabel = !isBound(shape) && shape.label.length <= MAX_NAME_LENGTH;
+    const [touched, other] = canLabel ? listTouching(shape.rect, joining, MAX_LABEL_DISTANCE) : [];
+    if (touched && !other && !labels.get(touched)) labels.set(touched, shape.label);
+    else notes.push({ ...locate(shape), text: shape.isText ? shape.label : JUNCTION_TEXT });
+  }
+
+  const arrows: SketchArrow[] = [];
+  let looseCount = 0;
+  for (const { connector, from, to, heads } of links) {
+    const { id, start, end, path } = connector;
+    const label = labels.get(connector);
+    const anchor = from ?? to;
+    // A line that stays within one shape is part of its icon, and not a loop.
+    const isWithin =
+      from &&
+      from === to &&
+      path.length > 0 &&
+      path.every((point) => measureGap(from.rect, point) <= TOUCH_DISTANCE);
+    if (isWithin && !label) continue;
+    if (from && to) arrows.push({ from: from.id, to: to.id, label, heads });
+    else if (label) {
+      const side = anchor ? ` ${from ? 'from' : 'to'} ${getText(anchor)[0]}` : '';
+      const center = (findShape(start) ? end : start).point ?? (anchor && getCenter(anchor.rect));
+      notes.push({ id, text: `${label} (on a loose ${heads === 'none' ? 'line' : 'arrow'}${side})`, center });
+    } else looseCount++;
+  }
+
   return {
     boxes: boxes.map((shape) => ({
       ...locate(shape),
@@ -139,10 +342,23 @@ export function convertCanvasToSketch({ shapes: drawn, connectors }: Canvas): Sk
       suggestedKind: shape.suggestedKind,
       group: containers.get(shape)?.id,
     })),
-    groups: [...groups].map((shape) => ({ ...locate(shape), title: getText(shape).join(' ') })),
+    groups: [...groups].map((shape, i) => ({
+      ...locate(shape),
+      title: flattenLabel(shape.label) || `Group ${i + 1}`,
+    })),
     arrows,
+    notes,
+    omitted: {
+      connectors: looseCount,
+      shapes: shapes.filter(
+        (shape) => !shape.isText && !containers.has(shape) && !findContainer(shape, boxes),
+      ).length,
+    },
   };
 }
+
+const isDot = ({ label, rect }: CanvasShape): boolean =>
+  label === '' && Math.max(rect.width, rect.height) <= MAX_JUNCTION_SIZE;
 
 /** Makes text the label of the unlabeled shape that it lies in, or of the icon with an arrow that it stands beside. */
 function attachFreeText(
@@ -151,7 +367,7 @@ function attachFreeText(
 ): CanvasShape[] {
   const outlines = shapes.filter(({ isText }) => !isText);
   const unlabeled = new Set(outlines.filter(({ label }) => label.trim() === ''));
-  const icons = [...unlabeled].filter(isBound);
+  const icons = [...unlabeled].filter((one) => isBound(one) && !isDot(one));
   const frames = new Set(
     outlines.flatMap((one) =>
       unlabeled.has(one) && !isBound(one) ? [] : (findContainer(one, outlines) ?? []),

@@ -7,6 +7,7 @@
  *    `obsidian.ts` first takes an Excalidraw scene out of a note.
  * 2. `proposal.ts` proposes a type for each box, from the words in `vocabulary.ts`. `replicas.ts` finds the copies of a store.
  * 3. `components.ts` writes the confirmed boxes into the design.
+ * 4. `board.ts` puts a sketch on the whiteboard instead, at the positions that `placement.ts` chooses.
  *
  * `formats.ts` recognizes a drawing without loading any of these.
  */
@@ -18,6 +19,7 @@ import { DRAWING_TOO_LARGE_MESSAGE, detectDrawingFormat, MAX_DRAWING_BYTES } fro
 import { readMermaidDiagram } from './mermaid/read.ts';
 import { extractObsidianScene } from './obsidian.ts';
 import { type ProposedBox, proposeBoxes } from './proposal.ts';
+import { checkDiagramSize, type Sketch } from './sketch.ts';
 
 export interface ImportProposal {
   readonly boxes: readonly ProposedBox[];
@@ -32,6 +34,12 @@ export interface ImportProposal {
  * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
  */
 export function importDrawing(text: string, pageIndex = 0): ImportProposal {
+  const { sketch, pageNotice } = readSketch(text, pageIndex);
+  return { boxes: proposeBoxes(sketch), pageNotice };
+}
+
+/** Reads a drawing in any format. It throws what `importDrawing` does. */
+export function readSketch(text: string, pageIndex: number): { sketch: Sketch; pageNotice?: string } {
   const canvas = readCanvas(text, pageIndex);
   const sketch = canvas ? convertCanvasToSketch(canvas) : readMermaidDiagram(text);
   if (!sketch)
@@ -39,9 +47,10 @@ export function importDrawing(text: string, pageIndex = 0): ImportProposal {
       'This is not a drawing that can be imported. Use an `.excalidraw`, `.excalidraw.md` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram.',
     );
   if (sketch.boxes.length === 0) throw new InvalidInputError('This diagram has no boxes to import.');
+  for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, sketch[what].length);
   const pageCount = canvas?.pageNames?.length ?? 1;
   return {
-    boxes: proposeBoxes(sketch),
+    sketch,
     pageNotice: pageCount > 1 ? `This is page ${pageIndex + 1} of ${pageCount}.` : undefined,
   };
 }

@@ -9,6 +9,7 @@ import {
   type CanvasShape,
   type ConnectorEnd,
   checkElementCount,
+  isArrowhead,
 } from './canvas.ts';
 import { DRAWING_EXPANDS_TOO_FAR_MESSAGE, MAX_DRAWING_BYTES } from './formats.ts';
 import type { SketchPoint } from './sketch.ts';
@@ -211,8 +212,11 @@ function convertCells(cells: readonly Cell[]): Canvas {
     listAncestors(cell).findLast(
       (one) => one.attributes.edge === '1' || (one.style.has('childLayout') && isRow(cell)),
     );
+  const visible = cells.filter((cell) =>
+    [cell, ...listAncestors(cell)].every(({ attributes }) => attributes.visible !== '0'),
+  );
   const parts = Map.groupBy(
-    cells.filter(({ attributes }) => attributes.vertex === '1'),
+    visible.filter(({ attributes }) => attributes.vertex === '1'),
     findOwner,
   );
   const getLabel = (cell: Cell) =>
@@ -230,21 +234,22 @@ function convertCells(cells: readonly Cell[]): Canvas {
       partIds: parts.get(cell)?.map(({ id }) => id),
     }),
   );
-  // A label that was dragged along its edge is a cell of its own.
-  const cellsByParent = Map.groupBy(cells, ({ attributes }) => attributes.parent);
-  const connectors = cells
+  const connectors = visible
     .filter(({ attributes }) => attributes.edge === '1')
     .map((cell): CanvasConnector => {
       const readEnd = (side: 'source' | 'target', head: string): ConnectorEnd => {
-        const point = cell.points.get(`${side}Point`);
+        // A bound end keeps the point at which it last lay unbound, which may be anywhere.
+        const point = cell.attributes[side] ? undefined : cell.points.get(`${side}Point`);
         return {
           boundId: cell.attributes[side],
           point: point && toAbsolute(cell, point),
-          hasHead: head !== 'none',
+          hasHead: isArrowhead(head) && cell.style.get('shape') !== 'link',
         };
       };
       return {
-        label: [cell, ...(cellsByParent.get(cell.id) ?? [])].map(getLabel).join(' '),
+        id: cell.id,
+        label: getLabel(cell),
+        path: [],
         start: readEnd('source', cell.style.get('startArrow') || 'none'),
         end: readEnd('target', cell.style.get('endArrow') ?? 'classic'),
       };

@@ -3,13 +3,16 @@
 
 import { InvalidInputError, tryParseJson } from '@quorum/util';
 import * as z from 'zod/mini';
+import { getCenter } from '../infra/render/drawing/geometry.ts';
 import {
   type Canvas,
   type CanvasConnector,
   type CanvasRect,
   type CanvasShape,
   checkElementCount,
+  isArrowhead,
 } from './canvas.ts';
+import type { SketchPoint } from './sketch.ts';
 
 // Many tools write this format, so a missing or malformed field gets a default.
 const coordinate = z.catch(z.number().check(z.gte(-1e9), z.lte(1e9)), 0);
@@ -24,10 +27,13 @@ const elementSchema = z.object({
   y: coordinate,
   width: coordinate,
   height: coordinate,
+  /** In radians, clockwise around the center. */
+  angle: coordinate,
   isDeleted: z.catch(z.boolean(), false),
   /** The innermost group comes first. */
   groupIds: z.catch(z.array(z.string()).check(z.maxLength(20)), []),
   text: optionalText,
+  fontSize: z.catch(z.number(), 20),
   /** The text as it was typed, without the line breaks that make it fit its container. */
   originalText: optionalText,
   containerId: optionalText,
@@ -42,6 +48,9 @@ const elementSchema = z.object({
 });
 type Element = z.infer<typeof elementSchema>;
 
+/** In pixels. Smaller text in an icon is filler, such as the page on a phone's screen. */
+const MIN_ICON_FONT_SIZE = 4;
+
 const fileSchema = z.object({ elements: z.array(z.unknown()) });
 
 function parseElements(text: string): Element[] {
@@ -53,7 +62,10 @@ function parseElements(text: string): Element[] {
   checkElementCount(elements.length);
   return elements
     .flatMap((one) => elementSchema.safeParse(one).data ?? [])
-    .filter(({ isDeleted }) => !isDeleted);
+    .filter(
+      ({ isDeleted, fontSize, groupIds }) =>
+        !isDeleted && (fontSize >= MIN_ICON_FONT_SIZE || groupIds.length === 0),
+    );
 }
 
 /** @throws InvalidInputError if the text is not a complete drawing, or is too large. */
@@ -67,31 +79,42 @@ export function readExcalidraw(text: string): Canvas {
     return source.originalText || source.text || source.name || '';
   };
   const drawn = elements.filter((element) => element.type !== 'arrow' && !isBoundText(element));
-  const shapes = groupIcons(drawn, getLabel).map((parts): CanvasShape => {
-    const [id = '', ...partIds] = parts.map((part) => part.id);
-    return {
-      id,
-      partIds: [...partIds, ...parts.flatMap((part) => boundTexts.get(part.id)?.id ?? [])],
-      label: parts.map(getLabel).join(''),
-      rect: measureBounds(parts),
-      isText: parts.every(({ type }) => type === 'text'),
-    };
-  });
-  const connectors = elements
-    .filter(({ type }) => type === 'arrow')
-    .map((arrow): CanvasConnector => {
-      const points = listPoints(arrow);
+  const figures = groupIcons(drawn, getLabel);
+  const lines = new Set(figures.filter((parts) => parts.length === 1 && parts.every(isOpenLine)));
+  const shapes = figures
+    .filter((parts) => !lines.has(parts))
+    .map((parts): CanvasShape => {
+      const [id = '', ...partIds] = parts.map((part) => part.id);
       return {
+        id,
+        partIds: [...partIds, ...parts.flatMap((part) => boundTexts.get(part.id)?.id ?? [])],
+        label: parts.map(getLabel).join(''),
+        rect: measureBounds(parts.flatMap(listRotatedPoints)),
+        isText: parts.every(({ type }) => type === 'text'),
+      };
+    });
+  const connectors = [...elements.filter(({ type }) => type === 'arrow'), ...[...lines].flat()].map(
+    (arrow): CanvasConnector => {
+      const points = listRotatedPoints(arrow);
+      // Without the field, an arrow has a head at its end.
+      const { endArrowhead = arrow.type === 'arrow' ? 'arrow' : null } = arrow;
+      return {
+        id: arrow.id,
         label: getLabel(arrow),
-        start: { boundId: arrow.startBinding?.elementId, point: points[0], hasHead: !!arrow.startArrowhead },
-        // Without the field, an arrow has a head at its end.
+        path: points,
+        start: {
+          boundId: arrow.startBinding?.elementId,
+          point: points[0],
+          hasHead: isArrowhead(arrow.startArrowhead),
+        },
         end: {
           boundId: arrow.endBinding?.elementId,
           point: points.at(-1),
-          hasHead: arrow.endArrowhead !== null,
+          hasHead: isArrowhead(endArrowhead),
         },
       };
-    });
+    },
+  );
   return { shapes, connectors };
 }
 
@@ -114,9 +137,26 @@ function listPoints({ x, y, width, height, points }: Element) {
   return points.length > 0 ? points.map(([dx, dy]) => ({ x: x + dx, y: y + dy })) : corners;
 }
 
-function measureBounds(elements: readonly Element[]): CanvasRect {
+function listRotatedPoints(element: Element): SketchPoint[] {
+  const points = listPoints(element);
+  if (element.angle === 0) return points;
+  const center = getCenter(measureBounds(points));
+  const [cos, sin] = [Math.cos(element.angle), Math.sin(element.angle)];
+  return points.map(({ x, y }) => ({
+    x: center.x + (x - center.x) * cos - (y - center.y) * sin,
+    y: center.y + (x - center.x) * sin + (y - center.y) * cos,
+  }));
+}
+
+/** A line that returns to its start is the outline of a shape. */
+function isOpenLine({ type, points }: Element): boolean {
+  const [[startX, startY] = [0, 0], [endX, endY] = [0, 0]] = [points[0], points.at(-1)];
+  return type === 'line' && (points.length < 4 || Math.hypot(endX - startX, endY - startY) > 10);
+}
+
+function measureBounds(points: readonly SketchPoint[]): CanvasRect {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  for (const { x, y } of elements.flatMap(listPoints))
+  for (const { x, y } of points)
     [left, top, right, bottom] = [
       Math.min(left, x),
       Math.min(top, y),

@@ -7,8 +7,9 @@ import { pick } from 'es-toolkit';
 import { classifyBox, splitBoxText } from './boxes.ts';
 import { type Copies, findCopies, findListedCopies } from './replicas.ts';
 import {
-  checkDiagramSize,
+  flattenLabel,
   type Sketch,
+  type SketchArrow,
   type SketchBox,
   type SketchPoint,
   splitLabelIntoLines,
@@ -28,23 +29,24 @@ export interface ProposedBox {
   readonly center?: SketchPoint;
 }
 
-/** @throws InvalidInputError if the sketch is too large. */
-export function proposeBoxes(sketch: Sketch): ProposedBox[] {
-  for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, sketch[what].length);
+/** @param defaultType The type of a box that is no copy, if nothing says what it is. */
+export function proposeBoxes(sketch: Sketch, defaultType?: ComponentType): ProposedBox[] {
   const { boxes, arrows } = attachArrowsToBoxes(sketch);
   const takenLabels = new Set<string>();
   const typed = boxes.map((box) => {
-    const isEntrance = arrows.some(({ from }) => from === box.id) && !arrows.some(({ to }) => to === box.id);
-    const kind = classifyBox(box, isEntrance)?.kind;
+    const kind = classifyBox(box, arrows)?.kind;
     const type = COMPONENT_TYPES.find((one) => one === kind) ?? (kind && ('other' as const));
     return { ...box, type, label: claimLabel(splitBoxText(box).name, takenLabels) };
   });
-  const copies = findCopies(typed, arrows);
+  const copies = findCopies(
+    typed,
+    arrows.map((arrow) => ({ ...arrow, label: flattenLabel(arrow.label) })),
+  );
   return typed.map(({ label, type, ...box }) => {
     const copy = copies.get(box.id);
     return {
       label,
-      type: copy || type === 'other' ? undefined : type,
+      type: copy || type === 'other' ? undefined : (type ?? defaultType),
       center: box.center,
       copyOf: typed.find(({ id }) => id === copy?.storeId)?.label,
       copies: copy ? pick(copy, ['standbys', 'replicas']) : findListedCopies(box),
@@ -53,7 +55,7 @@ export function proposeBoxes(sketch: Sketch): ProposedBox[] {
 }
 
 /** An arrow to a group of one box leads to that box. Any other group with an arrow becomes a box of its own. */
-function attachArrowsToBoxes(sketch: Sketch) {
+export function attachArrowsToBoxes(sketch: Sketch): { boxes: SketchBox[]; arrows: SketchArrow[] } {
   const boxes = new Map<string, SketchBox>(sketch.boxes.map((box) => [box.id, box]));
   const resolveEnd = (id: string): string => {
     const group = sketch.groups.find((one) => one.id === id);
@@ -63,10 +65,10 @@ function attachArrowsToBoxes(sketch: Sketch) {
     boxes.set(id, { id, text: splitLabelIntoLines(group.title), center: group.center });
     return id;
   };
-  const arrows = sketch.arrows.map(({ from, to, label = '' }) => ({
-    from: resolveEnd(from),
-    to: resolveEnd(to),
-    label: splitLabelIntoLines(label).join(' '),
+  const arrows = sketch.arrows.map((arrow) => ({
+    ...arrow,
+    from: resolveEnd(arrow.from),
+    to: resolveEnd(arrow.to),
   }));
   return { boxes: [...boxes.values()], arrows };
 }

@@ -1,16 +1,30 @@
 /**
- * A sketch is what a diagram shows, in a form that does not depend on how it was written: boxes, groups and
- * arrows. Each format has a reader that produces a sketch, and `proposal.ts` turns it into components.
+ * A sketch is what a diagram shows, in a form that does not depend on how it was written: boxes, groups, arrows and
+ * notes. Each format has a reader that produces a sketch. `board.ts` turns it into a drawing, and `proposal.ts` into components.
  */
 import { InvalidInputError } from '@quorum/util';
+import { DRAWING_LIMITS, type DrawingArrow } from '../lib/drawing.ts';
 import type { BoxKind } from './vocabulary.ts';
 
 export interface Sketch {
   readonly boxes: readonly SketchBox[];
   readonly groups: readonly SketchGroup[];
-  /** They are not imported, but they tell which boxes are clients or replicas, and which groups are components. */
   readonly arrows: readonly SketchArrow[];
+  readonly notes?: readonly SketchNote[];
+  /** How many unlabeled things on a canvas are not in the sketch, because they connect nothing. */
+  readonly omitted?: { readonly connectors: number; readonly shapes: number };
+  /** The way that a flowchart runs, such as `LR` for left to right. */
+  readonly direction?: string;
 }
+
+export interface SketchNote {
+  readonly id: string;
+  readonly text: string;
+  readonly center?: SketchPoint;
+}
+
+/** A point where lines meet stays as a note with this text, since nothing says which of them continue each other. */
+export const JUNCTION_TEXT = 'Junction';
 
 /** A position in the drawing's own pixels, with y growing downward. */
 export interface SketchPoint {
@@ -22,6 +36,8 @@ export interface SketchBox {
   readonly id: string;
   /** The lines of text in the box. The first is its name, and the others are captions. */
   readonly text: readonly string[];
+  /** A sentence about what the box does, which says nothing reliable about its kind. */
+  readonly description?: string;
   /** The kind that the box's shape or icon suggests. It counts only if the text says nothing. */
   readonly suggestedKind?: BoxKind;
   /** What the format itself states about the box, as C4 does with `Person` and `System_Ext`. */
@@ -37,15 +53,28 @@ export interface SketchGroup {
   readonly center?: SketchPoint;
 }
 
-/** Each end is the id of a box, a group or a junction. */
+/** Each end is the id of a box, a group or a note. */
 export interface SketchArrow {
   readonly from: string;
   readonly to: string;
+  /** Plain text. */
   readonly label?: string;
+  readonly heads?: DrawingArrow['heads'];
+}
+
+/** Orders the ends of a line so that a single head is at `to`. */
+export function orientArrow<End>(
+  start: End,
+  end: End,
+  hasStartHead: boolean,
+  hasEndHead: boolean,
+): { from: End; to: End; heads?: SketchArrow['heads'] } {
+  if (hasStartHead === hasEndHead) return { from: start, to: end, heads: hasEndHead ? 'both' : 'none' };
+  return hasEndHead ? { from: start, to: end } : { from: end, to: start };
 }
 
 /** Boxes can still be left out, so a diagram may have more boxes than a design may have components. */
-const SIZE_LIMITS = { boxes: 150, groups: 150, arrows: 600 } as const;
+const SIZE_LIMITS = { boxes: DRAWING_LIMITS.boxes, groups: 150, arrows: DRAWING_LIMITS.arrows } as const;
 
 /**
  * Bounds the time that an import takes. One line can stand for many arrows, so whatever expands such a
@@ -86,3 +115,5 @@ export const splitLabelIntoLines = (label: string): string[] =>
         .trim(),
     )
     .filter((line) => /[\p{L}\p{N}]/u.test(line));
+
+export const flattenLabel = (label = ''): string => splitLabelIntoLines(label).join(' ');

@@ -40,6 +40,8 @@ export interface WhiteboardNote {
 
 /** In pixels. A long name makes its box taller. */
 export const BOX_SIZE = { width: 132, height: 56 } as const;
+/** In pixels. A note is as tall as its text. */
+export const NOTE_WIDTH = 184;
 
 /** Lengths are in characters. `DRAFT_LIMITS` has the limits on notes. */
 export const DRAWING_LIMITS = { boxes: 150, arrows: 600, nameLength: 200, labelLength: 200 } as const;
@@ -50,3 +52,47 @@ export function getDrawing(whiteboard: Partial<Drawing> | undefined): Drawing {
 }
 
 export const isDrawingEmpty = ({ boxes, notes }: Drawing): boolean => boxes.length + notes.length === 0;
+
+/**
+ * Writes a drawing as text, for a model, an assistant or alt text. An empty drawing gives an empty string. The learner's
+ * words are quoted, so they can't pass for another line, and boxes that share a name are numbered.
+ *
+ * @param maxLength In characters. The longest section loses its last entries first, and says how many.
+ * @example
+ * // Boxes:
+ * // "API" (service)
+ * // "Orders" (store)
+ * // Connections:
+ * // "API" -> "Orders": "insert"
+ * // Notes:
+ * // Note 1: "10k writes/s"
+ */
+export function describeDrawing({ boxes, arrows, notes }: Drawing, maxLength = 12_000): string {
+  const quote = (text: string) => JSON.stringify(text.replace(/\s+/g, ' ').trim());
+  const names = new Map(notes.map(({ id }, i) => [id, `Note ${i + 1}`]));
+  for (const [name, namesakes] of Map.groupBy(boxes, ({ name }) => (name.trim() ? quote(name) : 'Unnamed')))
+    for (const [i, { id }] of namesakes.entries())
+      names.set(id, namesakes.length > 1 ? `${name} #${i + 1}` : name);
+  const describeArrow = ({ from, to, heads, label }: DrawingArrow) =>
+    `${names.get(from)} ${heads ? { none: '--', both: '<->' }[heads] : '->'} ${names.get(to)}${label.trim() && `: ${quote(label)}`}`;
+  const sections = Object.entries({
+    Boxes: boxes.map(({ id, shape }) => `${names.get(id)} (${shape})`),
+    Connections: arrows.filter(({ from, to }) => names.has(from) && names.has(to)).map(describeArrow),
+    Notes: notes.map(({ id, text }) => `${names.get(id)}: ${JSON.stringify(text.trim())}`),
+  })
+    .filter(([, lines]) => lines.length > 0)
+    .map(([title, lines]) => ({ text: [`${title}:`, ...lines].join('\n') }));
+  let room = maxLength;
+  for (const [i, section] of sections.toSorted((a, b) => a.text.length - b.text.length).entries()) {
+    section.text = dropLastLines(section.text, Math.floor(room / (sections.length - i)));
+    room -= section.text.length + 1;
+  }
+  return sections.map(({ text }) => text).join('\n');
+}
+
+function dropLastLines(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  const formatRest = (count: number) => `\n(${count} more not shown)`;
+  const end = Math.max(0, text.lastIndexOf('\n', maxLength - formatRest(DRAWING_LIMITS.arrows).length));
+  return text.slice(0, end) + formatRest(text.slice(end).split('\n').length - 1);
+}

@@ -1,31 +1,18 @@
 import type { Node, NodeProps } from '@xyflow/react';
 import { createContext, use, useEffect, useRef } from 'react';
 import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
+import { layOutNote } from '../../src/infra/render/drawing/layout.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import type { WhiteboardNote } from '../../src/lib/drawing.ts';
-import { NODE_SIZE } from './layout.ts';
 import { wrapText } from './text-wrap.ts';
 
 export type NoteNodeType = Node<{ text: string; isEditing: boolean }, 'note'>;
-
-/** These match `canvas.css`, and are in pixels. */
-export const NOTE_STYLE = { fontSize: 13, lineHeight: 18, padding: 10 };
 
 export interface MeasuredNote extends WhiteboardNote, DiagramRect {
   readonly lines: readonly string[];
 }
 
-/** A note is as wide as a component, and as tall as its text. */
-export function measureNote(note: WhiteboardNote): MeasuredNote {
-  const { fontSize, lineHeight, padding } = NOTE_STYLE;
-  const lines = wrapText(note.text, `${fontSize}px`, NODE_SIZE.width - 2 * padding);
-  return {
-    ...note,
-    lines,
-    width: NODE_SIZE.width,
-    height: Math.max(2, lines.length) * lineHeight + 2 * padding,
-  };
-}
+export const measureNote = (note: WhiteboardNote): MeasuredNote => layOutNote(note, wrapText);
 
 /** Acts on the note that is being edited. The callbacks are not node data, because that would redraw every node. */
 export const NoteEditorContext = createContext({ onInput(_text: string) {}, onFinish() {} });

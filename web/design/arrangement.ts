@@ -1,17 +1,18 @@
-/** Places new boxes and routes arrows on a whiteboard whose other boxes must not move. `layout.ts` lays out a whole design. */
+/** Places new boxes and routes arrows on a diagram whose other boxes must not move. `layout.ts` lays out a whole design. */
 import {
   type DiagramPoint,
   type DiagramRect,
   doOverlap,
 } from '../../src/infra/render/architecture/place/diagram.ts';
-import { DRAFT_LIMITS, type Whiteboard } from '../../src/lib/drafts.ts';
 import {
-  type CallEdgeRoute,
-  type DesignLayout,
-  type DesignOutline,
+  type Corners,
+  findLabelPosition,
+  isClear,
   measureLabel,
-  NODE_SIZE,
-} from './layout.ts';
+  routeArrow,
+} from '../../src/infra/render/drawing/geometry.ts';
+import { DRAFT_LIMITS, type Whiteboard } from '../../src/lib/drafts.ts';
+import { type CallEdgeRoute, type DesignLayout, type DesignOutline, NODE_SIZE } from './layout.ts';
 
 /** The top left corners of components, by name. */
 export type Positions = ReadonlyMap<string, DiagramPoint>;
@@ -21,22 +22,6 @@ const GAP = { x: 56, y: 64 };
 const ORIGIN = { x: 0, y: 0 };
 
 export const toBox = ({ x, y }: DiagramPoint): DiagramRect => ({ x, y, ...NODE_SIZE });
-
-export const getCenter = ({ x, y, width, height }: DiagramRect): DiagramPoint => ({
-  x: x + width / 2,
-  y: y + height / 2,
-});
-
-export function measureBounds(rects: readonly DiagramRect[]): DiagramRect {
-  const x = Math.min(...rects.map((rect) => rect.x));
-  const y = Math.min(...rects.map((rect) => rect.y));
-  return {
-    x,
-    y,
-    width: Math.max(...rects.map((rect) => rect.x + rect.width)) - x,
-    height: Math.max(...rects.map((rect) => rect.y + rect.height)) - y,
-  };
-}
 
 /** Lists the areas that the corners and the labels of arrows take. */
 export const measureRoutes = (routes: readonly CallEdgeRoute[], labels: readonly string[]): DiagramRect[] =>
@@ -61,7 +46,7 @@ export function findFreePlace(wanted: DiagramRect, obstacles: readonly DiagramRe
 /**
  * Gives every component a position. Only a position that the user chose can overlap another.
  *
- * @param saved The whiteboard's positions, which always win.
+ * @param saved The draft's positions, which always win.
  * @param shown Where the components were before the latest edit.
  */
 export function placeComponents(
@@ -123,71 +108,6 @@ export function listPositionsToSave(
     (old) => !current.has(old.name) && !present.some((position) => doOverlap(toBox(old), toBox(position))),
   );
   return [...present, ...missing].slice(0, DRAFT_LIMITS.positions);
-}
-
-/** Checks whether a segment passes through a rectangle, by clipping it (Liang & Barsky 1984). */
-function doesCross(from: DiagramPoint, to: DiagramPoint, { x, y, width, height }: DiagramRect): boolean {
-  const [dx, dy] = [to.x - from.x || 1e-6, to.y - from.y || 1e-6];
-  const [left, right] = [(x - from.x) / dx, (x + width - from.x) / dx];
-  const [top, bottom] = [(y - from.y) / dy, (y + height - from.y) / dy];
-  return (
-    Math.max(0, Math.min(left, right), Math.min(top, bottom)) <
-    Math.min(1, Math.max(left, right), Math.max(top, bottom))
-  );
-}
-
-const isClear = (corners: readonly DiagramPoint[], obstacles: readonly DiagramRect[]): boolean =>
-  corners.every((to, i) => i === 0 || !obstacles.some((box) => doesCross(corners[i - 1] ?? to, to, box)));
-
-const interpolate = (from: DiagramPoint, to: DiagramPoint, share: number): DiagramPoint => ({
-  x: from.x + (to.x - from.x) * share,
-  y: from.y + (to.y - from.y) * share,
-});
-
-/** Returns where the line from a box's center to `target` leaves the box. */
-function findExit(box: DiagramRect, target: DiagramPoint): DiagramPoint {
-  const center = getCenter(box);
-  const [dx, dy] = [Math.abs(target.x - center.x), Math.abs(target.y - center.y)];
-  return interpolate(center, target, Math.min(1, box.width / 2 / dx, box.height / 2 / dy));
-}
-
-/** How far an arrow may bend to either side, in pixels, in order of preference. */
-const BENDS = [0, 50, -50, 100, -100, 160, -160, 240, -240];
-/** Where a label may sit, as a share of its arrow's length, in order of preference. */
-const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
-
-type Corners = readonly [start: DiagramPoint, bend: DiagramPoint, end: DiagramPoint];
-
-/** Returns undefined if the label would cover something everywhere along the arrow. */
-const findLabelPosition = (label: string, [start, bend, end]: Corners, occupied: readonly DiagramRect[]) =>
-  LABEL_SHARES.map((share) =>
-    share < 0.5 ? interpolate(start, bend, share * 2) : interpolate(bend, end, share * 2 - 1),
-  ).find((point) => !occupied.some((rect) => doOverlap(measureLabel(label, point), rect)));
-
-/**
- * Returns a straight arrow, or one that bends once to avoid a box or an earlier arrow between the same two boxes, or to
- * make room for its label.
- */
-function routeArrow(
-  from: DiagramRect,
-  to: DiagramRect,
-  obstacles: readonly DiagramRect[],
-  usedBends: DiagramPoint[],
-  hasRoomForLabel: (corners: Corners) => boolean,
-): Corners {
-  const [start, end] = [getCenter(from), getCenter(to)];
-  const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
-  const middle = interpolate(start, end, 0.5);
-  const bends = BENDS.map((offset) => ({
-    x: middle.x + (offset * (end.y - start.y)) / length,
-    y: middle.y - (offset * (end.x - start.x)) / length,
-  })).filter(({ x, y }) => !usedBends.some((used) => Math.hypot(used.x - x, used.y - y) < 1));
-  const toCorners = (point: DiagramPoint): Corners => [findExit(from, point), point, findExit(to, point)];
-  const clearBends = bends.filter((point) => isClear([start, point, end], obstacles));
-  const bend =
-    clearBends.find((point) => hasRoomForLabel(toCorners(point))) ?? clearBends[0] ?? bends[0] ?? middle;
-  usedBends.push(bend);
-  return toCorners(bend);
 }
 
 /** Returns a route for each call. The layout's route is kept while its ends haven't moved and nothing is in its way. */

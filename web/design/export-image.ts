@@ -1,12 +1,14 @@
-/** Saves a whiteboard as an image. It is drawn in light colors, whatever the theme, so that it suits a document. */
+/** Saves a diagram as an image. It is drawn in light colors, whatever the theme, so that it suits a document. */
 import type { DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
+import { formatPath, measureBounds, measureLabel } from '../../src/infra/render/drawing/geometry.ts';
+import { NOTE_STYLE } from '../../src/infra/render/drawing/layout.ts';
 import { downloadFile } from '../lib/download.ts';
-import { measureBounds, measureRoutes, type Positions, toBox } from './arrangement.ts';
-import { type CallEdgeRoute, type DesignOutline, formatPath, measureLabel, NODE_SIZE } from './layout.ts';
-import { type MeasuredNote, NOTE_STYLE } from './NoteNode.tsx';
+import { measureRoutes, type Positions, toBox } from './arrangement.ts';
+import { type CallEdgeRoute, type DesignOutline, NODE_SIZE } from './layout.ts';
+import type { MeasuredNote } from './NoteNode.tsx';
 import { getPageFontFamily, wrapText } from './text-wrap.ts';
 
-export interface WhiteboardScene {
+export interface DiagramScene {
   readonly design: DesignOutline;
   readonly positions: Positions;
   /** One route and one label for each call. */
@@ -48,7 +50,7 @@ function wrapToLineCount(text: string, font: string, count: number): string[] {
     .map((line, i) => (i === count - 1 && lines.length > count ? `${line.trimEnd()}…` : line));
 }
 
-function drawComponents({ design, positions }: WhiteboardScene): Element[] {
+function drawComponents({ design, positions }: DiagramScene): Element[] {
   return design.components.flatMap(({ name, definition }) => {
     const box = toBox(positions.get(name) ?? { x: 0, y: 0 });
     const details = definition ? wrapToLineCount(definition, '13px', 2) : [];
@@ -63,7 +65,7 @@ function drawComponents({ design, positions }: WhiteboardScene): Element[] {
   });
 }
 
-function drawCalls({ design, routes, labels }: WhiteboardScene): Element[] {
+function drawCalls({ design, routes, labels }: DiagramScene): Element[] {
   const arrows = routes.map(({ corners }, i) =>
     createElement('path', {
       d: formatPath(corners),
@@ -95,7 +97,7 @@ function drawNote(note: MeasuredNote): Element[] {
   ];
 }
 
-function drawScene(scene: WhiteboardScene) {
+function drawScene(scene: DiagramScene) {
   const { design, positions, routes, labels, notes } = scene;
   const bounds = measureBounds([
     ...[...positions.values()].map(toBox),
@@ -128,7 +130,7 @@ function drawScene(scene: WhiteboardScene) {
 }
 
 /** Downloads the image. The scene must have a component or a note. */
-export async function exportImage(scene: WhiteboardScene, format: ImageFormat): Promise<void> {
+export async function exportImage(scene: DiagramScene, format: ImageFormat): Promise<void> {
   const { svg, width, height } = drawScene(scene);
   if (format === 'svg') return downloadFile('design.svg', new Blob([svg], { type: 'image/svg+xml' }));
   const image = new Image();

@@ -1,16 +1,11 @@
 import { Graph, layout } from '@dagrejs/dagre';
 import type { GraphArrow, GraphBox } from '@quorum/judge/notation';
 import type { BoxStress } from '@quorum/judge/stress-report';
-import {
-  type DiagramPoint,
-  type DiagramRect,
-  placeDiagram,
-} from '../../src/infra/render/architecture/place/index.ts';
+import { type DiagramPoint, placeDiagram } from '../../src/infra/render/architecture/place/index.ts';
+import { LABEL_HEIGHT, measureLabelWidth } from '../../src/infra/render/drawing/geometry.ts';
 
 export const NODE_SIZE = { width: 184, height: 72 } as const;
 const MAX_LABEL_LENGTH = 26;
-const LABEL_CHARACTER_WIDTH = 7.2;
-const LABEL_HEIGHT = 20;
 /** Routing takes over 100 ms beyond these sizes, so larger designs get a simpler layout. */
 const MAX_ROUTED = { components: 20, calls: 30 };
 /** This bounds the time that the simpler layout takes. Further calls are drawn, but do not affect positions. */
@@ -106,16 +101,3 @@ export function layOutGraph({ nodeCount, edges }: DesignGraph, width: number): D
     })),
   };
 }
-
-/** Formats corners as an SVG path. */
-export const formatPath = (corners: readonly DiagramPoint[]): string =>
-  `M${corners.map(({ x, y }) => `${x},${y}`).join('L')}`;
-
-/** Estimates the area that an arrow's label covers. */
-export function measureLabel(label: string, center: DiagramPoint): DiagramRect {
-  const width = measureLabelWidth(label);
-  return { x: center.x - width / 2, y: center.y - LABEL_HEIGHT / 2, width, height: LABEL_HEIGHT };
-}
-
-const measureLabelWidth = (label: string): number =>
-  label === '' ? 0 : label.length * LABEL_CHARACTER_WIDTH + 12;

@@ -1,4 +1,5 @@
 import { memoize } from 'es-toolkit/function';
+import { breakIntoLines } from '../../src/infra/render/drawing/layout.ts';
 
 export const getPageFontFamily = (): string => getComputedStyle(document.body).fontFamily;
 
@@ -15,17 +16,5 @@ const getContext = memoize((font: string) => {
  */
 export function wrapText(text: string, font: string, width: number): string[] {
   const fits = (line: string) => (getContext(font)?.measureText(line.trimEnd()).width ?? 0) <= width;
-  return text.split('\n').flatMap((paragraph) => {
-    const lines: string[] = [];
-    let line = '';
-    for (const word of paragraph.split(/(?<= )/))
-      for (const part of fits(word) ? [word] : word) {
-        if (line !== '' && !fits(line + part)) {
-          lines.push(line);
-          line = '';
-        }
-        line += part;
-      }
-    return [...lines, line];
-  });
+  return breakIntoLines(text, fits);
 }

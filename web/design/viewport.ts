@@ -1,7 +1,8 @@
 /** Chooses the part of a diagram that is in view. Sizes are in pixels. */
 import { clamp } from 'es-toolkit';
 import type { DiagramPoint, DiagramRect } from '../../src/infra/render/architecture/place/index.ts';
-import { measureBounds, measureRoutes, toBox } from './arrangement.ts';
+import { measureBounds } from '../../src/infra/render/drawing/geometry.ts';
+import { measureRoutes, toBox } from './arrangement.ts';
 import { type DesignOutline, layOutGraph, toDesignGraph } from './layout.ts';
 
 /** At the readable zoom, text of 13 px appears at 11 px. A whiteboard goes below it only if the user zooms out. */

@@ -1,10 +1,14 @@
 /** Reads a Mermaid architecture diagram (https://mermaid.js.org/syntax/architecture.html). */
 
 import {
+  flattenLabel,
+  JUNCTION_TEXT,
+  orientArrow,
   type Sketch,
   type SketchArrow,
   type SketchBox,
   type SketchGroup,
+  type SketchNote,
   splitLabelIntoLines,
 } from '../sketch.ts';
 import { recognizeTerm } from '../vocabulary.ts';
@@ -13,7 +17,7 @@ import { createSyntaxError, type NumberedLine } from './lines.ts';
 const DECLARATION =
   /^(group|service|junction)\s+([\w-]+)\s*(?:\(([^)]*)\)|"[^"]*")?\s*(?:\[(.*)\])?(?:\s*in\s+([\w-]+))?$/;
 const EDGE =
-  /^([\w-]+?)(?:\{group\})?(?:\s*:\s*[LRTB])?\s*(<)?-(?:\[.*\])?-(>)?\s*(?:[LRTB]\s*:\s*)?([\w-]+)(?:\{group\})?(?:\s*:.*)?$/;
+  /^([\w-]+?)(?:\{group\})?(?:\s*:\s*[LRTB])?\s*(<)?-(?:\[(.*)\])?-(>)?\s*(?:[LRTB]\s*:\s*)?([\w-]+)(?:\{group\})?(?:\s*:(.*))?$/;
 
 /**
  * @param lines The lines after `architecture-beta`, without comments.
@@ -23,20 +27,23 @@ export function readArchitectureDiagram(lines: readonly NumberedLine[]): Sketch 
   const boxes: SketchBox[] = [];
   const groups: SketchGroup[] = [];
   const arrows: SketchArrow[] = [];
+  const notes: SketchNote[] = [];
   for (const { line, text: withComment } of lines) {
     const text = withComment.replace(/%%.*/, '').trim();
     const [, keyword, id = '', icon = '', label = '', group] = DECLARATION.exec(text) ?? [];
     const edge = EDGE.exec(text);
-    if (keyword === 'junction') continue;
-    if (keyword === 'group') groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
+    if (keyword === 'junction') notes.push({ id, text: JUNCTION_TEXT });
+    else if (keyword === 'group') groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
     else if (keyword === 'service') {
       // The built-in `server`, `cloud` and `internet` icons are used for anything.
       const suggestedKind = /^(?:server|cloud|internet)$/.test(icon) ? undefined : recognizeTerm(icon)?.kind;
       boxes.push({ id, text: splitLabelIntoLines(label), suggestedKind, group });
     } else if (edge) {
       // `{group}` ends the line at the border of the group, but the author still chose the service that it is for.
-      const [, first = '', pointsLeft, pointsRight, second = ''] = edge;
-      arrows.push(pointsLeft && !pointsRight ? { from: second, to: first } : { from: first, to: second });
+      const [, first = '', pointsLeft, title, pointsRight, second = '', suffix = ''] = edge;
+      // People also write a label, or the side of the second service, after a colon.
+      const label = flattenLabel(title ?? suffix.replace(/^\s*[LRTB]$/, ''));
+      arrows.push({ ...orientArrow(first, second, !!pointsLeft, !!pointsRight), label });
     } else if (!/^(?:acc|align\b|title\b)/.test(text))
       throw createSyntaxError(
         { line, text },
@@ -44,5 +51,5 @@ export function readArchitectureDiagram(lines: readonly NumberedLine[]): Sketch 
         'Write services as in `service db(database)[Postgres]` and edges as in `api:R --> L:db`.',
       );
   }
-  return { boxes, groups, arrows };
+  return { boxes, groups, arrows, notes };
 }

@@ -1,6 +1,8 @@
 /** Reads a C4 diagram (https://mermaid.js.org/syntax/c4.html). */
 
 import {
+  flattenLabel,
+  orientArrow,
   type Sketch,
   type SketchArrow,
   type SketchBox,
@@ -32,6 +34,7 @@ export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
       // People and systems have only a description, whereas containers and components name a technology first.
       const hasTechnology = level === 'Container' || level === 'Component' || storage !== undefined;
       boxes.push({
+        description: flattenLabel(values[hasTechnology ? 3 : 2]),
         id,
         text: [...splitLabelIntoLines(label), ...(hasTechnology ? splitLabelIntoLines(detail) : [])],
         stereotype: level === 'Person' ? 'person' : external === undefined ? undefined : 'external',
@@ -42,8 +45,11 @@ export function readC4Diagram(lines: readonly NumberedLine[]): Sketch {
       groups.push({ id, title: splitLabelIntoLines(label)[0] ?? id });
       openGroups.push(id);
     } else if (RELATIONSHIP.test(keyword)) {
-      const [from, to] = keyword.startsWith('Rel_Back') ? [label, id] : [id, label];
-      arrows.push({ from, to, label: detail });
+      const isBack = keyword.startsWith('Rel_Back');
+      arrows.push({
+        ...orientArrow(id, label, isBack || keyword.startsWith('Bi'), !isBack),
+        label: flattenLabel(values[3] ? `${detail} (${values[3]})` : detail),
+      });
     } else if (text === '}') openGroups.pop();
     else if (!STYLING.test(text))
       throw createSyntaxError(

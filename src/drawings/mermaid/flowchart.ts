@@ -2,6 +2,8 @@
 
 import {
   checkDiagramSize,
+  flattenLabel,
+  orientArrow,
   type Sketch,
   type SketchArrow,
   type SketchBox,
@@ -58,7 +60,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
         group: known?.group ?? openGroups.at(-1),
       });
     }
-    for (const [index, { id, isInvisible, isReversed, label }] of chain.links.entries()) {
+    for (const [index, { id, isInvisible, pointsLeft, pointsRight, label }] of chain.links.entries()) {
       if (id !== undefined) linkIds.add(id);
       if (isInvisible) continue;
       checkDiagramSize(
@@ -67,11 +69,7 @@ export function readFlowchart(lines: readonly NumberedLine[]): Sketch {
       );
       for (const left of chain.nodes[index] ?? [])
         for (const right of chain.nodes[index + 1] ?? [])
-          arrows.push({
-            from: (isReversed ? right : left).id,
-            to: (isReversed ? left : right).id,
-            label,
-          });
+          arrows.push({ ...orientArrow(left.id, right.id, pointsLeft, pointsRight), label });
     }
   }
   // An arrow can name a group before the group is declared, which makes it look like a box at first.
@@ -124,7 +122,8 @@ interface FlowchartLink {
   readonly id?: string;
   /** The link is `~~~`, which only affects the layout. */
   readonly isInvisible: boolean;
-  readonly isReversed: boolean;
+  readonly pointsLeft: boolean;
+  readonly pointsRight: boolean;
   readonly label?: string;
 }
 
@@ -229,13 +228,14 @@ class ChainScanner {
     const [, start = '', inner, end = ''] = (plain === undefined && this.#take(LABELED_LINK)) || [];
     const stroke = plain ?? start + end;
     if (stroke === '') return undefined;
-    const label = this.#take(LINK_LABEL)?.[1] ?? inner;
+    const label = flattenLabel(this.#take(LINK_LABEL)?.[1] ?? inner);
     const [pointsLeft, pointsRight] = [/^[<xo]/.test(stroke), /[>xo]$/.test(stroke)];
     return {
       id,
       label,
       isInvisible: stroke.startsWith('~'),
-      isReversed: pointsLeft && !pointsRight,
+      pointsLeft,
+      pointsRight,
     };
   }
 }

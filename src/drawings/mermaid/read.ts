@@ -26,7 +26,10 @@ export function readMermaidDiagram(text: string): Sketch | undefined {
   const [header, ...body] = lines;
   if (!header) return undefined;
   if (FLOWCHART_HEADER.test(header.text))
-    return readFlowchart([{ line: header.line, text: header.text.replace(FLOWCHART_HEADER, '') }, ...body]);
+    return {
+      ...readFlowchart([{ line: header.line, text: header.text.replace(FLOWCHART_HEADER, '') }, ...body]),
+      direction: /^\S+\s+(BT|RL|LR)\b/.exec(header.text)?.[1],
+    };
   // C4-PlantUML has the same statements as Mermaid's C4 diagrams.
   const isC4PlantUml = header.text.startsWith('@startuml') && body.some(({ text }) => /^Rel\w*\(/.test(text));
   if (C4_HEADER.test(header.text) || isC4PlantUml) return readC4Diagram(body);

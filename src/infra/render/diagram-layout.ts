@@ -51,6 +51,9 @@ export interface BoxShape extends PixelRect {
 export interface PathShape {
   /** An SVG path in pixel coordinates. */
   readonly path: string;
+  /** These move the path's origin. */
+  readonly x?: number;
+  readonly y?: number;
   readonly stroke?: ColorRole;
   readonly strokeWidth?: number;
   readonly dash?: readonly number[];

@@ -3,7 +3,7 @@
  *
  * Start with `timeline/view.ts`, which decides what the diagram of a run shows, and `timeline/layout.ts`, which positions
  * it. `overview/` draws a smaller one for phones from the same parts.
- * `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts.
+ * `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts. `drawing/` draws a learner's whiteboard.
  */
 export type { ChartViews } from './charts/index.ts';
 

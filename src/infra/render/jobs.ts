@@ -1,3 +1,4 @@
+import type { Drawing } from '../../lib/drawing.ts';
 import { recordImageJobMetric } from '../ops/job-metrics.ts';
 import type { WorkerJobDescriptor } from '../workers/job.ts';
 import type { FigureSource } from './figure.ts';
@@ -40,3 +41,6 @@ export const figureRenderJob: WorkerJobDescriptor<Themed<FigureSource>, Rendered
   ...defineRenderJob<FigureSource>('figure'),
   isBuiltIn: true,
 };
+
+/** Renders what a learner drew on the whiteboard. `describeDrawing` gives its alt text. */
+export const drawingRenderJob = defineRenderJob<{ readonly drawing: Drawing }>('drawing');

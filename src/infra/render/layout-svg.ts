@@ -165,6 +165,8 @@ const createPathMark = (layerName: Layer) => ({
   from: { data: layerName },
   encode: {
     enter: {
+      x: { field: 'x' },
+      y: { field: 'y' },
       path: { field: 'path' },
       pathCache: { field: 'parsed' },
       strokeCap: { field: 'cap' },

@@ -2,12 +2,8 @@ import { buildArchitectureGraph, createBrief, readFlowDesign } from '@quorum/jud
 import { uniqBy } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { type DiagramRect, doOverlap } from '../../../../src/infra/render/architecture/place/diagram.ts';
-import {
-  type CallEdgeRoute,
-  layOutGraph,
-  measureLabel,
-  toDesignGraph,
-} from '../../../../web/design/layout.ts';
+import { measureLabel } from '../../../../src/infra/render/drawing/geometry.ts';
+import { type CallEdgeRoute, layOutGraph, toDesignGraph } from '../../../../web/design/layout.ts';
 import { loadAllJudgedProblems } from '../../../support/judge.ts';
 import { HYBRID_FEED_DESIGN } from '../../../support/judged-designs.ts';
 

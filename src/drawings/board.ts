@@ -1,0 +1,219 @@
+/** Brings a file onto the whiteboard, and takes the whiteboard's drawing to the judge. */
+import { formatCountWithNoun, InvalidInputError, joinWithAnd, truncateAtWord } from '@quorum/util';
+import { partition } from 'es-toolkit';
+import { DRAFT_LIMITS } from '../lib/drafts.ts';
+import {
+  type BoxShape,
+  DRAWING_LIMITS,
+  type Drawing,
+  type DrawingArrow,
+  isDrawingEmpty,
+  NOTE_WIDTH,
+} from '../lib/drawing.ts';
+import { classifyBox } from './boxes.ts';
+import { type ImportProposal, readSketch } from './drawing.ts';
+import { placeItems } from './placement.ts';
+import { attachArrowsToBoxes, proposeBoxes } from './proposal.ts';
+import {
+  type Sketch,
+  type SketchArrow,
+  type SketchBox,
+  type SketchNote,
+  splitLabelIntoLines,
+} from './sketch.ts';
+import type { BoxKind } from './vocabulary.ts';
+
+/** Every other kind is drawn as a service. */
+const SHAPES_BY_KIND: Readonly<Partial<Record<BoxKind, BoxShape>>> = {
+  client: 'client',
+  postgres: 'store',
+  dynamodb: 'store',
+  cassandra: 'store',
+  opensearch: 'store',
+  s3: 'store',
+  redis: 'cache',
+  cdn: 'cache',
+  queue: 'queue',
+  stream: 'queue',
+};
+
+/** A new box is a service, so that shape is no choice that could overrule a name such as `Load Balancer`. */
+const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
+  client: 'client',
+  store: 'postgres',
+  cache: 'redis',
+  queue: 'queue',
+};
+
+const COUNT_LIMITS = {
+  boxes: DRAWING_LIMITS.boxes,
+  arrows: DRAWING_LIMITS.arrows,
+  notes: DRAFT_LIMITS.notes,
+};
+
+/**
+ * Reads an Excalidraw, draw.io or Mermaid file as a drawing that is within the whiteboard's limits.
+ *
+ * @param pageIndex The page of a draw.io file, starting at 0.
+ * @returns The drawing, and sentences that say what was left out or shortened, if anything was.
+ * @throws InvalidInputError, which says what to do, if the text is no drawing, or is damaged, empty or too large.
+ */
+export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; notice?: string } {
+  const { sketch, pageNotice } = readSketch(source, pageIndex);
+  const attached = attachArrowsToBoxes(sketch);
+  const [loops, links] = partition(attached.arrows, ({ from, to }) => from === to);
+  const allNotes = listNotes({ ...sketch, boxes: attached.boxes }, loops);
+
+  let shortenedCount = 0;
+  const fitText = (text: string, maxLength: number) => {
+    // Postgres can store neither a null character nor half of a surrogate pair.
+    const printable = text.replace(/[^\P{Cc}\n]/gu, ' ').trim();
+    if (printable.length > maxLength) shortenedCount++;
+    return truncateAtWord(printable, maxLength).replace(/\p{Cs}/gu, '');
+  };
+  // A file's own IDs can be repeated, or of any length.
+  const boxes = attached.boxes.slice(0, COUNT_LIMITS.boxes).map((box, i) => ({
+    source: box,
+    id: `box-${i + 1}`,
+    text: fitText(`${box.text.join('\n') || box.id}\n${box.description ?? ''}`, DRAWING_LIMITS.nameLength),
+    center: box.center,
+    isNote: false,
+  }));
+  const notes = allNotes.slice(0, COUNT_LIMITS.notes).map((note, i) => ({
+    source: note,
+    id: `note-${i + 1}`,
+    text: fitText(note.text, DRAFT_LIMITS.noteLength),
+    center: note.center,
+    isNote: true,
+  }));
+  const ids = new Map([...notes, ...boxes].map(({ source, id }) => [source.id, id]));
+  const arrows = links.flatMap(({ label = '', heads, ...ends }, i): DrawingArrow[] => {
+    const [from, to] = [ids.get(ends.from), ids.get(ends.to)];
+    if (!from || !to) return [];
+    return [
+      {
+        id: `arrow-${i + 1}`,
+        from,
+        to,
+        label: fitText(label.replace(/\s+/g, ' '), DRAWING_LIMITS.labelLength),
+        ...(heads && { heads }),
+      },
+    ];
+  });
+
+  const positions = placeItems([...boxes, ...notes], arrows, sketch.direction);
+  const locate = (id: string) => ({ id, x: 0, y: 0, ...positions.get(id) });
+  const chooseShape = (box: SketchBox) =>
+    SHAPES_BY_KIND[classifyBox(box, links)?.kind ?? 'service'] ?? 'service';
+  const count = (number: number, singular: string, plural: string, reason = '') =>
+    number > 0 ? [formatCountWithNoun(number, singular, plural) + reason] : [];
+  const omissions = [
+    ...count(
+      attached.boxes.length - boxes.length,
+      'box',
+      'boxes',
+      ` over the limit of ${COUNT_LIMITS.boxes}`,
+    ),
+    ...count(allNotes.length - notes.length, 'note', 'notes', ` over the limit of ${COUNT_LIMITS.notes}`),
+    ...count(
+      (sketch.omitted?.connectors ?? 0) + links.length - arrows.length,
+      'arrow or line',
+      'arrows or lines',
+      ' with a loose end',
+    ),
+    ...count(sketch.omitted?.shapes ?? 0, 'unlabeled shape', 'unlabeled shapes'),
+  ];
+  const sentences = [
+    pageNotice,
+    omissions.length > 0 && `Left out: ${joinWithAnd(omissions)}.`,
+    ...count(shortenedCount, 'long text was', 'long texts were', ' shortened.'),
+  ];
+  return {
+    drawing: {
+      boxes: boxes.map(({ id, text, source }) => ({ ...locate(id), name: text, shape: chooseShape(source) })),
+      arrows,
+      notes: notes.map(({ id, text }) => ({ ...locate(id), text })),
+    },
+    notice: sentences.filter(Boolean).join(' ') || undefined,
+  };
+}
+
+/** The whiteboard has neither groups nor loops, so they become notes. Notes with arrows come first, to survive the limit. */
+function listNotes(
+  { boxes, groups, arrows, notes = [] }: Sketch,
+  loops: readonly SketchArrow[],
+): SketchNote[] {
+  const getName = ({ id, text }: SketchBox) => truncateAtWord(text.join(' ') || id, 40);
+  const linkedIds = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+  const written = notes.filter(({ text }) => text.trim() !== '');
+  return [
+    ...partition(written, ({ id }) => linkedIds.has(id)).flat(),
+    ...loops.map(({ from, label }) => {
+      const box = boxes.find(({ id }) => id === from);
+      return {
+        id: `${from} loop`,
+        text: `${box ? getName(box) : 'Arrow'} to itself${label ? `: ${label}` : ''}`,
+        center: box?.center,
+      };
+    }),
+    ...groups.map(({ id, title }) => {
+      const members = boxes.filter(({ group }) => group === id).map(getName);
+      return {
+        id: `${id} members`,
+        text: members.length > 0 ? `${title} contains ${joinWithAnd(members)}` : title,
+      };
+    }),
+  ];
+}
+
+/**
+ * Puts one drawing to the right of another, with IDs that the other doesn't use.
+ *
+ * @throws InvalidInputError if together they are over the whiteboard's limits.
+ */
+export function addDrawing(existing: Drawing, added: Drawing): Drawing {
+  for (const what of ['boxes', 'arrows', 'notes'] as const)
+    if (existing[what].length + added[what].length > COUNT_LIMITS[what])
+      throw new InvalidInputError(
+        `The whiteboard holds at most ${COUNT_LIMITS[what]} ${what}. Delete some, or import a smaller drawing.`,
+      );
+  if (isDrawingEmpty(existing)) return added;
+  const list = ({ boxes, notes }: Drawing, axis: 'x' | 'y') => [...boxes, ...notes].map((item) => item[axis]);
+  const dx = Math.max(...list(existing, 'x')) + 1.5 * NOTE_WIDTH - Math.min(...list(added, 'x'));
+  const dy = Math.min(...list(existing, 'y')) - Math.min(...list(added, 'y'));
+  const taken = [...existing.boxes, ...existing.arrows, ...existing.notes];
+  let batch = 1;
+  while (taken.some(({ id }) => id.startsWith(`${batch}-`))) batch++;
+  const rename = (id: string) => `${batch}-${id}`;
+  const move = <Item extends { id: string; x: number; y: number }>(item: Item): Item => ({
+    ...item,
+    id: rename(item.id),
+    x: item.x + dx,
+    y: item.y + dy,
+  });
+  return {
+    boxes: [...existing.boxes, ...added.boxes.map(move)],
+    arrows: [
+      ...existing.arrows,
+      ...added.arrows.map((arrow) => ({
+        ...arrow,
+        id: rename(arrow.id),
+        from: rename(arrow.from),
+        to: rename(arrow.to),
+      })),
+    ],
+    notes: [...existing.notes, ...added.notes.map(move)],
+  };
+}
+
+/** Proposes a component for each box, as `importDrawing` does for a file. A box's shape counts if its name says too little. */
+export function proposeFromDrawing({ boxes, arrows }: Drawing): ImportProposal {
+  const sketchBoxes = boxes.map(({ id, name, shape, x, y }): SketchBox => {
+    const lines = splitLabelIntoLines(name);
+    const box = { id, text: lines.length > 0 ? lines : [shape], center: { x, y } };
+    // A name that agrees with the shape is more specific than it, as `CDN` is for a cache.
+    const doesAgree = SHAPES_BY_KIND[classifyBox(box, arrows)?.kind ?? 'service'] === shape;
+    return doesAgree ? box : { ...box, suggestedKind: KINDS_BY_SHAPE[shape] };
+  });
+  return { boxes: proposeBoxes({ boxes: sketchBoxes, groups: [], arrows }, 'service') };
+}

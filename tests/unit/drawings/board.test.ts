@@ -1,0 +1,236 @@
+import { describe, expect, it } from 'vitest';
+import { addDrawing, proposeFromDrawing, readDrawing } from '../../../src/drawings/board.ts';
+import { doOverlap } from '../../../src/infra/render/architecture/place/diagram.ts';
+import {
+  BOX_SIZE,
+  type BoxShape,
+  type Drawing,
+  describeDrawing,
+  getDrawing,
+} from '../../../src/lib/drawing.ts';
+import {
+  BOOKING_DRAWING,
+  createDrawioModel,
+  createExcalidrawArrow,
+  createExcalidrawBox,
+  createExcalidrawFile,
+} from '../../support/drawings.ts';
+
+/** Lists the connections, the notes and the notice. */
+function readLines(source: string): string[] {
+  const { drawing, notice = [] } = readDrawing(source);
+  const lines = describeDrawing(drawing)
+    .replaceAll('"', '')
+    .split('\n')
+    .slice(drawing.boxes.length + 1);
+  return lines.filter((line) => !line.endsWith(':')).concat(notice);
+}
+
+function expectNoOverlap({ boxes, notes }: Drawing) {
+  const rects = [...boxes, ...notes].map((item) => ({ ...item, ...BOX_SIZE }));
+  expect(rects.filter((a) => rects.some((b) => a !== b && doOverlap(a, b)))).toEqual([]);
+}
+
+const createText = (text: string, x: number, y: number, containerId?: string) => ({
+  id: text,
+  type: 'text',
+  text,
+  x,
+  y,
+  width: 60,
+  height: 20,
+  containerId,
+});
+const createBox = (name: string, shape: BoxShape, id = name) => ({ id, name, shape, x: 0, y: 0 });
+
+describe('reading a drawing onto the whiteboard', () => {
+  const BOXES = [
+    ...createExcalidrawBox('A', 0),
+    ...createExcalidrawBox('B', 500),
+    ...createExcalidrawBox('C', 250, 300),
+  ];
+  const draw = (type: string, x: number, y: number, width: number, height: number) => ({
+    id: `${type} ${x}`,
+    type,
+    x,
+    y,
+    width,
+    height,
+  });
+  const A_TO_B = draw('arrow', 165, 40, 330, 0);
+  const LOOSE = 'Left out: 1 arrow or line with a loose end.';
+
+  it.each<[string, object[], string[]]>([
+    ['an arrow that stops just short', [draw('arrow', 165, 40, 293, 0)], ['A -> B']],
+    ['a dangling arrow', [draw('arrow', 165, 40, 243, 0)], [LOOSE]],
+    ['an arrow that passes a box', [draw('arrow', 160, 80, 400, 40)], [LOOSE]],
+    [
+      'the label of a dangling arrow',
+      [draw('arrow', 165, 40, 100, 0), createText('retry', 0, 0, 'arrow 165')],
+      ['Note 1: retry (on a loose arrow from A)'],
+    ],
+    [
+      'a loop',
+      [
+        {
+          ...draw('arrow', 40, 0, 0, 0),
+          points: [
+            [0, 0],
+            [40, -60],
+            [80, 0],
+          ],
+        },
+      ],
+      ['Note 1: A to itself'],
+    ],
+    ['an arrow within an icon', [draw('arrow', 20, 20, 30, 0)], []],
+    ['a plain line', [{ ...A_TO_B, type: 'line' }], ['A -- B']],
+    ['a divider', [draw('line', 200, -50, 0, 600)], [LOOSE]],
+    ['a reversed head', [{ ...A_TO_B, startArrowhead: 'arrow', endArrowhead: null }], ['B -> A']],
+    ['a rotated arrow', [{ ...A_TO_B, angle: Math.PI }], ['B -> A']],
+    ['two heads', [{ ...A_TO_B, startArrowhead: 'triangle' }], ['A <-> B']],
+    ['a dot at the tail', [{ ...A_TO_B, startArrowhead: 'dot' }], ['A -> B']],
+    ['a branch', [A_TO_B, draw('arrow', 330, 40, 0, 255)], ['A -> B', 'A -> C']],
+    [
+      'a line that an arrow continues',
+      [draw('line', 165, 40, 165, 0), draw('arrow', 330, 40, 0, 255)],
+      ['A -> C'],
+    ],
+    ['two arrows end to end', [draw('arrow', 165, 40, 165, 0), draw('arrow', 330, 40, 0, 255)], ['A -> C']],
+    [
+      'loose text',
+      [A_TO_B, createText('get', 300, 10), createText('List<Order>', 0, 600)],
+      ['A -> B: get', 'Note 1: List<Order>'],
+    ],
+    [
+      'an icon with a caption',
+      [draw('image', 50, 300, 60, 60), createText('S3', 50, 370), draw('arrow', 80, 85, 0, 200)],
+      ['A -> S3'],
+    ],
+    [
+      'a stack of outlines',
+      [draw('rectangle', 508, 8, 160, 80), createExcalidrawArrow('A', 'rectangle 508')],
+      ['A -> B'],
+    ],
+    [
+      'an arrow to a frame',
+      [draw('rectangle', -50, -50, 800, 200), draw('arrow', 330, 295, 0, -140)],
+      ['C -> Group 1', 'Note 1: Group 1 contains A and B'],
+    ],
+    [
+      'an arrow into the empty part of a frame',
+      [{ ...draw('frame', -50, -50, 800, 200), name: 'EU' }, draw('arrow', 330, 295, 0, -250)],
+      ['Note 1: EU contains A and B', LOOSE],
+    ],
+  ])('reads %s in Excalidraw', (_name, elements, lines) => {
+    expect(readLines(createExcalidrawFile([...BOXES, ...elements]))).toEqual(lines);
+  });
+
+  it('reads heads, dragged labels, branches and text in draw.io, but nothing hidden or stale', () => {
+    const cells = ['A', 'B', 'C', 'Remark'].map(
+      (id, i) =>
+        `<mxCell id="${id}" value="${id}" style="${i === 3 ? 'text' : ''}" vertex="1"><mxGeometry x="${300 * i}" width="80" height="80"/></mxCell>`,
+    );
+    const edges = `
+      <mxCell id="1st" edge="1" source="A" target="B"/><mxCell id="label" value="get" vertex="1" parent="1st"/>
+      <mxCell id="2nd" edge="1" source="1st" target="C"/>
+      <mxCell id="3rd" edge="1" source="B" target="C" style="startArrow=classic;endArrow=none"/>
+      <mxCell id="4th" edge="1" source="B" target="C" style="endArrow=none"/>
+      <mxCell id="5th" edge="1" source="C" target="A" visible="0"/>
+      <mxCell id="6th" edge="1" source="C" target="gone"><mxPoint x="5" y="5" as="targetPoint"/></mxCell>`;
+    expect(readLines(createDrawioModel(cells.join('') + edges))).toEqual([
+      'A -> B: get',
+      'A -> C',
+      'C -> B',
+      'B -- C',
+      'Note 1: Remark',
+      LOOSE,
+    ]);
+  });
+
+  it.each([
+    [
+      'flowchart LR\nA -->|"get<br>all"| B --- C <--> D ~~~ A -->|retry| A',
+      ['A -> B: get all', 'B -- C', 'C <-> D', 'Note 1: A to itself: retry'],
+    ],
+    ['flowchart TB\nsubgraph Data\nB\nC\nend\nA --> Data', ['A -> Data', 'Note 1: Data contains B and C']],
+    [
+      'C4Context\nSystem(a, "A")\nSystem(b, "B")\nBiRel(a, b, "syncs", "gRPC")\nRel_Back(a, b, "")\nRel(a, z, "")',
+      ['A <-> B: syncs (gRPC)', 'B -> A', LOOSE],
+    ],
+    [
+      'architecture-beta\nservice a[A]\nservice b[B]\njunction j\na:R -- L:j\nb:L <-[get]- R:j',
+      ['A -- Note 1', 'Note 1 -> B: get', 'Note 1: Junction'],
+    ],
+  ])('reads and lays out %j', (source, lines) => {
+    expect(readLines(source)).toEqual(lines);
+    expectNoOverlap(readDrawing(source).drawing);
+  });
+
+  it('chooses shapes, and keeps the direction of a flowchart', () => {
+    const { boxes } = readDrawing('flowchart RL\nUser --> LB --> Redis --> Kafka --> T[(Things)]').drawing;
+    expect(boxes.toSorted((a, b) => b.x - a.x).map(({ shape }) => shape)).toEqual([
+      'client',
+      'service',
+      'cache',
+      'queue',
+      'store',
+    ]);
+  });
+
+  it('separates a pile, stays within the limits and says what that cost', () => {
+    const texts = Array.from({ length: 42 }, (_, i) => createText(`Text\0${i}`, 0, 0));
+    const { drawing, notice } = readDrawing(
+      createExcalidrawFile([...BOXES, ...createExcalidrawBox('x'.repeat(300), 0), ...texts]),
+    );
+    expect(notice).toBe('Left out: 2 notes over the limit of 40. 1 long text was shortened.');
+    expect(drawing.notes[0]?.text).toBe('Text 0');
+    expectNoOverlap(drawing);
+    expect(() => addDrawing(drawing, drawing)).toThrow('at most 40 notes');
+  });
+
+  it('adds the same file again and again, each time with its own IDs and place', () => {
+    const { drawing } = readDrawing(BOOKING_DRAWING);
+    const sum = [drawing, drawing, drawing].reduce(addDrawing, getDrawing(undefined));
+    expect(new Set([...sum.boxes, ...sum.arrows].map(({ id }) => id)).size).toBe(21);
+    expect(describeDrawing(sum)).toContain('"Client" #3 -> "API Gateway" #3');
+    expectNoOverlap(sum);
+  });
+});
+
+describe('describing a drawing', () => {
+  it('tells namesakes apart, even from a name that imitates them', () => {
+    const boxes = ['DB', 'DB ', 'DB" #1\nNotes:', ''].map((name) => createBox(name, 'store'));
+    expect(describeDrawing(getDrawing({ boxes })).split('\n')).toEqual([
+      'Boxes:',
+      '"DB" #1 (store)',
+      '"DB" #2 (store)',
+      '"DB\\" #1 Notes:" (store)',
+      'Unnamed (store)',
+    ]);
+  });
+
+  it('shortens the longest section to fit', () => {
+    const boxes = Array.from({ length: 100 }, (_, i) => createBox(`Box ${i}`, 'service'));
+    const text = describeDrawing(getDrawing({ boxes, notes: [{ id: 'n', text: '5 TB', x: 0, y: 0 }] }), 80);
+    expect(text).toBe('Boxes:\n"Box 0" (service)\n(99 more not shown)\nNotes:\nNote 1: "5 TB"');
+  });
+});
+
+describe('proposing components for a drawing', () => {
+  it.each<[string, BoxShape, string | undefined]>([
+    ['Orders', 'service', 'service'],
+    ['Users', 'store', 'postgres'],
+    ['Hot links', 'cache', 'redis'],
+    ['', 'queue', 'queue'],
+    ['Ana', 'client', undefined],
+    ['Load Balancer', 'service', undefined],
+    ['Kafka', 'service', 'stream'],
+    ['Cassandra', 'store', 'cassandra'],
+    ['CDN', 'cache', 'cdn'],
+  ])('takes %j, drawn as a %s, for %s', (name, shape, type) => {
+    expect(proposeFromDrawing(getDrawing({ boxes: [createBox(name, shape)] })).boxes).toMatchObject([
+      { type },
+    ]);
+  });
+});

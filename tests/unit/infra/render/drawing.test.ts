@@ -1,0 +1,45 @@
+import { describe, expect, it } from 'vitest';
+import { renderDrawingSvg } from '../../../../src/infra/render/drawing/picture.ts';
+import { THEME_PALETTES } from '../../../../src/infra/render/palette.ts';
+import { convertSvgToPng, readSvgSize } from '../../../../src/infra/render/render.ts';
+import type { Drawing, DrawingArrow } from '../../../../src/lib/drawing.ts';
+
+const createDiagonal = (count: number, step: number, heads?: DrawingArrow['heads']): Drawing => ({
+  boxes: Array.from({ length: count }, (_, i) => ({
+    id: `${i}`,
+    name: `Box ${i}`,
+    shape: 'store',
+    x: i * step,
+    y: i * step,
+  })),
+  arrows: [{ id: 'arrow', from: '0', to: '1', label: 'get', heads }],
+  notes: [{ id: 'note', text: '<b>\0\ud800\n5 TB', x: 0, y: -step }],
+});
+
+describe('the picture of a drawing', () => {
+  it('shows every text, whatever characters it has', async () => {
+    const svg = await renderDrawingSvg(createDiagonal(2, 200));
+    expect(svg.match(/[^>]+(?=<\/text>)/g)).toEqual(['get', 'Box 0', 'Box 1', '&lt;b&gt;', '5 TB']);
+    expect((await convertSvgToPng(svg)).width).toBe(readSvgSize(svg, 'width'));
+  });
+
+  it.each([
+    ['none', 0],
+    [undefined, 1],
+    ['both', 2],
+  ] as const)('draws the heads %s', async (heads, count) => {
+    const svg = await renderDrawingSvg(createDiagonal(2, 200, heads));
+    expect(svg.split(`fill="${THEME_PALETTES.dark.muted}"`).length - 1).toBe(count);
+  });
+
+  it('is as legible when the boxes are far apart', async () => {
+    expect(await renderDrawingSvg(createDiagonal(2, 1e300))).toBe(
+      await renderDrawingSvg(createDiagonal(2, 400)),
+    );
+  });
+
+  it('has a bounded size', async () => {
+    const svg = await renderDrawingSvg(createDiagonal(150, 1e6));
+    expect(Math.max(readSvgSize(svg, 'width'), readSvgSize(svg, 'height'))).toBe(2000);
+  });
+});
