@@ -42,6 +42,9 @@ export const MessageBlockOverride = createContext<
 
 export type BlockOf<Kind> = Extract<WebMessageBlock, { readonly kind: Kind }>;
 
+export const listButtons = ({ blocks }: Pick<WebChatMessage, 'blocks'>) =>
+  blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
+
 interface BlockProps<Block = WebMessageBlock> {
   readonly block: Block;
   readonly message: WebChatMessage;
@@ -87,7 +90,7 @@ export function MessageBlock({ block, message }: BlockProps) {
               disabled={disabled}
               onActivate={async () => {
                 // Finishing without the answer would reveal the strong one too early.
-                if (role === 'done' && (await actions?.sendDraft?.()) === false) return;
+                if ((role === 'done' || role === 'send') && (await actions?.sendDraft?.()) === false) return;
                 return actions?.activate(message, action);
               }}
             >

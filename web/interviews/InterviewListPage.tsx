@@ -1,5 +1,4 @@
 import './lobby.css';
-import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Link } from 'wouter';
 import type { InterviewSummary } from '../../src/features/interview/api.ts';
@@ -72,7 +71,7 @@ export default function InterviewListPage() {
               detail={<LocalTime epochMs={interview.startedAt} />}
             >
               <span className="result">{interview.progress}</span>
-              <ChevronRight />
+              <span className="button">Debrief</span>
             </Row>
           ))}
         </Section>

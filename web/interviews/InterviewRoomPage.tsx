@@ -1,9 +1,10 @@
 import './room.css';
 import { useEffect, useState } from 'react';
 import useSWR from 'swr';
-import { Redirect, useParams } from 'wouter';
+import { Redirect, useParams, useSearchParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { useChatStore } from '../chat/store.ts';
+import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { Tabs } from '../components/Tabs.tsx';
@@ -13,9 +14,12 @@ import { useIsWideScreen } from '../lib/media-query.ts';
 import { Agenda } from './Agenda.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
+import { Debrief, nameDebrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
+import { InterviewDrawing } from './InterviewDrawing.tsx';
 import { KitPane } from './KitPane.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
+import type { Seat } from './Transcript.tsx';
 
 const POLL_INTERVAL_MS = 1000;
 /** For an interview on another platform, each poll may have to ask that platform who can read the channel. */
@@ -39,6 +43,26 @@ export default function InterviewRoomPage() {
   return <Room key={digits} id={Number(digits)} />;
 }
 
+/** A refusal is shared with chat, so it may end by suggesting a command, which can't be typed on this page. */
+function PendingRoom({ error, retry }: { readonly error: unknown; retry(): unknown }) {
+  const [reason, command] = error ? getErrorText(error).split(/ Use `?\//) : [];
+  const shown = command ? `${reason} You can start one from the Interview page.` : error;
+  return <PendingPage query={{ error: shown, mutate: retry }} />;
+}
+
+/** A finished interview opens on its debrief. The choice of the transcript is in the address, so a reload keeps it. */
+const useWantsTranscript = (): boolean => useSearchParams()[0].get('view') === 'transcript';
+
+function ViewSwitch({ seat }: { readonly seat: Seat }) {
+  const [, setParams] = useSearchParams();
+  const wantsTranscript = useWantsTranscript();
+  return (
+    <button type="button" onClick={() => setParams(wantsTranscript ? {} : { view: 'transcript' })}>
+      Show {wantsTranscript ? nameDebrief(seat).toLowerCase() : 'transcript'}
+    </button>
+  );
+}
+
 function DesignRoom({ id }: { readonly id: number }) {
   const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS);
   const query = useSWR(
@@ -50,33 +74,26 @@ function DesignRoom({ id }: { readonly id: number }) {
       onSuccess: ({ room }) => setIntervalMs(choosePollInterval(room)),
     },
   );
+  const wantsTranscript = useWantsTranscript();
   const isWide = useIsWideScreen();
   const [tab, setTab] = useState('conversation');
-  // A phone shows one pane at a time, so it would hide the judge's question, the debrief and the feedback.
+  // A phone shows one pane at a time, so it would hide the judge's question and the transcript.
   const needsConversation = query.data?.room.isVerdictHeld || query.data?.room.clock.status === 'over';
   useEffect(() => {
     if (needsConversation) setTab('conversation');
   }, [needsConversation]);
-  if (!query.data) return <PendingPage query={query} />;
+  if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
 
   const { room, receivedAt } = query.data;
+  const { role, format, debriefAction, lacksModel } = room;
+  const seat = { interviewId: id, role, format, status: room.clock.status, debriefAction, lacksModel };
+  const isOver = seat.status === 'over';
   const hasKit = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [
     {
       id: 'conversation',
       label: 'Conversation',
-      content: (
-        <VenuePane
-          venue={room.venue}
-          seat={{
-            interviewId: id,
-            role: room.role,
-            format: room.format,
-            status: room.clock.status,
-            debriefAction: room.debriefAction,
-          }}
-        />
-      ),
+      content: <VenuePane venue={room.venue} seat={seat} />,
     },
     {
       id: 'design',
@@ -106,11 +123,15 @@ function DesignRoom({ id }: { readonly id: number }) {
         title={room.title}
         details={[FORMAT_NAMES[room.format], room.levelName, ...people].join(' · ')}
       >
-        {room.clock.status !== 'over' && <Agenda room={room} refresh={() => query.mutate()} />}
+        {isOver ? <ViewSwitch seat={seat} /> : <Agenda room={room} refresh={() => query.mutate()} />}
         <Clock clock={room.clock} receivedAt={receivedAt} />
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
-      {isWide ? (
+      {isOver && !wantsTranscript ? (
+        <Debrief venue={room.venue} roomRef={{ interviewId: id }} seat={seat}>
+          <InterviewDrawing room={room} />
+        </Debrief>
+      ) : isWide ? (
         <div className="room-panes">
           {panes.map(({ id: paneId, label, content }) => (
             <section key={paneId} aria-label={label} data-pane={paneId}>
@@ -121,7 +142,7 @@ function DesignRoom({ id }: { readonly id: number }) {
       ) : (
         <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
       )}
-      {room.clock.status === 'over' && room.role !== 'onlooker' && (
+      {isOver && role !== 'onlooker' && (
         <footer className="continue-bar">
           <ContinueLink />
         </footer>
@@ -143,19 +164,34 @@ function BehavioralRoom({ id }: { readonly id: number }) {
     { roundId: id },
     pollEvery(REMOTE_POLL_INTERVAL_MS),
   );
-  if (!query.data) return <PendingPage query={query} />;
-  const { venue, title, timeText, interviewId, ...progress } = query.data;
+  const wantsTranscript = useWantsTranscript();
+  // A new message may be the next story or the end, which shouldn't wait for a poll.
+  const { mutate } = query;
+  useEffect(
+    () =>
+      useChatStore.subscribe(({ messages }, before) => {
+        if (messages.size > before.messages.size) void mutate();
+      }),
+    [mutate],
+  );
+  if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
+  const { venue, title, timeText, interviewId, role, debriefAction, lacksModel, ...progress } = query.data;
+  const seat: Seat = { role, debriefAction, lacksModel, status: progress.isOver ? 'over' : 'running' };
   if (interviewId !== undefined) return <Redirect href={`/interviews/${interviewId}`} replace />;
   return (
     <div className="interview-room behavioral">
       <RoomHeader title={title} details={progress.isOver ? 'Ended' : timeText}>
-        <StoryProgress {...progress} />
+        {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
-      <div className="room-panes">
-        <section aria-label="Conversation">
-          <VenuePane venue={venue} />
-        </section>
-      </div>
+      {progress.isOver && !wantsTranscript ? (
+        <Debrief venue={venue} roomRef={{ roundId: id }} seat={seat} />
+      ) : (
+        <div className="room-panes">
+          <section aria-label="Conversation">
+            <VenuePane venue={venue} seat={seat} />
+          </section>
+        </div>
+      )}
       {progress.isOver && (
         <footer className="continue-bar">
           <ContinueLink />

@@ -1,27 +1,38 @@
 /** Chat needs a numbered list, a menu and a button for the candidate to tick their points. The room makes them one form. */
 import { type ReactNode, use, useState } from 'react';
-import type { RichTextElement, WebChatMessage, WebMessageBlock } from '../../adapters/web/wire.ts';
+import type {
+  RichTextElement,
+  RichTextNode,
+  WebChatMessage,
+  WebMessageBlock,
+} from '../../adapters/web/wire.ts';
 import { ActionButton, type BlockOf, MessageActionsContext } from '../chat/MessageBlock.tsx';
 import { RichText } from '../components/RichText.tsx';
 
 interface Checklist {
   readonly menu: BlockOf<'select'>;
-  readonly noneRow: BlockOf<'buttons'>;
+  /** Without this row, the menu's last option stands for none. */
+  readonly noneRow?: BlockOf<'buttons'>;
   /** It is absent if the menu is only being repeated, as after a pause. */
-  readonly list?: WebMessageBlock;
+  readonly list?: BlockOf<'text'>;
 }
 
-function listNumberedItems(block: WebMessageBlock | undefined): RichTextElement[] {
-  const last = block?.kind === 'text' && block.words.at(-1);
-  const items = typeof last === 'object' && last.tag === 'ol' ? last.has : undefined;
-  return items?.filter((item) => typeof item === 'object') ?? [];
-}
+const isNumberedList = (node: RichTextNode): node is RichTextElement =>
+  typeof node === 'object' && node.tag === 'ol';
+
+const listNumberedItems = (list: Checklist['list']): RichTextElement[] =>
+  list?.words.find(isNumberedList)?.has?.filter((item) => typeof item === 'object') ?? [];
+
+const listPoints = ({ menu, noneRow }: Checklist) => (noneRow ? menu.options : menu.options.slice(0, -1));
 
 export function findChecklist({ blocks }: WebChatMessage): Checklist | undefined {
   const index = blocks.findIndex(({ role }) => role === 'assessment' || role === 'reassessment');
-  const [list, menu, noneRow] = [blocks[index - 1], blocks[index], blocks[index + 1]];
-  if (menu?.kind !== 'select' || noneRow?.kind !== 'buttons') return undefined;
-  return { menu, noneRow, ...(listNumberedItems(list).length === menu.options.length && { list }) };
+  const [list, menu, next] = [blocks[index - 1], blocks[index], blocks[index + 1]];
+  if (menu?.kind !== 'select') return undefined;
+  const checklist = { menu, noneRow: next?.kind === 'buttons' ? next : undefined };
+  return list?.kind === 'text' && listNumberedItems(list).length === listPoints(checklist).length
+    ? { ...checklist, list }
+    : checklist;
 }
 
 /** Returns what `MessageBlockOverride` expects. */
@@ -36,13 +47,25 @@ function PointChecklist({ menu, noneRow, list, message }: Checklist & { readonly
   const actions = use(MessageActionsContext);
   const items = listNumberedItems(list).map(splitMark);
   const [values, setValues] = useState(
-    menu.options.flatMap(({ value }, i) => (items[i]?.isMade ? value : [])),
+    menu.ticked ?? menu.options.flatMap(({ value }, i) => (items[i]?.isMade ? value : [])),
   );
-  const none = values.length === 0 ? noneRow.buttons[0] : undefined;
+  function save() {
+    if (values.length > 0) return actions?.activate(message, menu.action, values);
+    const noneButton = noneRow?.buttons[0];
+    if (noneButton) return actions?.activate(message, noneButton.action);
+    return actions?.activate(
+      message,
+      menu.action,
+      menu.options.slice(-1).map(({ value }) => value),
+    );
+  }
+  const saveLabel = menu.role === 'assessment' ? 'Continue' : 'Save';
   return (
-    <fieldset className="points">
-      <legend>{menu.placeholder}</legend>
-      {menu.options.map(({ value, label }, i) => (
+    <fieldset className="points" aria-label={menu.placeholder}>
+      <div className="prose">
+        <RichText nodes={list?.words.filter((node) => !isNumberedList(node)) ?? []} />
+      </div>
+      {listPoints({ menu, noneRow }).map(({ value, label }, i) => (
         <label key={value}>
           <input
             type="checkbox"
@@ -56,13 +79,8 @@ function PointChecklist({ menu, noneRow, list, message }: Checklist & { readonly
           </span>
         </label>
       ))}
-      <ActionButton
-        className={none ? undefined : 'primary'}
-        onActivate={() =>
-          none ? actions?.activate(message, none.action) : actions?.activate(message, menu.action, values)
-        }
-      >
-        {none?.label ?? 'Continue'}
+      <ActionButton className={values.length > 0 ? 'primary' : undefined} onActivate={save}>
+        {values.length > 0 ? saveLabel : 'None of these'}
       </ActionButton>
     </fieldset>
   );

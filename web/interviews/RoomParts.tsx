@@ -28,13 +28,9 @@ export function RoomHeader({ title, details, children }: RoomHeaderProps) {
   );
 }
 
-export function StoryProgress({
-  stages,
-  stageIndex,
-  isOver,
-}: Pick<BehavioralRoom, 'stages' | 'stageIndex' | 'isOver'>) {
+export function StoryProgress({ stages, stageIndex }: Pick<BehavioralRoom, 'stages' | 'stageIndex'>) {
   return (
-    <ol className="stages" aria-label="Sections" hidden={isOver}>
+    <ol className="stages" aria-label="Sections">
       {stages.map((stage, i) => (
         <li
           key={i}
@@ -53,7 +49,7 @@ export function StoryProgress({
 
 interface VenuePaneProps {
   readonly venue: InterviewVenue;
-  readonly seat?: Seat;
+  readonly seat: Seat;
 }
 
 /** Shows the interview's thread, or says where it is if that is on another platform. */
@@ -70,7 +66,7 @@ export function VenuePane({ venue, seat }: VenuePaneProps) {
       <MessagesSquare />
       <h2>The conversation is in {venue.platformName}</h2>
       <p className="hint">
-        {seat?.status !== 'over'
+        {seat.status !== 'over'
           ? 'Keep talking there. This room follows the interview as it goes.'
           : `The interview is over.${seat.role === 'candidate' ? ' Your debrief is there too.' : ''}`}
       </p>

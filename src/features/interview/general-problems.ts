@@ -89,7 +89,9 @@ export const buildGeneralNotices = (problemId: string, channelRef: ChannelRef): 
         text(
           describeReaders(
             channelRef,
-            'For privacy, talk on a call, or use `/mock start` in a direct message.',
+            channelRef.platform === 'page'
+              ? 'For privacy, talk on a call, or start a private interview.'
+              : 'For privacy, talk on a call, or use `/mock start` in a direct message.',
           ),
         ),
       ]

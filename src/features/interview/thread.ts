@@ -8,6 +8,7 @@ import {
   type ChannelRef,
   footnote,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   type ReplyThread,
@@ -171,7 +172,7 @@ export async function shareMoveInThread(
   const receipt = record.channelRef.isDirect
     ? 'Done. The update is in our direct messages.'
     : 'Done. Everyone can see the update in the interview’s thread.';
-  return privateReply(footnote(receipt), ...guide);
+  return privateReply(markChatOnly(footnote(receipt)), ...guide);
 }
 
 /** A candidate who has left the channel can finish a solo interview, but must not have their text posted there. */

@@ -46,8 +46,7 @@ const getDiagramNode = (page: Page, name: string) => page.locator('.react-flow__
 
 const waitForSection = (page: Page, name: string) =>
   page.locator('[aria-current=step]', { hasText: name }).waitFor();
-const getDebrief = (page: Page) =>
-  page.getByRole('article').filter({ has: page.getByRole('heading', { name: /^Debrief/ }) });
+const getDebrief = (page: Page) => page.getByRole('region', { name: 'Debrief', exact: true });
 
 /** Does something in a solo interview, and waits for the interviewer's reply. */
 async function takeTurn(page: Page, act: () => Promise<void>): Promise<void> {
@@ -312,7 +311,9 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getButton(page, 'Discard').click();
   await finishAnswer(page, 'I would have POST /payments with an idempotency key.', 'Already covered');
   expect(await auditView(page, 'solo-room-pushback')).toEqual([]);
-  await finishAnswer(page, 'A retry gets the stored result.', 'A retry gets the stored result.');
+  await finishAnswer(page, 'A retry gets the stored result.', 'A strong answer');
+  expect(await page.getByText('A retry gets the stored result.').count()).toBe(1);
+  expect(await page.getByText('I’m listening').count()).toBe(0);
   expect(await getButton(page, 'Already covered').count()).toBe(0);
   const checkboxes = page.getByRole('log').getByRole('checkbox');
   expect(await checkboxes.count()).toBe(getTopic(problem, 'api').points.length);
@@ -326,7 +327,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getDiagramNode(page, 'Never charge twice').waitFor();
   expect(await getEditor(page).count()).toBe(0);
   expect(await auditView(page, 'solo-room-whiteboard')).toEqual([]);
-  await getButton(page, 'Text').click();
+  await getButton(page, 'Test it with the judge').click();
   await openTab(page, 'Requirements');
   await getPanel(page, 'Requirements').getByRole('heading', { name: 'Operations' }).waitFor();
   await replaceDesign(page, readListedDesign('rejected/3-save-then-send'));
@@ -353,6 +354,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await auditView(page, 'solo-room')).toEqual([]);
 
   await press(page, 'Resume');
+  expect(await page.getByText('Talk me through it.').count()).toBe(1);
   await openAgenda(page);
   expect(await auditView(page, 'solo-room-agenda')).toEqual([]);
   await takeTurn(page, () => chooseTopic(page, 'The hardest part'));
@@ -364,27 +366,32 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await press(page, 'Already covered');
   await press(page, 'None of these');
   while (!(await getButton(page, 'Finish').count())) await press(page, 'Next topic');
-  await openTab(page, 'Diagram');
+  await getButton(page, 'Back to the whiteboard').click();
   await getButton(page, 'Add a note').waitFor();
   await getButton(page, 'Finish').click();
   await getButton(page, 'Add a note').waitFor({ state: 'detached' });
   await getDiagramNode(page, 'Never charge twice').waitFor();
 
   // The debrief opens without a press, and only once.
-  expect(await getDebrief(page).innerText()).toContain(`✓ Made: ${getTopic(problem, 'api').points[0]!.term}`);
+  const made = getDebrief(page).getByText(`✓ Made: ${getTopic(problem, 'api').points[0]!.term}`);
+  await made.waitFor();
   await page.reload();
-  await getDebrief(page).waitFor();
+  await made.waitFor();
   await page.getByRole('link', { name: 'Continue' }).waitFor();
   expect(await getButton(page, 'Continue').count()).toBe(0);
   expect(await auditView(page, 'solo-room-debrief')).toEqual([]);
-  expect(await getDebrief(page).count()).toBe(1);
-  expect(await page.getByRole('log').textContent()).not.toContain('<!--');
+  await getButton(page, 'Show transcript').click();
+  await waitForText(page, 'A retry gets the stored result.');
+  expect(await page.getByRole('log').textContent()).not.toMatch(/<!--|✓ Made|\/mock/);
+  await getButton(page, 'Show debrief').click();
   await getDebrief(page).getByRole('combobox').selectOption('api');
-  await press(page, 'Submit');
-  expect(await checkboxes.first().isChecked()).toBe(true);
-  await press(page, 'Optional quiz');
-  await press(page, 'A');
-  expect(await page.getByRole('button', { name: 'A', exact: true }).count()).toBe(1);
+  await getButton(page, 'Submit').click();
+  expect(await page.getByRole('checkbox').first().isChecked()).toBe(true);
+  await getButton(page, 'Save').click();
+  await getButton(page, 'Optional quiz').click();
+  await getButton(page, 'A').click();
+  await getButton(page, 'Back to the debrief').click();
+  await made.waitFor();
 
   await page.goto('/quiz?mode=review');
   await page.getByRole('textbox').fill(VAGUE_ANSWER);
@@ -420,15 +427,13 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   };
   for (const title of ['Estimation', 'API', 'Design']) await moveOnTo(title);
   expect(await interviewer.getByText('Tick what you hear').count()).toBe(1);
-  // The candidate's page learns of the brief at its next poll, and then replaces the whiteboard along with its focus.
-  await waitForSection(candidate, 'Design');
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');
-  await getButton(candidate, 'Text').click();
-  await appendToDesign(candidate, 'receipts: queue');
-  await getButton(interviewer, 'Text').click();
-  await getEditor(interviewer).getByText('receipts: queue').waitFor();
+  await getButton(candidate, 'Test it with the judge').click();
   await getDiagramNode(interviewer, 'Ask about refunds').waitFor();
+  await appendToDesign(candidate, 'receipts: queue');
+  await getButton(interviewer, 'See the written design').click();
+  await getEditor(interviewer).getByText('receipts: queue').waitFor();
   expect(await auditView(interviewer, 'pair-room')).toEqual([]);
 
   // An edit made offline meets one from another browser. Both are kept, and the candidate chooses.
@@ -451,8 +456,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await replaceDesign(candidate, readListedDesign('rejected/3-save-then-send'));
   await candidate.setViewportSize(VIEWPORTS.phone);
   await openTab(candidate, 'Design');
-  await getButton(candidate, 'Board').click();
-  expect(await auditViewOn('phone', candidate, 'pair-whiteboard')).toEqual([]);
+  expect(await auditViewOn('phone', candidate, 'pair-workspace')).toEqual([]);
   await getButton(candidate, 'Submit').click();
   await candidate.getByRole('tab', { name: 'Conversation', selected: true }).waitFor();
   await guide.getByRole('button', { name: 'Show result' }).click();
@@ -474,9 +478,19 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'End').click();
   await getButton(interviewer, 'End interview').click();
   await getButton(interviewer, 'Give feedback').first().waitFor();
+  await waitForText(candidate, '✓ Made');
   const made = /✓ Made: .*/.exec(await getDebrief(candidate).innerText())?.[0];
   for (const { term } of points.slice(0, 2)) expect(made).toContain(term);
-  expect(await getDebrief(interviewer).count()).toBe(0);
+  expect(await auditView(interviewer, 'pair-wrap-up')).toEqual([]);
+  await getButton(interviewer, 'Give feedback').click();
+  await interviewer.getByRole('radio', { name: 'Hire', exact: true }).check();
+  await interviewer.getByLabel('What worked').fill('Clear keys.');
+  await getButton(interviewer, 'Send').click();
+  await getDebrief(candidate).getByText('Clear keys.').waitFor();
+  expect(await interviewer.getByText('✓ Made').count()).toBe(0);
+  await getButton(candidate, 'Show transcript').click();
+  await candidate.getByRole('log').waitFor();
+  expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
@@ -496,4 +510,47 @@ it('links from an Amazon round in chat to its room, which goes on to the design'
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await page.waitForURL(/interviews\/\d+$/);
   await waitForText(page, '30 minutes');
+}, 120_000);
+
+it('takes a story in one press for each answer, asks in a dialog before ending, and has one checklist', async () => {
+  const page = await workspace.openPage('Fay', '/interviews?round=behavioral');
+  await page.route('**/mock/speech', (route) => route.fulfill({ json: { isAvailable: false } }));
+  await getButton(page, 'Start interview').click();
+  await page.getByText('How to turn on speech and an AI interviewer').click();
+  await waitForText(page, 'model install speech');
+  await getButton(page, 'Don’t show this again').click();
+  for (const answer of ['Checkout timed out.', 'I added a cache.', 'Latency halved.'])
+    await say(page, answer);
+  expect(await page.locator('article.bot').count()).toBe(4);
+
+  await getButton(page, 'End round').click();
+  await getButton(page, 'Cancel').click();
+  expect(await page.getByRole('log').innerText()).not.toMatch(/listening|ignore this|Behavioral round/);
+  await getButton(page, 'End round').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'End now' }).click();
+  const checkboxes = getDebrief(page).getByRole('checkbox');
+  await checkboxes.first().check();
+  expect(await checkboxes.count()).toBe(8);
+  expect(await auditView(page, 'behavioral-debrief')).toEqual([]);
+  await getButton(page, 'Save').click();
+  await waitForText(page, 'this story still needs');
+
+  await page.goto('/interviews');
+  await page.getByRole('link', { name: 'Debrief' }).click();
+  expect(await checkboxes.first().isChecked()).toBe(true);
+  expect(await page.getByText('The scope that your level calls for').count()).toBe(1);
+  await page.context().close();
+}, 120_000);
+
+it('opens the debrief of a round that was ended by starting another', async () => {
+  const page = await workspace.openPage('Gus', '/interviews?round=behavioral');
+  await getButton(page, 'Start interview').click();
+  await say(page, 'Checkout timed out.');
+  const address = page.url();
+  await page.goto('/interviews?round=behavioral');
+  await getButton(page, 'Start interview').click();
+  await getButton(page, 'Done').waitFor();
+  await page.goto(address);
+  await getDebrief(page).getByText('Checkout timed out.').waitFor();
+  await page.context().close();
 }, 120_000);

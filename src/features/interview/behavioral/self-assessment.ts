@@ -5,7 +5,15 @@
 
 import { truncateAtWord } from '@quorum/util';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
-import { type Button, buttons, footnote, heading, type MessageBlock, text } from '../../../chat/index.ts';
+import {
+  type Button,
+  buttons,
+  footnote,
+  heading,
+  type MessageBlock,
+  markChatOnly,
+  text,
+} from '../../../chat/index.ts';
 import { UserError } from '../../../chat/user-error.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -131,9 +139,11 @@ function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: 
     text(
       `**Which of these does your story show?**\nCount one only if you can point to your own words for it, and they are as specific as the example’s.\n${criteria.map(({ text }) => text).join('\n')}\n\n${EXPECTED_SCOPE[level]}`,
     ),
-    ...(story.gaps ? [text(formatSelfAssessment(story))] : []),
+    ...(story.gaps ? [markChatOnly(text(formatSelfAssessment(story)))] : []),
     {
       kind: 'select',
+      role: 'reassessment',
+      ticked: criteria.flatMap(({ id }) => (story.gaps?.includes(id) === false ? id : [])),
       action: behavioralActions['star-assess'].id({ roundId: round.id, page }),
       placeholder: 'Choose all that your story shows',
       options,

@@ -83,7 +83,7 @@ const MIN_COMPLETE_STORY_WORDS = 100;
 const MIN_ASSESSED_WORDS = 30;
 /** However late an Amazon round is running, a story gets this many follow-ups. */
 const MIN_TIMED_FOLLOW_UPS = 2;
-const LISTENING_TEXT = 'I’m listening. Press *Done* when you have finished.';
+export const LISTENING_TEXT = 'I’m listening. Press *Done* when you have finished.';
 
 export const describeEnd = ({ amazon }: BehavioralRoundState): string =>
   amazon?.hasReachedDesign

@@ -5,6 +5,7 @@ import { disambiguateName, escapeDisplayName } from '../../../chat/display-names
 import {
   EMPTY_REPLY,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   reply,
@@ -29,6 +30,7 @@ import {
   type BehavioralRoundInput,
   describeEnd,
   formatCurrentPrompt,
+  LISTENING_TEXT,
 } from './state-machine.ts';
 import { buildEndBlocks, buildEndConfirmation, buildPartnerGuide, buildRoundButtons } from './views.ts';
 
@@ -83,9 +85,14 @@ async function presentMove(
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   const { id, state, partner } = round;
+  const isListening = replyText === LISTENING_TEXT;
+  // The web app presses Done right after sending an answer, so the card must still have that button.
+  const keepsCard = isListening && round.channelRef.platform === 'page';
   const unposted =
-    partner || state.cardPosts ? await syncCard(createRoundCardSource(id, context), context) : [];
-  const words = replyText === '' ? [] : [text(replyText)];
+    (partner || state.cardPosts) && !keepsCard
+      ? await syncCard(createRoundCardSource(id, context), context)
+      : [];
+  const words = replyText === '' ? [] : [isListening ? markChatOnly(text(replyText)) : text(replyText)];
   if (state.amazon?.interviewId !== undefined)
     return [...(partner ? unposted : words), ...(await presentDesign(state.amazon.interviewId, context))];
   if (!partner) return [...words, ...(state.isEnded ? buildEndBlocks(round) : buildRoundButtons(round))];

@@ -20,6 +20,7 @@ import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { formatHowToAnswer } from '../thread.ts';
+import { buildEndQuestion } from '../views/end-confirmation.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
 import { findQuestion, type Principle } from './question-bank.ts';
@@ -69,7 +70,7 @@ export function buildOpeningBlocks(
     ? 'For privacy, tell them on a call, or press *More* and *Continue alone in private* to go on in a direct message.'
     : 'Press *Continue in private* to tell them in a direct message.';
   const introduction = [
-    heading(nameRound(round.state).title),
+    markChatOnly(heading(nameRound(round.state).title)),
     text(describeReaders(round.channelRef, offer)),
     ...(modelNotice && !hasPartner ? [text(modelNotice)] : []),
     text(
@@ -126,12 +127,11 @@ const createPrivateButton = (roundId: number): Button => ({
   label: 'Continue in private',
 });
 
-export const buildEndConfirmation = ({ id: roundId, state }: BehavioralRound): MessageBlock[] => [
-  text(
-    `End this round${state.amazon ? ' without its design' : ''}? It can’t be resumed. To keep going, ignore this message.`,
-  ),
-  buttons({ action: behavioralActions['star-end'].id({ roundId }), label: 'End now', style: 'danger' }),
-];
+export const buildEndConfirmation = ({ id: roundId, state }: BehavioralRound): MessageBlock[] =>
+  buildEndQuestion(
+    `End this round${state.amazon ? ' without its design' : ''}?`,
+    behavioralActions['star-end'].id({ roundId }),
+  );
 
 function createAnswerButton({ id: roundId, state }: BehavioralRound): Button {
   const story = getCurrentStory(state);
@@ -176,7 +176,7 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
   const answer = createAnswerButton(round);
   const [rephrase, end] = [control('rephrase', 'Rephrase'), control('end', 'End round')];
   const another = control('another', 'Another question');
-  const done: Button = { ...control('done', 'Done'), role: 'done' };
+  const done: Button = { ...control('done', 'Done'), role: 'send' };
   const soloButtons: Record<typeof story.phase, [Button, ...Button[]]> = {
     asked: [done, answer, rephrase, another, control('skip', 'Skip')],
     telling: [done, answer, rephrase, another, next],
@@ -193,14 +193,14 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
   const isShared = !channelRef.isDirect;
   return [
     ...buildDesignReminder(state),
-    { ...buttons({ ...primary, style: 'primary' }, ...others), role: 'turn' },
+    { ...buttons({ ...primary, style: 'primary' }, ...others), role: 'interview-controls' },
     {
       ...buttons(
         ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
         ...(isShared && canPartnerJoin(state) ? [createJoinButton(id)] : []),
         end,
       ),
-      role: 'turn',
+      role: 'interview-controls',
     },
   ];
 }
@@ -210,7 +210,7 @@ export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound)
   return [
     footnote('Only the candidate can see the assessment, now or in their interview history.'),
     buttons(
-      { action: behavioralActions['star-summary'].id({ roundId }), label },
+      { action: behavioralActions['star-summary'].id({ roundId }), label, role: 'chat-only' },
       ...(partner
         ? [{ action: behavioralActions['star-feedback'].id({ roundId }), label: 'Leave feedback' }]
         : []),

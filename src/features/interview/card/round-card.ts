@@ -98,7 +98,10 @@ function buildCard(
     status: [
       ...people,
       ...buildDesignReminder(state),
-      buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),
+      {
+        ...buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),
+        role: 'interview-controls',
+      },
     ],
   };
 }

@@ -52,8 +52,8 @@ async function showEffect(
       const topic = getTopic(problem, effect.topic);
       const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point, state.level)}`);
       return [
-        ...buildComparison(state, topic),
-        footnote('What you said under another topic isn’t quoted here, but it counts too.'),
+        ...buildComparison(state, topic, { followsAnswer: true }),
+        markChatOnly(footnote('What you said under another topic isn’t quoted here, but it counts too.')),
         text(['**Which of these did you say?**', ...points].join('\n')),
       ];
     }
@@ -107,11 +107,15 @@ async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, conte
     : blocks.filter(({ kind }) => kind !== 'footnote');
 }
 
-/** Sets the candidate's answer beside the strong one. */
-export function buildComparison(interview: InterviewState, { id, answer }: Topic): MessageBlock[] {
+/** Sets the candidate's answer beside the strong one. If it `followsAnswer`, the room doesn't quote that again. */
+export function buildComparison(
+  interview: InterviewState,
+  { id, answer }: Topic,
+  { followsAnswer = false } = {},
+): MessageBlock[] {
   const { answer: own, afterthought = '' } = getDiscussion(interview, id);
   return [
-    ...quoteCandidate('You said', own),
+    ...quoteCandidate('You said', own).map((block) => (followsAnswer ? markChatOnly(block) : block)),
     ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
     ...quoteCandidate('You added afterward', afterthought, MAX_AFTERTHOUGHT_LENGTH),
   ];

@@ -23,7 +23,7 @@ export function buildReminder(record: InterviewRecord, now: number): MessageBloc
   if (getPosition(state).endsWith('.topic-choice')) return [text(formatPrompt(state, problem)), ...controls];
   if (!getPosition(state).endsWith('.self-assessment'))
     return [
-      { ...footnote('I’m listening. Press Done when you’ve finished, or Ask for a fact.'), role: 'turn' },
+      markChatOnly(footnote('I’m listening. Press Done when you’ve finished, or Ask for a fact.')),
       markChatOnly(footnote('To go to another topic, press More.')),
       ...controls,
     ];
