@@ -13,6 +13,7 @@ import type {
 } from '../../adapters/web/wire.ts';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { showToast } from '../components/Toasts.tsx';
+import { flushDrafts } from '../lib/draft-sync.ts';
 import { ApiResponseError, createRequestId, requestJson } from '../lib/http.ts';
 import { updateMessages, useChatStore } from './store.ts';
 
@@ -122,6 +123,8 @@ export async function flushOutbox(): Promise<void> {
   const entry = useOutbox.getState().entries.find(({ rejection }) => !rejection);
   if (!entry) return;
   isFlushing = true;
+  // An interviewer answers from the saved drawing, and a form opens with the saved draft.
+  await flushDrafts();
   const retrySeconds = await deliver(entry);
   isFlushing = false;
   if (retrySeconds === undefined) void flushOutbox();

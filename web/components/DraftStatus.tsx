@@ -64,7 +64,7 @@ export function DraftNotices({ draft }: { readonly draft: SyncedDraft }) {
           onConfirm={() => draft.deleteVersion(deleting)}
           onClose={() => setDeleting(undefined)}
         >
-          The version in the editor stays. This can’t be undone.
+          The version that you see now stays. This can’t be undone.
         </ConfirmDialog>
       )}
     </>

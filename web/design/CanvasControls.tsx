@@ -15,15 +15,14 @@ import { Dialog } from '../components/Dialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { IconButton } from '../components/IconButton.tsx';
 import { showToast } from '../components/Toasts.tsx';
-import { exportImage, type ImageFormat, type WhiteboardScene } from './export-image.ts';
+import { type DiagramScene, exportImage, type ImageFormat } from './export-image.ts';
 
 interface CanvasControlsProps {
-  readonly scene: WhiteboardScene;
+  readonly scene: DiagramScene;
   readonly isMaximized: boolean;
   onToggleMaximized(): void;
   onFit(): void;
-  /** Without it, the boxes cannot be rearranged. */
-  onLayOut?(): void;
+  onLayOut(): void;
   /** Without it, notes cannot be added. */
   onAddNote?(): void;
 }
@@ -67,7 +66,7 @@ export function CanvasControls({
         <IconButton icon={Plus} label="Zoom in" shortcut="+" onClick={() => flow.zoomIn()} />
         <IconButton icon={Minus} label="Zoom out" shortcut="-" onClick={() => flow.zoomOut()} />
         <IconButton icon={Scan} label="Fit to view" shortcut="0" onClick={onFit} />
-        {onLayOut && <IconButton icon={WandSparkles} label="Auto layout" shortcut="L" onClick={onLayOut} />}
+        <IconButton icon={WandSparkles} label="Auto layout" shortcut="L" onClick={onLayOut} />
         {onAddNote && <IconButton icon={StickyNote} label="Add a note" shortcut="N" onClick={onAddNote} />}
         <IconButton
           icon={Download}

@@ -1,5 +1,5 @@
 /**
- * The whiteboard. `useWhiteboard.ts` holds the positions and notes, `layout.ts` and `arrangement.ts` place boxes and
+ * The judge's diagram. `useWhiteboard.ts` holds the positions and notes, `layout.ts` and `arrangement.ts` place boxes and
  * arrows, and this file turns them into React Flow's nodes and edges, and turns gestures into edits.
  */
 import '@xyflow/react/base.css';
@@ -11,22 +11,23 @@ import {
   type EdgeChange,
   type EdgeProps,
   MarkerType,
+  type Node,
   type NodeChange,
   ReactFlow,
-  type ReactFlowProps,
   ReactFlowProvider,
   useConnection,
   useReactFlow,
 } from '@xyflow/react';
+import { getCenter, measureBounds, formatPath } from '../../src/infra/render/drawing/geometry.ts';
 import { clamp, isEqual } from 'es-toolkit';
-import { type KeyboardEvent, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { useElementSize } from '../lib/element-size.ts';
 import { createRequestId } from '../lib/http.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
-import { findFreePlace, getCenter, measureBounds, measureRoutes, routeCalls, toBox } from './arrangement.ts';
+import { findFreePlace, measureRoutes, routeCalls, toBox } from './arrangement.ts';
 import { CanvasControls } from './CanvasControls.tsx';
 import { ComponentNode, type ComponentNodeType } from './ComponentNode.tsx';
 import {
@@ -36,7 +37,8 @@ import {
   renameComponents,
   useClipboard,
 } from './clipboard.ts';
-import { type CallEdgeRoute, type DesignOutline, formatPath, NODE_SIZE, shortenLabel } from './layout.ts';
+import { FLOW_OPTIONS, useStableHandlers, useStableItems } from './flow.ts';
+import { type CallEdgeRoute, type DesignOutline, NODE_SIZE, shortenLabel } from './layout.ts';
 import { measureNote, NoteEditorContext, NoteNode, type NoteNodeType } from './NoteNode.tsx';
 import { useWhiteboard } from './useWhiteboard.ts';
 import { chooseLayoutWidth, computeViewport, getZoomToFit, measureRoom, ZOOM } from './viewport.ts';
@@ -80,9 +82,6 @@ function CallEdge({ data, label, markerStart, markerEnd }: EdgeProps<CallEdgeTyp
 
 const NODE_TYPES = { component: ComponentNode, note: NoteNode };
 const EDGE_TYPES = { call: CallEdge };
-/** A hand moves a little during a click. */
-const CLICK_TOLERANCE_PX = 3;
-const MULTIPLE_SELECTION_KEYS = ['Shift', 'Control', 'Meta'];
 const NOTHING_DRAGGED: ReadonlyMap<string, DiagramPoint> = new Map();
 
 /** React Flow puts ids in CSS selectors, where some characters of a name would be invalid. */
@@ -91,41 +90,6 @@ const encodeId = (prefix: string, name: string) =>
 const getComponentId = (name: string) => encodeId('component', name);
 const getNoteId = (id: string) => encodeId('note', id);
 const getCallId = (index: number) => `call-${index}`;
-
-/** Reuses the items that haven't changed, so that React Flow redraws only the others during a drag. */
-function useStableItems<Item extends { id: string }>(items: Item[]): Item[] {
-  const previous = useRef(new Map<string, Item>());
-  const stable = items.map((item) => {
-    const old = previous.current.get(item.id);
-    return old && isEqual(old, item) ? old : item;
-  });
-  useEffect(() => {
-    previous.current = new Map(stable.map((item) => [item.id, item]));
-  });
-  return stable;
-}
-
-type FlowHandlers = Pick<
-  ReactFlowProps<CanvasNode, CallEdgeType>,
-  Extract<keyof ReactFlowProps, `on${string}`>
->;
-
-/** Returns functions that never change but call the latest handlers. A new handler would redraw every node and edge. */
-function useStableHandlers(handlers: FlowHandlers): FlowHandlers {
-  const latest = useRef(handlers);
-  useLayoutEffect(() => {
-    latest.current = handlers;
-  });
-  const [stable] = useState(() =>
-    Object.fromEntries(
-      Object.keys(handlers).map((name) => [
-        name,
-        (...args: unknown[]) => Reflect.apply(Reflect.get(latest.current, name), undefined, args),
-      ]),
-    ),
-  );
-  return stable;
-}
 
 const isValidConnection = ({ source, target }: { source: string; target: string }) => source !== target;
 
@@ -147,8 +111,6 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   const [fitRequestCount, setFitRequestCount] = useState(0);
   const room = measureRoom(width, height, isStatic);
   const board = useWhiteboard(design, whiteboard, width > 0 ? chooseLayoutWidth(room) : undefined);
-
-  const isReadOnly = isStatic || (whiteboard !== undefined && !whiteboard.onChange);
 
   // A drag is saved only when it ends, so that it doesn't redraw the rest of the page.
   const [dragged, setDragged] = useState(NOTHING_DRAGGED);
@@ -250,8 +212,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     wantsOverview.current = true;
     fitView();
   };
-  // Someone who watches another person draw follows the whole drawing as it grows.
-  const followedBounds = isReadOnly && rects.length > 0 && JSON.stringify(measureBounds(rects));
+  // A picture can't be panned, so it follows the whole design as it changes.
+  const followedBounds = isStatic && rects.length > 0 && JSON.stringify(measureBounds(rects));
   const refit = useEffectEvent(fitView);
   const fitKey = [
     width,
@@ -294,7 +256,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     shownNodeIds.current = nodeIds;
   }, [nodeIds]);
 
-  const applyChanges = (changes: Iterable<NodeChange<CanvasNode> | EdgeChange<CallEdgeType>>) => {
+  const applyChanges = (changes: Iterable<NodeChange | EdgeChange>) => {
     const ids = new Set(latestSelectedIds.current);
     const moved = new Map<string, DiagramPoint>();
     let isDragging = false;
@@ -320,11 +282,11 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   /** Shows a message if there is no room. */
   const hasRoomForNotes = (count: number) => {
     const hasRoom = notes.length + count <= DRAFT_LIMITS.notes;
-    if (!hasRoom) showToast(`A whiteboard can have at most ${DRAFT_LIMITS.notes} notes.`);
+    if (!hasRoom) showToast(`A diagram can have at most ${DRAFT_LIMITS.notes} notes.`);
     return hasRoom;
   };
   const addNote = (position?: DiagramPoint) => {
-    if (!whiteboard?.onChange || !hasRoomForNotes(1)) return;
+    if (!whiteboard || !hasRoomForNotes(1)) return;
     const { x, y, zoom } = flow.getViewport();
     const center = { x: (width / 2 - x) / zoom - NODE_SIZE.width / 2, y: (height / 2 - y) / zoom };
     const id = createRequestId();
@@ -337,7 +299,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
   };
   const editNote = (nodeId: string | undefined) => {
     const note = notes.find(({ id }) => getNoteId(id) === nodeId);
-    if (!note || isReadOnly || note.id === editedNoteId) return;
+    if (!note || note.id === editedNoteId) return;
     board.change(board.savedNotes);
     setEditedNoteId(note.id);
   };
@@ -370,7 +332,7 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
     return { components, notes: selected.notes };
   };
   const paste = (copied: Clipping | undefined) => {
-    if (!copied || !whiteboard?.onChange || !hasRoomForNotes(copied.notes.length)) return;
+    if (!copied || !whiteboard || !hasRoomForNotes(copied.notes.length)) return;
     const clipping = renameComponents(copied, names);
     const { components } = clipping;
     if (components.length > 0) {
@@ -471,25 +433,17 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
       }}
     >
       <NoteEditorContext value={noteEditor}>
-        <ReactFlow
+        <ReactFlow<Node, Edge>
           aria-label={`Diagram of ${design.title}`}
           nodes={nodes}
           edges={edges}
           nodeTypes={NODE_TYPES}
           edgeTypes={EDGE_TYPES}
+          {...FLOW_OPTIONS}
           {...handlers}
           isValidConnection={isValidConnection}
-          nodesDraggable={!isReadOnly}
+          nodesDraggable={!isStatic}
           nodesConnectable={onEdit !== undefined}
-          zoomOnDoubleClick={false}
-          selectNodesOnDrag={false}
-          nodeDragThreshold={CLICK_TOLERANCE_PX}
-          connectOnClick={false}
-          deleteKeyCode={null}
-          multiSelectionKeyCode={MULTIPLE_SELECTION_KEYS}
-          panActivationKeyCode={null}
-          minZoom={ZOOM.min}
-          maxZoom={ZOOM.max}
         >
           <Background gap={20} size={1.4} />
           {!isStatic && (
@@ -498,8 +452,8 @@ function Canvas({ design, onEdit, source, whiteboard, isStatic }: DesignCanvasPr
               isMaximized={isMaximized}
               onToggleMaximized={toggleMaximized}
               onFit={showOverview}
-              onLayOut={isReadOnly ? undefined : layOut}
-              onAddNote={whiteboard?.onChange && (() => addNote())}
+              onLayOut={layOut}
+              onAddNote={whiteboard && (() => addNote())}
             />
           )}
         </ReactFlow>

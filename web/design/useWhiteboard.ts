@@ -27,7 +27,7 @@ export function useWhiteboard(
   layoutWidth: number | undefined,
 ) {
   const [ownValue, setOwnValue] = useState(EMPTY_WHITEBOARD);
-  const { value, onChange = () => {} } = binding ?? { value: ownValue, onChange: setOwnValue };
+  const { value, onChange } = binding ?? { value: ownValue, onChange: setOwnValue };
   const designJson = useMemo(() => JSON.stringify(design), [design]);
   const graphJson = useMemo(() => JSON.stringify(toDesignGraph(design)), [design]);
   const layout = useMemo(
@@ -50,7 +50,7 @@ export function useWhiteboard(
       isArranged &&
       [...placed.keys()].some((name) => !value.positions.some((saved) => saved.name === name))
     )
-      binding?.onAutoPlace?.(listPositionsToSave(placed, value.positions));
+      binding?.onAutoPlace(listPositionsToSave(placed, value.positions));
   });
   const isShown = layoutWidth !== undefined;
   useEffect(() => {

@@ -1,13 +1,31 @@
 import { Import } from 'lucide-react';
-import { lazy, Suspense, useEffect, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
 import { looksLikeDrawing } from '../../src/drawings/formats.ts';
 import type { ImportDialogProps } from './ImportDialog.tsx';
 
 const ImportDialog = lazy(() => import('./ImportDialog.tsx'));
 
-/** Opens the import dialog. So does dropping a file on the page, or pasting a drawing or a file outside a form field. */
-export function ImportButton(props: Omit<ImportDialogProps, 'received' | 'onClose'>) {
-  const [opening, setOpening] = useState<Pick<ImportDialogProps, 'received'>>();
+/** Downloads the dialog and its readers only when it opens. */
+export const LazyImportDialog = (props: ImportDialogProps) => (
+  <Suspense>
+    <ImportDialog {...props} />
+  </Suspense>
+);
+
+/** Imports a drawing's boxes into a design for the judge. */
+export const ImportButton = (props: Omit<ImportDialogProps, 'received' | 'onClose'>) => (
+  <ImportTrigger renderDialog={(opening) => <ImportDialog {...props} {...opening} />} />
+);
+
+export interface ImportOpening {
+  /** A text or a file that was pasted or dropped on the page. */
+  readonly received?: string | File;
+  onClose(): void;
+}
+
+/** A button that opens a dialog. So does dropping a file on the page, or pasting a drawing or a file outside a form field. */
+export function ImportTrigger({ renderDialog }: { renderDialog(opening: ImportOpening): ReactNode }) {
+  const [opening, setOpening] = useState<Pick<ImportOpening, 'received'>>();
   useEffect(() => {
     const receive = (event: Event, received: string | File | undefined) => {
       if (!received) return;
@@ -49,11 +67,7 @@ export function ImportButton(props: Omit<ImportDialogProps, 'received' | 'onClos
         <Import />
         <span className="label">Import</span>
       </button>
-      {opening && (
-        <Suspense>
-          <ImportDialog {...props} {...opening} onClose={() => setOpening(undefined)} />
-        </Suspense>
-      )}
+      {opening && <Suspense>{renderDialog({ ...opening, onClose: () => setOpening(undefined) })}</Suspense>}
     </>
   );
 }

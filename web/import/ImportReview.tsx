@@ -9,11 +9,12 @@ interface ImportReviewProps {
   /** The current design. */
   readonly text: string;
   onConfirm(design: ImportedDesign): void;
-  onBack(): void;
+  readonly cancelLabel: string;
+  onCancel(): void;
 }
 
 /** Lists every box with a menu of types. Arrows are not imported, because the flows imply them. */
-export function ImportReview({ drawing, text, onConfirm, onBack }: ImportReviewProps) {
+export function ImportReview({ drawing, text, onConfirm, cancelLabel, onCancel }: ImportReviewProps) {
   const [choices, setChoices] = useState(drawing.boxes);
   const { text: importedText, boxes: rows } = addComponents(text, choices);
   const added = rows.filter(({ isAdded }) => isAdded);
@@ -52,8 +53,8 @@ export function ImportReview({ drawing, text, onConfirm, onBack }: ImportReviewP
         <button type="button" className="primary" disabled={added.length === 0} onClick={confirm}>
           Add components
         </button>
-        <button type="button" onClick={onBack}>
-          Back
+        <button type="button" onClick={onCancel}>
+          {cancelLabel}
         </button>
         <span className="hint">The rest of your design stays as it is.</span>
       </div>

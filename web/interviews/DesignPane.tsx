@@ -1,67 +1,105 @@
-import { Eye } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useEffect, useEffectEvent, useMemo, useState } from 'react';
+/**
+ * The room's whiteboard, and the judge's workspace behind it. The workspace edits only the draft's text, and lays its
+ * diagram out automatically, so it can't disturb the drawing.
+ */
+import './design-pane.css';
+import { ArrowLeft } from 'lucide-react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { useSearchParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
-import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../src/lib/drafts.ts';
+import { getInterviewDraftName } from '../../src/lib/drafts.ts';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
+import { DraftBoard } from '../drawing/DraftBoard.tsx';
+import { DrawingBoard } from '../drawing/DrawingBoard.tsx';
+import { LazyImportDialog } from '../import/ImportButton.tsx';
 import { DisputeButton } from '../judge/DisputeButton.tsx';
 import { JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
 import { useSaveShortcut } from '../lib/keyboard.ts';
-import { useSyncedDraft, type WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { useStableValue } from '../lib/stable-value.ts';
+import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { interviewApi } from './api.ts';
+import { useInterviewDrawing } from './InterviewDrawing.tsx';
 
-const DesignCanvas = lazy(async () => ({
-  default: (await import('../design/DesignCanvas.tsx')).DesignCanvas,
-}));
-
-const NO_DESIGN = { title: 'your notes', components: [], calls: [] };
-
-/** Every poll brings a new copy of each value, which must not reconfigure the editor or redraw the diagram. */
-function useStableValue<Value>(value: Value): Value {
-  const json = JSON.stringify(value);
-  return useMemo(() => (json === undefined ? undefined : JSON.parse(json)), [json]);
+interface DesignPaneProps {
+  readonly caption: ReactNode;
+  readonly notices?: ReactNode;
+  readonly board: ReactNode;
+  /** It is absent while the judge has nothing to offer. */
+  readonly workspace: ReactNode;
+  /** The label of the button that opens the workspace. */
+  readonly openLabel?: string;
+  onOpen?(): void;
 }
 
-interface NotesBoardProps {
-  readonly whiteboard: WhiteboardBinding;
-  readonly children: ReactNode;
-}
-
-/** The whiteboard before the brief is revealed. Its notes stay when the design joins them. */
-function NotesBoard({ whiteboard, children }: NotesBoardProps) {
+/** Shows the whiteboard or, with `?judge` in the URL, the workspace. Only one is mounted, because both take dropped files. */
+function DesignPane({
+  caption,
+  notices,
+  board,
+  workspace,
+  openLabel = 'See the written design',
+  onOpen,
+}: DesignPaneProps) {
+  const [params, setParams] = useSearchParams();
+  const showsWorkspace = Boolean(workspace) && params.has('judge');
+  function toggle() {
+    const next = new URLSearchParams(params);
+    if (showsWorkspace) next.delete('judge');
+    else {
+      next.set('judge', '');
+      onOpen?.();
+    }
+    setParams(next, { replace: true });
+  }
   return (
-    <div className="notes-board">
-      {children}
-      <Suspense fallback={<Loading />}>
-        <DesignCanvas design={NO_DESIGN} whiteboard={whiteboard} />
-      </Suspense>
+    <div className="design-pane">
+      <div className="toolbar">
+        <span className="hint">{caption}</span>
+        {workspace && (
+          <button type="button" onClick={toggle}>
+            {showsWorkspace && <ArrowLeft />}
+            {showsWorkspace ? 'Back to the whiteboard' : openLabel}
+          </button>
+        )}
+      </div>
+      {notices}
+      <div className="content">{showsWorkspace ? workspace : board}</div>
     </div>
   );
 }
 
-/** The candidate's design as everyone else sees it. */
+function ReadOnlyBoard({ room }: { readonly room: InterviewRoom }) {
+  const { data, error, mutate } = useInterviewDrawing(room);
+  if (error) return <ErrorMessage error={error} onRetry={() => mutate()} />;
+  return data ? <DrawingBoard label="Whiteboard" drawing={data} /> : <Loading />;
+}
+
+/** The candidate's work as everyone else sees it. */
 export function LiveDesignPane({ room }: { readonly room: InterviewRoom }) {
+  // Every poll brings a new copy, which must not reconfigure the editor.
   const brief = useStableValue(room.brief);
-  const whiteboard = { value: useStableValue(room.draft.whiteboard ?? EMPTY_WHITEBOARD) };
-  const caption = (
-    <span className="hint">
-      <Eye /> {room.people[0]?.name}’s whiteboard{room.clock.status === 'over' ? '' : ', live'}
-    </span>
-  );
-  if (!brief) return <NotesBoard whiteboard={whiteboard}>{caption}</NotesBoard>;
   return (
-    <JudgeWorkspace
-      brief={brief}
-      showsBrief
-      startsOnWhiteboard
-      text={room.draft.text}
-      whiteboard={whiteboard}
-      judged={room.submission}
-      initialPanelId="diagram"
-      toolbar={caption}
+    <DesignPane
+      caption={`${room.people[0]?.name}’s design, ${room.clock.status === 'over' ? 'as it was at the end' : 'live'}`}
+      board={<ReadOnlyBoard room={room} />}
+      workspace={
+        brief &&
+        room.draft.text !== room.starter && (
+          <JudgeWorkspace
+            brief={brief}
+            showsBrief
+            text={room.draft.text}
+            judged={room.submission}
+            initialPanelId="diagram"
+            toolbar={<span className="hint">Only the candidate can edit it.</span>}
+          />
+        )
+      }
     />
   );
 }
@@ -81,14 +119,21 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
   const [message, setMessage] = useState<string>();
   const isOver = room.clock.status === 'over';
   useSaveShortcut(isOver ? undefined : () => saveAndAnnounce(draft));
-  // Others can still open the room afterward, so a note that was meant to be private would reach them.
-  const whiteboard = isOver ? { value: draft.whiteboard.value } : draft.whiteboard;
+  const [isImporting, setIsImporting] = useState(false);
+  const [offeredBoxIds, setOfferedBoxIds] = useState<readonly string[]>([]);
 
-  // The room learns of an edit in another browser or in chat's form before the draft does.
-  const catchUp = useEffectEvent((savedText: string) => {
-    if (savedText !== draft.text && draft.isSavedToAccount) draft.refresh();
+  // The room learns of an edit in another browser, in chat's form or by an attachment before the draft does.
+  const catchUp = useEffectEvent((savedText: string, savedVersion: string | undefined) => {
+    if (draft.isSavedToAccount && (savedText !== text || savedVersion !== draft.version)) draft.refresh();
   });
-  useEffect(() => catchUp(room.draft.text), [room.draft.text]);
+  useEffect(() => catchUp(room.draft.text, room.drawingVersion), [room.draft.text, room.drawingVersion]);
+
+  /** Someone who goes back and forth is asked again only once they have drawn another box. */
+  function offerNewBoxes() {
+    const ids = draft.drawing.boxes.map(({ id }) => id);
+    setIsImporting(ids.some((id) => !offeredBoxIds.includes(id)));
+    setOfferedBoxIds(ids);
+  }
 
   async function submit() {
     setMessage(undefined);
@@ -97,26 +142,12 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
     await refresh();
   }
 
-  if (!brief)
-    return (
-      <NotesBoard whiteboard={whiteboard}>
-        <p className="hint">
-          {isOver
-            ? 'The interview is over, so the whiteboard can no longer be changed.'
-            : 'Double-click the whiteboard to note requirements and estimates.'}
-          {room.format !== 'solo' && ' Everyone in the room sees it.'}
-        </p>
-        <DraftNotices draft={draft} />
-      </NotesBoard>
-    );
-  return (
+  const workspace = brief && (
     <JudgeWorkspace
       brief={brief}
       showsBrief
-      startsOnWhiteboard
       text={text}
       onChange={isOver ? undefined : draft.setText}
-      whiteboard={whiteboard}
       onSubmit={acceptsDesign ? submit : undefined}
       judged={
         submission && {
@@ -127,24 +158,26 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
       }
       toolbar={
         <>
-          <span className="hint">{describeSubmitting(room)}</span>
+          <span className="hint">
+            {isOver ? 'It can no longer be changed.' : 'Using the judge is optional.'}
+          </span>
           {!isOver && (
-            <>
-              {draft.exists && (
-                <span className="badge">
-                  <DraftStatus draft={draft} />
-                </span>
-              )}
-              <ResetDesignButton
-                description="This replaces your design with the starter, which has only the problem’s operations."
-                onReset={() => draft.setText(room.starter)}
-              />
-            </>
+            <ResetDesignButton
+              description="This replaces your design with the starter, which has only the problem’s operations."
+              onReset={() => draft.setText(room.starter)}
+            />
           )}
         </>
       }
     >
-      <DraftNotices draft={draft} />
+      {isImporting && !isOver && (
+        <LazyImportDialog
+          received={draft.drawing}
+          text={text}
+          onChange={draft.setText}
+          onClose={() => setIsImporting(false)}
+        />
+      )}
       {room.isVerdictHeld && (
         <p className="callout info">
           Answer the question about your design, and then you’ll see the verdict.
@@ -157,9 +190,28 @@ export function CandidateDesignPane({ room, refresh }: CandidateDesignPaneProps)
       )}
     </JudgeWorkspace>
   );
-}
-
-function describeSubmitting({ clock, format }: InterviewRoom): string {
-  if (clock.status === 'over') return 'The interview is over.';
-  return `Writing it down is optional.${format === 'solo' ? '' : ' Everyone here sees it.'}`;
+  if (isOver)
+    return (
+      <DesignPane
+        caption="Your design, as it was at the end"
+        board={<ReadOnlyBoard room={room} />}
+        workspace={text !== room.starter && workspace}
+      />
+    );
+  return (
+    <DesignPane
+      caption={
+        <>
+          {room.format === 'solo' ? 'Your design' : 'Everyone here sees this'}
+          {draft.exists && ' · '}
+          <DraftStatus draft={draft} />
+        </>
+      }
+      notices={<DraftNotices draft={draft} />}
+      board={<DraftBoard draft={draft} />}
+      workspace={draft.isLoaded && workspace}
+      openLabel="Test it with the judge"
+      onOpen={offerNewBoxes}
+    />
+  );
 }

@@ -62,8 +62,6 @@ interface JudgeWorkspaceProps {
   readonly brief: Brief;
   /** Whether to show the brief in a panel, for a page that doesn't show it itself. */
   readonly showsBrief?: boolean;
-  /** Gives the diagram the whole workspace until the user chooses an editor, which is remembered apart from practice. */
-  readonly startsOnWhiteboard?: boolean;
   readonly text: string;
   /** Without it, the text is read-only. */
   onChange?(text: string): void;
@@ -95,7 +93,6 @@ interface JudgeWorkspaceProps {
 export function JudgeWorkspace({
   brief,
   showsBrief,
-  startsOnWhiteboard,
   text,
   onChange,
   whiteboard,
@@ -118,8 +115,8 @@ export function JudgeWorkspace({
   const { errors } = reading;
   const builder = useBuilder(brief, reading.design, text, reading.usesSql ? undefined : onChange);
   const defaultEditor = useIsWideScreen() ? 'text' : 'menus';
-  const [storedMode, setMode] = useStoredText(startsOnWhiteboard ? 'interview/editor' : 'judge/editor');
-  const mode = storedMode ?? (startsOnWhiteboard ? 'whiteboard' : defaultEditor);
+  const [storedMode, setMode] = useStoredText('judge/editor');
+  const mode = storedMode ?? defaultEditor;
   const showsMenus = mode === 'menus' && onChange;
   const flowLine = showsMenus ? builder.flow?.line : undefined;
   const focus = useMemo(() => (flowLine === undefined ? undefined : { flowLine }), [flowLine]);
@@ -167,7 +164,7 @@ export function JudgeWorkspace({
   }
 
   const binding: EditorBinding = {
-    hasLineNumbers: !showsMenus && mode !== 'whiteboard',
+    hasLineNumbers: !showsMenus,
     onHighlightLine: showLine,
     onPlay: setPlayedVerdict,
   };
@@ -311,7 +308,7 @@ export function JudgeWorkspace({
   const panelTabs = (
     <Tabs<PanelId> label="Design panels" tabs={panels} selectedId={selectedId} onSelect={setPanelId} />
   );
-  const renderModeButton = (id: 'whiteboard' | 'menus' | 'text', label: string) => (
+  const renderModeButton = (id: 'menus' | 'text', label: string) => (
     <button
       type="button"
       aria-pressed={mode === id}
@@ -326,10 +323,9 @@ export function JudgeWorkspace({
   return (
     <div ref={container} className={`judge-workspace ${direction}`}>
       <div className="toolbar">
-        {(onChange || startsOnWhiteboard) && (
+        {onChange && (
           <fieldset className="modes" aria-label="Editor">
-            {startsOnWhiteboard && renderModeButton('whiteboard', 'Board')}
-            {onChange && renderModeButton('menus', 'Menus')}
+            {renderModeButton('menus', 'Menus')}
             {renderModeButton('text', 'Text')}
           </fieldset>
         )}
@@ -378,22 +374,14 @@ export function JudgeWorkspace({
         {isJudging ? 'Judging your design…' : judged && formatVerdictTitle(judged.verdict)}
       </p>
       <div className="panes" data-shown={selectedId}>
-        {mode === 'whiteboard' ? (
-          <>
-            {/* The diagram edits the design through the editor. */}
-            <div hidden>{editorPane}</div>
-            {panelTabs}
-          </>
-        ) : (
-          <SplitPanes
-            layoutName={`judge/${direction}/${layout}`}
-            label="Editor size"
-            direction={direction}
-            defaultFirstPanePercent={EDITOR_PERCENT[layout]}
-            firstPane={editorPane}
-            secondPane={panelTabs}
-          />
-        )}
+        <SplitPanes
+          layoutName={`judge/${direction}/${layout}`}
+          label="Editor size"
+          direction={direction}
+          defaultFirstPanePercent={EDITOR_PERCENT[layout]}
+          firstPane={editorPane}
+          secondPane={panelTabs}
+        />
       </div>
     </div>
   );

@@ -48,7 +48,7 @@ interface SyncState {
 
 /** By storage key. */
 export const useSyncStates = create<Readonly<Record<string, SyncState>>>(() => ({}));
-const timers = new Map<string, number>();
+const timers = new Map<string, { readonly ref: DraftRef; readonly id: number }>();
 const requests = new Map<string, Promise<void>>();
 
 export const getStorageKey = ({ userId, name }: DraftRef): string => getDraftKey(userId, `synced/${name}`);
@@ -63,9 +63,9 @@ export function parseLocalDraft(
 ): LocalDraft | undefined {
   try {
     const draft = applyProgress(JSON.parse(json ?? ''), parseProgress(progressJson));
-    const { version, text = '', whiteboard: { positions = [], notes = [] } = {} } = draft;
+    const { version, text = '', whiteboard: { positions = [], notes = [], boxes = [] } = {} } = draft;
     if (typeof version !== 'string' || typeof text !== 'string') return undefined;
-    const hasValidPositions = [...positions, ...notes].every(
+    const hasValidPositions = [...positions, ...notes, ...boxes].every(
       ({ x, y }) => Number.isFinite(x) && Number.isFinite(y),
     );
     return hasValidPositions ? draft : { ...draft, whiteboard: undefined };
@@ -122,17 +122,13 @@ export function editDraft(ref: DraftRef, change: DraftContent): void {
 
 function scheduleSync(ref: DraftRef, delayMs: number): void {
   const key = getStorageKey(ref);
-  if (!timers.has(key))
-    timers.set(
-      key,
-      window.setTimeout(() => void syncDraft(ref), delayMs),
-    );
+  if (!timers.has(key)) timers.set(key, { ref, id: window.setTimeout(() => void syncDraft(ref), delayMs) });
 }
 
 /** Saves the browser's changes, or loads the account's draft if there are none. It never rejects. */
 export function syncDraft(ref: DraftRef): Promise<void> {
   const key = getStorageKey(ref);
-  clearTimeout(timers.get(key));
+  clearTimeout(timers.get(key)?.id);
   timers.delete(key);
   if (ref.userId === DEMO_USER_ID) return Promise.resolve();
   const request = (requests.get(key) ?? Promise.resolve()).then(async () => {
@@ -196,10 +192,16 @@ export function savePendingDrafts(userId: string): void {
   }
 }
 
+/** Saves this tab's latest edits at once, for a request that makes the server read a draft. It never rejects. */
+export async function flushDrafts(): Promise<void> {
+  for (const { ref } of [...timers.values()]) void syncDraft(ref);
+  await Promise.all(requests.values());
+}
+
 /** Deletes all of the user's drafts from their account, and then their drafts and saved results from this browser. */
 export async function deleteAllDrafts(userId: string): Promise<void> {
   // A save that is under way would bring its draft back.
-  for (const timer of timers.values()) clearTimeout(timer);
+  for (const { id } of timers.values()) clearTimeout(id);
   timers.clear();
   await Promise.all(requests.values());
   await accountApi.call('settings/delete-drafts', {});

@@ -1,6 +1,8 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { type DraftVersion, EMPTY_WHITEBOARD, type Whiteboard } from '../../src/lib/drafts.ts';
+import { type Drawing, getDrawing } from '../../src/lib/drawing.ts';
 import {
+  type DraftRef,
   deleteVersion,
   editDraft,
   getProgressKey,
@@ -13,18 +15,18 @@ import {
 } from './draft-sync.ts';
 import { getDraftKey } from './drafts.ts';
 import { DEMO_USER_ID, useUserId } from './session.ts';
+import { useStableValue } from './stable-value.ts';
 import { readStoredText, useStoredText, writeStoredText } from './storage.ts';
 
-/** Connects a canvas to the positions and notes of a draft. */
+/** Connects the judge's diagram to the positions and notes of a draft. */
 export interface WhiteboardBinding {
   readonly value: Whiteboard;
-  /** Without it, the whiteboard is someone else's, and can only be looked at. */
-  onChange?(value: Whiteboard): void;
+  onChange(value: Whiteboard): void;
   /**
    * Reports where the canvas has placed components by itself. The positions are saved only along with an edit, because
    * merely looking at a draft must not conflict with editing it elsewhere.
    */
-  onAutoPlace?(positions: Whiteboard['positions']): void;
+  onAutoPlace(positions: Whiteboard['positions']): void;
 }
 
 export type SyncedDraft = ReturnType<typeof useSyncedDraft>;
@@ -42,6 +44,9 @@ export function useSyncedDraft(name: string) {
   const [progressJson] = useStoredText(getProgressKey(ref));
   const draft = useMemo(() => parseLocalDraft(json, progressJson), [json, progressJson]);
   const { otherVersions = [], error } = useSyncStates((states) => states[getStorageKey(ref)]) ?? {};
+  const [loadedRef, setLoadedRef] = useState<DraftRef>();
+  // Saving or typing parses the draft again, which must not look like a change to the drawing.
+  const drawing = useStableValue(getDrawing(draft?.whiteboard));
 
   useEffect(() => {
     // Earlier versions kept only the text, and only in the browser.
@@ -52,7 +57,7 @@ export function useSyncedDraft(name: string) {
       writeStoredText(legacyKey, undefined);
     }
     const sync = () => void syncDraft(ref);
-    sync();
+    void syncDraft(ref).then(() => setLoadedRef(ref));
     const listeners = new AbortController();
     for (const type of ['focus', 'online']) window.addEventListener(type, sync, listeners);
     return () => listeners.abort();
@@ -72,6 +77,11 @@ export function useSyncedDraft(name: string) {
     text: draft?.text,
     setText: (text: string) => editDraft(ref, { text }),
     whiteboard,
+    drawing,
+    setDrawing: (changed: Drawing) => editDraft(ref, { whiteboard: { positions: [], ...changed } }),
+    /** Whether the first attempt to reach the account is over, even if it failed. */
+    isLoaded: loadedRef === ref,
+    version: draft?.version,
     /** Deletes the text, the positions and the notes. */
     clear: () => editDraft(ref, { text: undefined, whiteboard: undefined }),
     exists: draft?.text !== undefined || draft?.whiteboard !== undefined,

@@ -3,15 +3,13 @@ import './problems.css';
 import { Fragment, memo, useRef, useState } from 'react';
 import { Link, useParams } from 'wouter';
 import type { ProblemAnswer, ProblemDetails } from '../../src/features/interview/api.ts';
-import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { useVisibleSections } from '../course/reading.ts';
 import { TableOfContents } from '../course/TableOfContents.tsx';
 import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
-import { LOAD_ONCE } from '../lib/api.ts';
-import { useTheme } from '../lib/theme.ts';
 import { SpoilerWarning, toHeadingId } from './Answer.tsx';
+import { AnswerFigure, useModelAnswer } from './AnswerFigure.tsx';
 import { JudgedOption } from './JudgedOption.tsx';
 import { Prose } from './Prose.tsx';
 import { SKETCH_SECTION, SketchCheck } from './SketchCheck.tsx';
@@ -25,11 +23,7 @@ export default function ModelAnswerPage() {
   const judged = list.data?.problems.find(({ id }) => id === problem.data?.id);
   const isSolved = judged?.status === 'solved';
   const isRevealed = hasAsked || isSolved;
-  // The server records each request as a look at the answer, so each opening sends one and nothing else does.
-  const answer = interviewApi.useQuery('mock/model-answer', isRevealed ? { problem: name } : null, {
-    ...LOAD_ONCE,
-    revalidateIfStale: true,
-  });
+  const answer = useModelAnswer(name, isRevealed);
 
   if (!problem.data) return <PendingPage query={problem} />;
   if (!list.data) return <PendingPage query={list} />;
@@ -69,7 +63,7 @@ function Article({ problem, answer }: ArticleProps) {
           <Prose markdown={problem.prompt} />
         </header>
         <Sections problem={problem} answer={answer} />
-        <SketchCheck problem={problem.id} points={answer.points} />
+        <SketchCheck problem={problem.id} answer={answer} />
         <Link className="button" href={`/problems/${problem.id}`}>
           Back to the problem
         </Link>
@@ -91,7 +85,7 @@ const Sections = memo(function Sections({ problem, answer }: ArticleProps) {
             </h3>
           )}
           <Prose markdown={page.above} />
-          {page.figure && <Figure problem={problem.id} {...page.figure} />}
+          {page.figure && <AnswerFigure problem={problem.id} {...page.figure} />}
           {page.designPath && <JudgedOption problem={problem.id} path={page.designPath} />}
           <Prose markdown={page.below} />
         </Fragment>
@@ -99,26 +93,3 @@ const Sections = memo(function Sections({ problem, answer }: ArticleProps) {
     </section>
   ));
 });
-
-function Figure({
-  problem,
-  path,
-  description,
-}: Readonly<Record<'problem' | 'path' | 'description', string>>) {
-  const { data, error, mutate } = interviewApi.useQuery(
-    'mock/answer-figure',
-    { problem, path, theme: useTheme() },
-    { ...LOAD_ONCE, keepPreviousData: true },
-  );
-  return (
-    <figure className="lesson-figure drawn" aria-busy={!data && !error}>
-      {data ? (
-        <img src={data.url} width={data.width} height={data.height} alt={description} />
-      ) : error ? (
-        <ErrorMessage error={error} onRetry={() => mutate()} />
-      ) : (
-        <p className="placeholder">Drawing…</p>
-      )}
-    </figure>
-  );
-}

@@ -25,6 +25,7 @@ import {
 } from '../../src/features/design/browser.ts';
 import type { ProblemDetails } from '../../src/features/interview/api.ts';
 import { getProblemDraftName } from '../../src/lib/drafts.ts';
+import type { Drawing } from '../../src/lib/drawing.ts';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { DraftNotices, DraftStatus, saveAndAnnounce } from '../components/DraftStatus.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -34,6 +35,7 @@ import { Tabs } from '../components/Tabs.tsx';
 import { designApi } from '../design/api.ts';
 import { HelpTopics } from '../design/HelpTopics.tsx';
 import { ResetDesignButton } from '../design/ResetDesignButton.tsx';
+import { LazyImportDialog } from '../import/ImportButton.tsx';
 import { DisputeButton } from '../judge/DisputeButton.tsx';
 import { type JudgedDesign, JudgeWorkspace } from '../judge/JudgeWorkspace.tsx';
 import { useSequenceDiagram } from '../judge/useSequenceDiagram.ts';
@@ -99,6 +101,8 @@ export function ProblemWorkspace({
   const part = followUp > 0 ? 'follow-up' : isFromMemory ? 'from-memory' : undefined;
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
+  // Test it with the judge brings a drawing, whose boxes the user can add to the draft.
+  const [drawing, setDrawing] = useState<Drawing | undefined>(history.state?.drawing);
   const selectTab = (tab: string) =>
     setParams(
       {
@@ -153,7 +157,8 @@ export function ProblemWorkspace({
     });
   function close() {
     setOpened(undefined);
-    // Otherwise a reload would cover the draft with that design again.
+    setDrawing(undefined);
+    // Otherwise a reload would cover the draft with that design or drawing again.
     history.replaceState(null, '');
   }
 
@@ -320,6 +325,15 @@ export function ProblemWorkspace({
         />
       ) : (
         mainPane
+      )}
+      {drawing && draft.isLoaded && (
+        <LazyImportDialog
+          received={drawing}
+          text={text}
+          onChange={draft.setText}
+          whiteboard={draft.whiteboard}
+          onClose={close}
+        />
       )}
     </div>
   );

@@ -1,11 +1,13 @@
 import { xor } from 'es-toolkit/array';
 import { upperFirst } from 'es-toolkit/string';
 import { useState } from 'react';
-import type { SketchPoint } from '../../src/features/interview/api.ts';
+import type { ProblemAnswer } from '../../src/features/interview/api.ts';
 import { getSketchDraftName } from '../../src/lib/drafts.ts';
+import { isDrawingEmpty } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
+import { DrawingComparison } from '../drawing/DrawingComparison.tsx';
 import { interviewApi } from '../interviews/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 
@@ -13,12 +15,14 @@ export const SKETCH_SECTION = { id: 'check-your-sketch', title: 'Check your sket
 
 interface SketchCheckProps {
   readonly problem: string;
-  readonly points: readonly SketchPoint[];
+  readonly answer: ProblemAnswer;
 }
 
-/** Ends a model answer with the reader's notes and the points to tick. */
-export function SketchCheck({ problem, points }: SketchCheckProps) {
-  const notes = useSyncedDraft(getSketchDraftName(problem)).text?.trim();
+/** Ends a model answer with the reader's drawing and notes, and the points to tick. */
+export function SketchCheck({ problem, answer }: SketchCheckProps) {
+  const { points } = answer;
+  const { text, drawing } = useSyncedDraft(getSketchDraftName(problem));
+  const notes = text?.trim();
   const { data, mutate } = interviewApi.useQuery('mock/sketches', {});
   const [editedIds, setEditedIds] = useState<readonly string[]>();
   const [error, setError] = useState<unknown>();
@@ -37,6 +41,9 @@ export function SketchCheck({ problem, points }: SketchCheckProps) {
   return (
     <section id={SKETCH_SECTION.id} tabIndex={-1}>
       <h2>{SKETCH_SECTION.title}</h2>
+      {!isDrawingEmpty(drawing) && (
+        <DrawingComparison drawing={drawing} problemId={problem} answer={answer} />
+      )}
       {notes && <blockquote className="card sketch-notes">{notes}</blockquote>}
       <fieldset className="points">
         <legend>Tick the points that you had</legend>

@@ -7,6 +7,7 @@ import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
+import { DraftBoard } from '../drawing/DraftBoard.tsx';
 import { interviewApi } from '../interviews/api.ts';
 import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
@@ -28,32 +29,39 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
   const countsAsHelp = list.data.problems.some((problem) => problem.id === id && problem.status !== 'solved');
   return (
     <Page title={title} description="Sketch, then read" className="sketch">
-      <Markdown source={prompt} />
-      <details>
-        <summary>Requirements</summary>
-        <Prose markdown={requirements} />
-      </details>
-      <Markdown source={instructions} />
+      <div className="stack">
+        <Markdown source={prompt} />
+        <details>
+          <summary>Requirements</summary>
+          <Prose markdown={requirements} />
+        </details>
+        <Markdown source={instructions} />
+      </div>
+      <div className="sketch-board">
+        <DraftNotices draft={draft} />
+        <div className="frame">
+          <DraftBoard draft={draft} />
+        </div>
+      </div>
       <div className="stack">
         <label htmlFor={notesId}>Your notes</label>
         <textarea
           id={notesId}
-          rows={9}
+          rows={5}
+          disabled={!draft.isLoaded}
           value={draft.text ?? ''}
           onChange={({ target }) => draft.setText(target.value)}
         />
-        <p className="toolbar hint">
-          <Link href={`/problems/${id}`}>Draw on the whiteboard instead</Link>
-          <DraftStatus draft={draft} />
-        </p>
-        <DraftNotices draft={draft} />
         <div className="toolbar">
           <ModelAnswerLink problem={id} isRevealed />
+          <span className="hint">
+            <DraftStatus draft={draft} />
+          </span>
         </div>
         {countsAsHelp && (
           <p className="hint">
             Reading the answer counts as help with the judged design for a day.{' '}
-            <Link href={`/problems/${id}`}>Solve it first</Link>
+            <Link href={`/problems/${id}`}>Solve it in the judge’s editor first</Link>
           </p>
         )}
       </div>

@@ -57,7 +57,7 @@ export async function describeSketchTask(problem: Problem, context: InterviewCon
     prompt,
     requirements: modelAnswer.Requirements.flatMap(({ above, below }) => [above, below]).join('\n\n'),
     instructions: [
-      '**Take about ten minutes,** in notes or on paper. Nothing is timed or graded.',
+      '**Take about ten minutes.** Draw boxes and arrows on the whiteboard or on paper, and note your reasons. Nothing is timed or graded.',
       '',
       '1. What are the main components, what do they store, and how does a request flow through them?',
       ...listSketchQuestions(problem)

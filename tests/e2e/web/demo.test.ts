@@ -269,6 +269,12 @@ describe('the static demo', () => {
     await waitForText(/^\s*Solved$/);
     await waitForText('# The insert decides');
 
+    const tutorialUrl = page.url();
+    await page.goto('answers/payments');
+    await page.getByRole('button', { name: 'Add a queue' }).click();
+    await page.getByLabel('Your notes').fill('Charge once');
+    await page.goto(tutorialUrl);
+
     await page.evaluate(`for (let size = 2 ** 22, i = 0; size >= 1; i++)
       try { localStorage.setItem(i, 'x'.repeat(size)); } catch { size /= 2; }`);
     await submitTutorialDesign(page, 'rejected/1-check-then-write');
@@ -276,13 +282,16 @@ describe('the static demo', () => {
     await waitForText('Rejected by the Races test');
     await waitForText('This browser can’t store your draft');
 
-    await page.goto('answers/payments');
-    await page.getByLabel('Your notes').waitFor();
     await page.goto('problems/payments/answer');
     await page.getByRole('button', { name: 'Reveal the answer' }).click();
     await page.locator('nav [aria-current="page"]', { hasText: 'Learn' }).waitFor();
     await page.getByRole('button', { name: 'Finish' }).click();
     await waitForText('You had 0 of');
+    await page.locator('.drawing-comparison img').waitFor();
+    await page.getByRole('link', { name: 'Test it with the judge' }).click();
+    await page.getByLabel('Type of Queue').waitFor();
+    await page.goBack();
+    await page.getByRole('button', { name: 'Reveal the answer' }).click();
     await page.getByRole('link', { name: 'Open and change it' }).first().click();
     await page.getByRole('button', { name: 'Back to my draft' }).waitFor();
     expect(problems).toEqual([]);

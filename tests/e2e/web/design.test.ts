@@ -1,6 +1,6 @@
 // @module-tag slow
 
-/** The whiteboard, drafts and imports of a problem's page. */
+/** The diagram, drafts and imports of a problem's page. */
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -379,7 +379,7 @@ it('does not draw a design that is large enough to freeze the page [INPUT-10]', 
   await page.context().close();
 });
 
-it('works as a whiteboard from the keyboard, and exports markup as text', async () => {
+it('edits the diagram from the keyboard, and exports markup as text', async () => {
   const page = await openProblem('Gil');
   await writeText(page, DESIGN);
   const { keyboard } = page;
@@ -430,9 +430,9 @@ it('works as a whiteboard from the keyboard, and exports markup as text', async 
 
   await findNode(page, 'db2').press('Delete');
   await pollText(page).toBe(DESIGN);
-  expect(await auditViewOn('desktop', page, 'whiteboard')).toEqual([]);
+  expect(await auditViewOn('desktop', page, 'diagram-keyboard')).toEqual([]);
   await click(page, 'Keyboard shortcuts');
-  expect(await auditViewOn('desktop', page, 'whiteboard-shortcuts')).toEqual([]);
+  expect(await auditViewOn('desktop', page, 'diagram-shortcuts')).toEqual([]);
   await page.context().close();
 });
 
@@ -476,7 +476,7 @@ it('shares a draft among tabs and browsers, and keeps both versions after a conf
   await Promise.all([laptop, desktop].map((one) => one.context().close()));
 });
 
-it('duplicates, deletes and restores a component on a problem’s whiteboard', async () => {
+it('duplicates, deletes and restores a component on a problem’s diagram', async () => {
   const page = await openProblem('Ida');
   await writeText(page, 'db: postgres, 16 vCPUs');
   await findNode(page, 'db').click();

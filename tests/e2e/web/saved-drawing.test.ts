@@ -1,0 +1,126 @@
+// @module-tag slow
+
+/** Follows a drawing through the pages that keep, show and use it. */
+import type { Page } from 'playwright-core';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
+import { interceptRequests } from '../../support/browser.ts';
+import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+
+let workspace: Workspace;
+beforeAll(async () => {
+  workspace = await startWorkspace();
+}, 120_000);
+afterAll(() => workspace?.close());
+afterEach(() => expect(workspace.pageErrors).toEqual([]));
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
+const getNode = (page: Page, name: string) =>
+  page.locator('.drawing-board .react-flow__node:visible', { hasText: name });
+const getEditor = (page: Page) => page.getByRole('textbox', { name: 'Design text' });
+
+async function addBox(page: Page, shape: string, name: string): Promise<void> {
+  await click(page, `Add a ${shape}`);
+  await page.locator('.drawing-board textarea').fill(name);
+  await page.keyboard.press('Enter');
+}
+
+it('keeps a sketch through a reload, a restart and a conflict with a second device, and takes it to the judge', async () => {
+  const laptop = await workspace.openPage('Ana', '/problems/url-shortener');
+  await getEditor(laptop).press('ControlOrMeta+End');
+  await laptop.keyboard.insertText('\nearlier: s3');
+  await laptop.getByText('Draft saved').waitFor();
+  await laptop.goto('/answers/url-shortener');
+  await addBox(laptop, 'cache', 'Hot links');
+  await addBox(laptop, 'service', 'Shortener');
+  await click(laptop, 'Connect');
+  await getNode(laptop, 'Hot links').click();
+  await laptop.locator('.drawing-board textarea').fill('looks up');
+  await laptop.getByLabel('Your notes').fill('Reads dominate');
+  await laptop.reload();
+  await getNode(laptop, 'Shortener').waitFor();
+  await laptop.getByText('Draft saved').waitFor();
+  expect(await auditView(laptop, 'sketch-drawing')).toEqual([]);
+
+  await workspace.server.kill();
+  await workspace.server.start();
+  const device = await workspace.browser.newContext();
+  await device.addCookies(await laptop.context().cookies());
+  const tablet = await device.newPage();
+  await tablet.goto(laptop.url());
+  await tablet.getByText('looks up').waitFor();
+  expect(await tablet.getByLabel('Your notes').inputValue()).toBe('Reads dominate');
+
+  await addBox(tablet, 'queue', 'Clicks');
+  await tablet.getByText('Draft saved').waitFor();
+  await device.close();
+  await addBox(laptop, 'store', 'Archive');
+  await click(laptop, 'Switch to it');
+  await getNode(laptop, 'Clicks').waitFor();
+  await click(laptop, 'Switch to it');
+  await getNode(laptop, 'Archive').waitFor();
+
+  await laptop.getByRole('link', { name: 'Read the model answer' }).click();
+  await laptop.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
+  await getNode(laptop, 'Archive').waitFor();
+  expect(await auditView(laptop, 'sketch-comparison')).toEqual([]);
+  await laptop.getByRole('link', { name: 'Test it with the judge' }).click();
+  await click(laptop, 'Add components');
+  await expect.poll(() => getEditor(laptop).innerText()).toMatch(/hot.links: redis/);
+  expect(await getEditor(laptop).innerText()).toContain('earlier: s3');
+  await laptop.context().close();
+}, 180_000);
+
+it('keeps the notes of version 3.0, and shows a partner the drawing live and as it was at the end', async () => {
+  const candidate = await workspace.openPage('Ben', '/interviews?problem=payments');
+  const partner = await workspace.openPage('Cem', '/chat/general');
+  await candidate.getByLabel('Interviewer').selectOption('general');
+  await click(candidate, 'Invite others');
+  await click(partner, 'Join');
+  await candidate.getByText('will interview').first().waitFor();
+  await click(candidate, 'Start');
+  await candidate.getByRole('link', { name: 'Open room' }).click();
+  await partner.goto(candidate.url());
+
+  // The open board picks up a save from elsewhere, which here has the format of version 3.0.
+  await candidate.getByRole('button', { name: 'Add a note' }).waitFor();
+  const input = {
+    name: `whiteboard/interview/${candidate.url().split('/').at(-1)}`,
+    version: 'a'.repeat(24),
+    replaces: [],
+    whiteboard: { positions: [], notes: [{ id: 'old', text: 'Never charge twice', x: 20, y: 20 }] },
+  };
+  await candidate.request.post('/api/call/settings/save-draft', {
+    data: { id: 'b'.repeat(24), input },
+    failOnStatusCode: true,
+  });
+  await getNode(candidate, 'Never charge twice').waitFor();
+  await addBox(candidate, 'queue', 'Receipts');
+  await getNode(partner, 'Receipts').waitFor();
+  expect(await partner.getByRole('button', { name: 'Add a note' }).count()).toBe(0);
+
+  await partner.getByRole('button', { name: /^Agenda/ }).click();
+  await partner
+    .getByRole('dialog')
+    .getByRole('button', { name: /Design/ })
+    .click();
+  await click(candidate, 'Test it with the judge');
+  await click(candidate, 'Add components');
+  await getEditor(candidate).getByText('on receipts:').waitFor();
+  await click(candidate, 'Back to the whiteboard');
+
+  // The last box is still unsaved when the candidate ends the interview.
+  const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) => route.abort());
+  await addBox(candidate, 'store', 'Ledger');
+  await candidate.getByText('Saved in this browser only').waitFor();
+  await click(candidate, 'End');
+  stopBlocking();
+  await click(candidate, 'End interview');
+  await candidate.getByRole('button', { name: 'Show the diagram' }).waitFor();
+  await partner.reload();
+  for (const name of ['Never charge twice', 'Receipts', 'Ledger']) await getNode(partner, name).waitFor();
+  expect(await candidate.locator('.drawing-comparison img').count()).toBe(0);
+  await click(candidate, 'Show the diagram');
+  await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
+  expect(await auditView(candidate, 'interview-comparison')).toEqual([]);
+  for (const page of [candidate, partner]) await page.context().close();
+}, 180_000);
