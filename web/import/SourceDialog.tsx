@@ -17,7 +17,7 @@ import { ErrorMessage } from '../components/ErrorMessage.tsx';
  * @param read It must be the same function on every render. What it throws becomes `error`.
  */
 export function useImportSource<Source, Result>(
-  received: NoInfer<Source> | File | undefined,
+  received: NoInfer<Source> | string | File | undefined,
   read: (source: Source | string, pageIndex: number) => Result,
 ) {
   const [source, setSource] = useState<Source | string | undefined>(
