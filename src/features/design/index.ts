@@ -16,7 +16,6 @@
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
 export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
-export { buildImportReply } from './commands/judge-replies.ts';
 export {
   getCachedDesign,
   saveDesign,
@@ -26,6 +25,7 @@ export {
   reviewTranslationJob,
   upgradeDesignJob,
 } from './jobs.ts';
+export { buildImportReply } from './judge/drafts.ts';
 export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
 export {
   assertNotInterviewedOn,

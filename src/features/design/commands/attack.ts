@@ -18,11 +18,12 @@ import {
 import { attackActions } from '../actions.ts';
 import type { AttackApi } from '../api.ts';
 import { attackSubmission } from '../judge/attack.ts';
+import { createDraftButton } from '../judge/drafts.ts';
 import { requireSubmission } from '../judge/submissions.ts';
 import { requireTarget } from '../judge/targets.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { buildSubmissionReply, createDraftButton, createStepsButton } from './judge-replies.ts';
+import { buildSubmissionReply, createStepsButton } from './judge-replies.ts';
 
 async function buildAttackReply(
   { args, selectedValues }: ActionInteraction<ActionArgs<typeof attackActions.move>>,

@@ -2,20 +2,13 @@
 
 import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
-import { createFollowUpStarter, hasLostLineBreaks } from '@quorum/judge/notation';
+import { hasLostLineBreaks } from '@quorum/judge/notation';
 import { canAbridge, describeWarning, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
 import { isTimeoutVerdict, type NextQuestion, type TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
 import { compact, partition } from 'es-toolkit';
 import { canSender } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
-import {
-  cacheFormText,
-  getFormDraft,
-  hashDraftText,
-  refreshFormDraft,
-  saveChatDraft,
-} from '../../../bot/form-drafts.ts';
 import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -34,8 +27,6 @@ import {
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getAnswerSectionIndex, getProblemCatalog } from '../../../content/problems/index.ts';
 import { isSizingOnly, listTutorialIds, omitMenuDirections } from '../../../content/problems/judged.ts';
-import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts';
-import type { Drawing } from '../../../lib/drawing.ts';
 import {
   attackActions,
   judgeActions,
@@ -63,7 +54,15 @@ import {
   PROBLEM_STATUS_LABELS,
   SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
-import { importDrawingJob } from '../jobs.ts';
+import {
+  createDraftButton,
+  createWriteButton,
+  EDIT_LABEL,
+  findLatestSubmission,
+  hasDraft,
+  NOTATION_BUTTON,
+  toActionArgs,
+} from '../judge/drafts.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
 import {
   describeJudgedProblem,
@@ -80,14 +79,12 @@ import {
   buildVerdictBlocks,
   offerCounterexample,
 } from '../judge/verdicts.ts';
-import type { DesignContext, JudgeContext } from '../services.ts';
+import type { DesignContext } from '../services.ts';
 import { createDesignFileBlock } from './design-file.ts';
 
 /** Slack's limit for the label of a select's option. */
 export const MAX_OPTION_LENGTH = 75;
 
-const EDIT_LABEL = 'Edit design';
-const NOTATION_BUTTON: Button = { action: judgeActions.notation.id(), label: 'Notation help' };
 const PROBLEMS_BUTTON: Button = { action: judgeActions.problems.id(), label: 'All problems' };
 export const OWN_PROBLEMS_BUTTON: Button = { action: ownProblemActions.own.id(), label: 'Your problems' };
 
@@ -99,11 +96,6 @@ export const createAuditButton = (problemId: string): Button => ({
 export const createManageButton = (problemId: string): Button => ({
   action: ownProblemActions.own.id({ problemId }),
   label: 'Manage problem',
-});
-
-export const toActionArgs = ({ problem, followUp }: JudgeTarget) => ({
-  problemId: problem,
-  part: followUp > 0 ? formatFollowUpSlug(followUp) : undefined,
 });
 
 export const createBriefButton = (target: JudgeTarget, label = 'Problem'): Button => ({
@@ -164,52 +156,6 @@ export const createDescribeButtons = (
         },
       ]
     : [];
-
-/** Returns the text that the form opens with if it doesn't show the draft. */
-export const getInitialFormText = (
-  { summary, followUp }: ResolvedTarget,
-  submission: DesignSubmission | undefined,
-): string =>
-  submission && submission.followUp !== followUp
-    ? createFollowUpStarter(summary.brief, submission.text)
-    : (submission?.text ?? summary.starter);
-
-/** Creates a button that opens the form with a submission's text, or with the starter if there is none. */
-export function createWriteButton(
-  target: ResolvedTarget,
-  submission: DesignSubmission | undefined,
-  context: JudgeContext,
-  source?: 'draft',
-): Button {
-  const action = judgeActions.write.id({ ...toActionArgs(target), submissionId: submission?.id, source });
-  cacheFormText(action, getInitialFormText(target, submission), context);
-  return { action, label: submission ? EDIT_LABEL : 'Write design', style: 'primary' };
-}
-
-/** Like `createWriteButton`, but the account's draft comes first, as it does in the web app. */
-export async function createDraftButton(
-  target: ResolvedTarget,
-  submission: DesignSubmission | undefined,
-  context: JudgeContext,
-): Promise<Button> {
-  await refreshFormDraft(context.learner.id, getProblemDraftName(target), context);
-  const button = createWriteButton(target, submission, context, 'draft');
-  return hasDraft(target, context) ? { ...button, label: EDIT_LABEL } : button;
-}
-
-const hasDraft = (target: JudgeTarget, { user }: JudgeContext): boolean =>
-  Boolean(getFormDraft(user, getProblemDraftName(target)));
-
-/** A follow-up changes a problem that the learner has solved, so it starts from their solution. */
-async function findLatestSubmission(target: ResolvedTarget, { store, learner }: JudgeContext) {
-  const [latest] = await store.designSubmissions.list(learner.id, target);
-  if (latest || target.followUp === 0) return latest;
-  const originals = await store.designSubmissions.list(learner.id, {
-    problem: target.problem,
-    followUp: 0,
-  });
-  return findSolution(originals);
-}
 
 export async function buildProblemListReply(context: DesignContext): Promise<Reply> {
   await recheckSolutions(context);
@@ -402,29 +348,6 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
       ...(own ? [createManageButton(target.problem)] : []),
       PROBLEMS_BUTTON,
     ),
-  );
-}
-
-/** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */
-export async function buildImportReply(
-  target: ResolvedTarget,
-  drawing: string | Drawing,
-  context: JudgeContext,
-): Promise<Reply> {
-  const { store, learner, workers } = context;
-  const name = getProblemDraftName(target);
-  const [draft] = await store.drafts.listVersions(learner.id, name);
-  const submission = await findLatestSubmission(target, context);
-  const designText = draft?.text ?? getInitialFormText(target, submission);
-  const imported = await workers.run(importDrawingJob, { drawing, designText });
-  await saveChatDraft(name, imported.text, hashDraftText(designText), context);
-  return privateReply(
-    heading(`${formatTargetTitle(target)}: your drawing`),
-    text(
-      'I added its components to your draft. Check their types, and then write the tables and flows, from which the arrows follow. Clients, load balancers and third parties need no line.',
-    ),
-    code(imported.lines.join('\n')),
-    buttons(await createDraftButton(target, submission, context), NOTATION_BUTTON),
   );
 }
 

@@ -25,13 +25,14 @@ import {
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { stressActions } from '../actions.ts';
 import { stressPictureJob } from '../jobs.ts';
+import { toActionArgs } from '../judge/drafts.ts';
 import { requireStressTarget } from '../judge/stress.ts';
 import { requireSubmission } from '../judge/submissions.ts';
 import { type ResolvedTarget, toJobInput } from '../judge/targets.ts';
 import { buildJudgeText } from '../judge/verdicts.ts';
 import { breakLinks } from '../own-problems/escape.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
-import { createBriefButton, MAX_OPTION_LENGTH, toActionArgs } from './judge-replies.ts';
+import { createBriefButton, MAX_OPTION_LENGTH } from './judge-replies.ts';
 import { designFileOption, parseProblemOption, readUpload, saveAsDraft, toTarget } from './submit.ts';
 
 type StressArgs = ActionArgs<typeof stressActions.stress>;

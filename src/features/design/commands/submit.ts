@@ -35,6 +35,12 @@ import type { JudgeTarget } from '../api.ts';
 import { formatFollowUp, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { loadDesign } from '../design-cache.ts';
 import { attackSubmission } from '../judge/attack.ts';
+import {
+  buildImportReply,
+  createDraftButton,
+  createWriteButton,
+  getInitialFormText,
+} from '../judge/drafts.ts';
 import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
 import {
   disputeSubmission,
@@ -51,14 +57,10 @@ import {
   buildDetailsReply,
   buildHintReply,
   buildHistoryReply,
-  buildImportReply,
   buildProblemListReply,
   buildRecallReply,
   buildSubmissionReply,
   buildWarningsReply,
-  createDraftButton,
-  createWriteButton,
-  getInitialFormText,
 } from './judge-replies.ts';
 
 const ACCEPTED_DESIGN_FILES: FileConstraints = {

@@ -55,7 +55,7 @@ export async function receiveDrawing(
     return [...blocks, footnote(`I read one file per message, so I skipped the rest. ${outcome}`)];
   // A team can see the file for itself.
   if (blocks.length > 0 || isTeamInterview(record.state))
-    return [...blocks, footnote(`I can’t read that attachment. ${outcome}`)];
+    return [...blocks, footnote(`I got your attachment. ${outcome}`)];
   return [
     text(
       `I can’t read that attachment. ${outcome} Describe it in words, or send an Excalidraw, draw.io or Mermaid file.`,

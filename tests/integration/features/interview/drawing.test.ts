@@ -199,6 +199,7 @@ it('gives a model the drawing as data, tells it of a picture, and lets it quote 
     unseenAttachments: 1,
   });
   expect(messages[0]!.content).not.toContain(NOTE);
+  await ana.press('Next topic');
   await ana.press('Test my design');
   expect(JSON.parse(server.requests[1]!.messages.at(-1)!.content).candidateMessages[0]).toContain(NOTE);
   await ana.runCommand('/mock end');

@@ -177,6 +177,9 @@ describe.each([
     await ada.writeInThread('', thread, { name: 'photo.png', bytes: PIXEL_PICTURE.bytes });
     await waitForMatch(ada, /debrief will link/);
     expect(await loadCandidateMessages(platform)).toEqual(['Here it is.']);
+    expect((await platform.site.store.interviews.getDrawingRecord(1)).attachments?.[0]?.url).toMatch(
+      new RegExp(`discord.com/channels/\\d+/${thread}/\\d+$|slack.com/archives/\\w+/p\\d+$`),
+    );
     await ada.command('/mock end');
     const card = await waitForMatch(bo, /end of the interview/);
     for (const [person, label] of [
@@ -184,10 +187,7 @@ describe.each([
       [ada, 'My debrief'],
     ] as const) {
       await person.press(card, label);
-      const link = await waitForMatch(person, /Attachment 1/);
-      expect(link.text).toMatch(
-        new RegExp(`discord.com/channels/\\d+/${thread}/\\d+|slack.com/archives/\\w+/p\\d+`),
-      );
+      await waitForMatch(person, /Attachment 1/);
       await person.waitForMessages((all) => all.some(({ images }) => images[0]?.alt.includes('"Client"')));
     }
   });

@@ -1,0 +1,96 @@
+/** Opens a learner's draft in chat's form, and adds a drawing's boxes to it. */
+
+import { createFollowUpStarter } from '@quorum/judge/notation';
+import {
+  cacheFormText,
+  getFormDraft,
+  hashDraftText,
+  refreshFormDraft,
+  saveChatDraft,
+} from '../../../bot/form-drafts.ts';
+import { type Button, buttons, code, heading, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { formatFollowUpSlug, getProblemDraftName } from '../../../lib/drafts.ts';
+import type { Drawing } from '../../../lib/drawing.ts';
+import { judgeActions } from '../actions.ts';
+import type { DesignSubmission, JudgeTarget } from '../api.ts';
+import { findSolution, formatTargetTitle } from '../browser.ts';
+import { importDrawingJob } from '../jobs.ts';
+import type { JudgeContext } from '../services.ts';
+import type { ResolvedTarget } from './targets.ts';
+
+export const EDIT_LABEL = 'Edit design';
+export const NOTATION_BUTTON: Button = { action: judgeActions.notation.id(), label: 'Notation help' };
+
+export const toActionArgs = ({ problem, followUp }: JudgeTarget) => ({
+  problemId: problem,
+  part: followUp > 0 ? formatFollowUpSlug(followUp) : undefined,
+});
+
+/** Returns the text that the form opens with if it doesn't show the draft. */
+export const getInitialFormText = (
+  { summary, followUp }: ResolvedTarget,
+  submission: DesignSubmission | undefined,
+): string =>
+  submission && submission.followUp !== followUp
+    ? createFollowUpStarter(summary.brief, submission.text)
+    : (submission?.text ?? summary.starter);
+
+/** Creates a button that opens the form with a submission's text, or with the starter if there is none. */
+export function createWriteButton(
+  target: ResolvedTarget,
+  submission: DesignSubmission | undefined,
+  context: JudgeContext,
+  source?: 'draft',
+): Button {
+  const action = judgeActions.write.id({ ...toActionArgs(target), submissionId: submission?.id, source });
+  cacheFormText(action, getInitialFormText(target, submission), context);
+  return { action, label: submission ? EDIT_LABEL : 'Write design', style: 'primary' };
+}
+
+/** Like `createWriteButton`, but the account's draft comes first, as it does in the web app. */
+export async function createDraftButton(
+  target: ResolvedTarget,
+  submission: DesignSubmission | undefined,
+  context: JudgeContext,
+): Promise<Button> {
+  await refreshFormDraft(context.learner.id, getProblemDraftName(target), context);
+  const button = createWriteButton(target, submission, context, 'draft');
+  return hasDraft(target, context) ? { ...button, label: EDIT_LABEL } : button;
+}
+
+export const hasDraft = (target: JudgeTarget, { user }: JudgeContext): boolean =>
+  Boolean(getFormDraft(user, getProblemDraftName(target)));
+
+/** A follow-up changes a problem that the learner has solved, so it starts from their solution. */
+export async function findLatestSubmission(target: ResolvedTarget, { store, learner }: JudgeContext) {
+  const [latest] = await store.designSubmissions.list(learner.id, target);
+  if (latest || target.followUp === 0) return latest;
+  const originals = await store.designSubmissions.list(learner.id, {
+    problem: target.problem,
+    followUp: 0,
+  });
+  return findSolution(originals);
+}
+
+/** Adds a drawing's components to the learner's draft. Nothing is judged, because a drawing has no tables or flows. */
+export async function buildImportReply(
+  target: ResolvedTarget,
+  drawing: string | Drawing,
+  context: JudgeContext,
+): Promise<Reply> {
+  const { store, learner, workers } = context;
+  const name = getProblemDraftName(target);
+  const [draft] = await store.drafts.listVersions(learner.id, name);
+  const submission = await findLatestSubmission(target, context);
+  const designText = draft?.text ?? getInitialFormText(target, submission);
+  const imported = await workers.run(importDrawingJob, { drawing, designText });
+  await saveChatDraft(name, imported.text, hashDraftText(designText), context);
+  return privateReply(
+    heading(`${formatTargetTitle(target)}: your drawing`),
+    text(
+      'I added its components to your draft. Check their types, and then write the tables and flows, from which the arrows follow. Clients, load balancers and third parties need no line.',
+    ),
+    code(imported.lines.join('\n')),
+    buttons(await createDraftButton(target, submission, context), NOTATION_BUTTON),
+  );
+}
