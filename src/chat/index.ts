@@ -289,6 +289,8 @@ export type ButtonRole =
   | 'done'
   /** It does the same, and takes the place of the room's Send button, so that an answer takes one press. */
   | 'send'
+  /** The room shows it only to interviewers. */
+  | 'interviewer-only'
   /** It pauses or ends the interview. The room pins its own buttons for that. */
   | 'stop'
   /** It lists the remaining controls, and is the only one that is pinned for those who watch. */
@@ -308,6 +310,8 @@ export interface Button {
   readonly style?: 'primary' | 'danger';
   readonly disabled?: boolean;
   readonly role?: ButtonRole;
+  /** The web app's page for the same thing, such as `/learn/raft`, which a debrief opens instead of pressing. */
+  readonly pagePath?: string;
   /** Set if the message only asks to confirm this button. The web app shows this plain text in a dialog instead. */
   readonly confirmation?: { readonly question: string; readonly consequence: string };
 }

@@ -147,7 +147,9 @@ export function Composer({
   }
 
   async function submit() {
-    if (await send()) await sendAction?.onSent(text.trim());
+    // A file on its own isn't an answer.
+    const isOnlyFile = file !== undefined && text.trim() === '';
+    if ((await send()) && !isOnlyFile) await sendAction?.onSent(text.trim());
   }
 
   function handleKey(event: KeyboardEvent) {

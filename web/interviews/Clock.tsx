@@ -30,7 +30,7 @@ export function Clock({ clock: { status, elapsedMs, stageEndMs, totalMs }, recei
   }[status];
   const isLate = status === 'running' && Math.min(stageLeftMs, totalLeftMs) < 0;
   return (
-    <div className="clock" role="timer" aria-label="Interview clock" data-late={isLate}>
+    <div className="clock" role="timer" aria-label="Interview clock" data-status={status} data-late={isLate}>
       {status === 'paused' ? <Pause /> : <Timer />}
       <div>
         <strong>

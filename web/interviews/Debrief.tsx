@@ -9,6 +9,7 @@ import type { ConversationRef, SignedForm, WebChatMessage } from '../../adapters
 import type { InterviewVenue, RoomRef } from '../../src/features/interview/api.ts';
 import { FormDialog } from '../chat/FormDialog.tsx';
 import {
+  listButtons,
   type MessageActions,
   MessageActionsContext,
   MessageBlock,
@@ -118,6 +119,8 @@ function ThreadDebrief({
   const leaveFirstPage = () => setVisit({ openedSeq, leftSeq: Math.min(leftSeq, newestSeq) });
   const actions: MessageActions = {
     async activate(message, action, values) {
+      const path = listButtons(message).find((button) => button.action === action)?.pagePath;
+      if (path) return navigate(path);
       leaveFirstPage();
       setForm(await sendControlEvent(message, action, values));
     },
@@ -141,15 +144,15 @@ function ThreadDebrief({
           )}
         </header>
         <div className="conversation">
-          {page && <Blocks message={page} />}
+          {page && <Blocks seat={seat} message={page} />}
           {!page && isCandidate && (error ? <ErrorMessage error={error} /> : <Loading />)}
           {!isDetail && closing && (
             <aside className="stack">
-              <Blocks message={closing} />
+              <Blocks seat={seat} message={closing} />
               {nextRoomId ? (
                 <Link href={`/interviews/${nextRoomId}`}>Open the next interview</Link>
               ) : (
-                news && news !== closing && <Blocks message={news} />
+                news && news !== closing && <Blocks seat={seat} message={news} />
               )}
             </aside>
           )}
@@ -161,8 +164,11 @@ function ThreadDebrief({
   );
 }
 
-function Blocks({ message }: { readonly message: WebChatMessage }) {
-  const shown = { ...message, blocks: listShownBlocks(message) };
+function Blocks({ seat, message }: { readonly seat: Seat; readonly message: WebChatMessage }) {
+  const shown = {
+    ...message,
+    blocks: listShownBlocks(message, seat.role === 'interviewer' ? [] : ['interviewer-only']),
+  };
   if (shown.blocks.length === 0) return null;
   return (
     <article className="message">

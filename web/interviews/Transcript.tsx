@@ -87,6 +87,7 @@ function Controls({
   const blocks = message.blocks.filter((block) => block.role === 'interview-controls');
   // In a team, More has what the room doesn't: joining, leaving and continuing alone.
   const buttons = listButtons({ blocks })
+    .filter((button) => role === 'interviewer' || button.role !== 'interviewer-only')
     .filter((button) =>
       button.role === 'more'
         ? format !== 'solo'

@@ -391,7 +391,8 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getButton(page, 'Optional quiz').click();
   await getButton(page, 'A').click();
   await getButton(page, 'Back to the debrief').click();
-  await made.waitFor();
+  await getButton(page, 'Open the problem').click();
+  await page.waitForURL(`**/problems/${PROBLEM_ID}`);
 
   await page.goto('/quiz?mode=review');
   await page.getByRole('textbox').fill(VAGUE_ANSWER);
@@ -479,6 +480,7 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'End interview').click();
   await getButton(interviewer, 'Give feedback').first().waitFor();
   await waitForText(candidate, '✓ Made');
+  expect(await getButton(candidate, 'Give feedback').count()).toBe(0);
   const made = /✓ Made: .*/.exec(await getDebrief(candidate).innerText())?.[0];
   for (const { term } of points.slice(0, 2)) expect(made).toContain(term);
   expect(await auditView(interviewer, 'pair-wrap-up')).toEqual([]);

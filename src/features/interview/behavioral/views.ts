@@ -158,7 +158,11 @@ export function listPartnerControls(round: BehavioralRound): Button[] {
   const control = bindControls(round);
   return [
     { ...control('next', getNextLabel(round)), style: 'primary' },
-    { action: behavioralActions['star-guide'].id({ roundId: round.id }), label: 'Partner guide' },
+    {
+      action: behavioralActions['star-guide'].id({ roundId: round.id }),
+      label: 'Partner guide',
+      role: 'interviewer-only',
+    },
     createAnswerButton(round),
     control('end', 'End round'),
     control('rephrase', 'Rephrase'),
@@ -212,7 +216,13 @@ export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound)
     buttons(
       { action: behavioralActions['star-summary'].id({ roundId }), label, role: 'chat-only' },
       ...(partner
-        ? [{ action: behavioralActions['star-feedback'].id({ roundId }), label: 'Leave feedback' }]
+        ? [
+            {
+              action: behavioralActions['star-feedback'].id({ roundId }),
+              label: 'Leave feedback',
+              role: 'interviewer-only' as const,
+            },
+          ]
         : []),
       createContinueButton(),
     ),

@@ -36,6 +36,7 @@ export async function chooseNextStep(
     : {
         action: crossFeatureActions.judge.brief.id({ problemId: problem.id }),
         label: 'Open the problem',
+        pagePath: `/problems/${problem.id}`,
       };
   const createReviewButton = (topic: string) => ({
     action: mockInterviewActions.review.id({ interviewId, topic }),
@@ -77,6 +78,7 @@ export async function chooseNextStep(
       button: {
         action: crossFeatureActions.learn.open.id({ lessonId: 'estimation' }),
         label: 'Lesson: Estimation',
+        pagePath: '/learn/estimation',
       },
     };
   const isCompleted = isCompletedInterview(record);
@@ -117,6 +119,7 @@ function createResourceButton(
       lesson && {
         action: crossFeatureActions.learn.open.id({ lessonId: lesson.id }),
         label: fitButtonLabel(`Lesson: ${lesson.title}`, 'Read the lesson'),
+        pagePath: `/learn/${lesson.id}`,
       }
     );
   }

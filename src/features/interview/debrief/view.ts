@@ -141,7 +141,12 @@ export async function buildResultBlocks(
     buttons({ ...nextStep.button, style: undefined }, createContinueButton()),
     buttons(
       ...(offersTrace ? [create('colleague', 'Review a colleague’s design')] : []),
-      ...(problem.general ? [] : [create('quiz', 'Optional quiz'), create('reference', 'Model answer')]),
+      ...(problem.general
+        ? []
+        : [
+            create('quiz', 'Optional quiz'),
+            { ...create('reference', 'Model answer'), pagePath: `/problems/${problem.id}/answer` },
+          ]),
       create('transcript', 'Transcript'),
     ),
     ...(asked.length > 0

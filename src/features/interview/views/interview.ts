@@ -162,6 +162,7 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   whiteboard: 'chat-only',
   kit: 'chat-only',
   card: 'chat-only',
+  feedback: 'interviewer-only',
   extend: 'turn',
   pause: 'stop',
   end: 'stop',
