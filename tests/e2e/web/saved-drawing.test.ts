@@ -97,6 +97,15 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await addBox(candidate, 'queue', 'Receipts');
   await getNode(partner, 'Receipts').waitFor();
   expect(await partner.getByRole('button', { name: 'Add a note' }).count()).toBe(0);
+  await candidate
+    .locator('input[type=file]')
+    .setInputFiles({
+      name: 'design.mmd',
+      mimeType: 'text/plain',
+      buffer: Buffer.from('flowchart LR\n  Checkout --> Fraud'),
+    });
+  await click(candidate, 'Send');
+  await getNode(candidate, 'Fraud').waitFor();
 
   await partner.getByRole('button', { name: /^Agenda/ }).click();
   await partner
@@ -105,7 +114,9 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
     .click();
   await click(candidate, 'Test it with the judge');
   await click(candidate, 'Add components');
-  await getEditor(candidate).getByText('on receipts:').waitFor();
+  await getEditor(candidate)
+    .getByText(/: queue.*# Receipts/)
+    .waitFor();
   await click(candidate, 'Back to the whiteboard');
 
   // The last box is still unsaved when the candidate ends the interview.
@@ -117,7 +128,8 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await click(candidate, 'End interview');
   await candidate.getByRole('button', { name: 'Show the diagram' }).waitFor();
   await partner.reload();
-  for (const name of ['Never charge twice', 'Receipts', 'Ledger']) await getNode(partner, name).waitFor();
+  for (const name of ['Never charge twice', 'Receipts', 'Fraud', 'Ledger'])
+    await getNode(partner, name).waitFor();
   expect(await candidate.locator('.drawing-comparison img').count()).toBe(0);
   await click(candidate, 'Show the diagram');
   await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
