@@ -34,7 +34,7 @@ import {
   Trash2,
   Undo2,
 } from 'lucide-react';
-import { type KeyboardEvent, lazy, type ReactNode, useMemo, useState } from 'react';
+import { type KeyboardEvent, lazy, useMemo, useState } from 'react';
 import {
   type DiagramPoint,
   type DiagramRect,
@@ -66,8 +66,6 @@ interface DrawingBoardProps {
   onChange?(drawing: Drawing): void;
   /** The board's accessible name. */
   readonly label: string;
-  /** Goes at the end of the board's toolbar. */
-  readonly toolbar?: ReactNode;
 }
 
 type Positions = ReadonlyMap<string, DiagramPoint>;
@@ -123,7 +121,7 @@ export function DrawingBoard(props: DrawingBoardProps) {
   );
 }
 
-function Board({ drawing, onChange, label, toolbar }: DrawingBoardProps) {
+function Board({ drawing, onChange, label }: DrawingBoardProps) {
   const isEditable = onChange !== undefined;
   const flow = useReactFlow();
   const editor = useDrawingEditor(drawing, onChange, (): void => view.showAll());
@@ -413,7 +411,6 @@ function Board({ drawing, onChange, label, toolbar }: DrawingBoardProps) {
             />
           </>
         )}
-        {toolbar}
       </div>
       <div ref={view.pane} className="board-pane" tabIndex={-1}>
         <ReactFlow<Node, Edge>

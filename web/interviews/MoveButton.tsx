@@ -4,12 +4,16 @@ import { ActionButton } from '../chat/MessageBlock.tsx';
 import { ConfirmDialog } from '../components/ConfirmDialog.tsx';
 import { getErrorText } from '../components/ErrorMessage.tsx';
 import { showToast } from '../components/Toasts.tsx';
+import { flushDrafts } from '../lib/draft-sync.ts';
 import { interviewApi } from './api.ts';
 
 type Move = InterviewApi['mock/move']['input'];
 
+/** A move can end the interview, which keeps the drawing as the server has it. */
 const sendMove = (move: Move) =>
-  interviewApi.call('mock/move', move).catch((error) => showToast(getErrorText(error)));
+  flushDrafts()
+    .then(() => interviewApi.call('mock/move', move))
+    .catch((error) => showToast(getErrorText(error)));
 
 interface MoveButtonProps {
   readonly move: Move;
