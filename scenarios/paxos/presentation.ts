@@ -24,7 +24,7 @@ const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {
 interface PaxosRunTimeline {
   readonly stateChanges: readonly TraceEventOfKind<'state'>[];
   readonly firstPrepareUs: number | undefined;
-  readonly ballotCount: number;
+  readonly ballotStarts: readonly TraceEventOfKind<'state'>[];
   readonly leaders: readonly TraceEventOfKind<'state'>[];
   /** The first crash of a leader. */
   readonly leaderCrash: { readonly atUs: number; readonly node: string } | undefined;
@@ -43,12 +43,20 @@ function buildTimeline(run: SimulationRun<PaxosParams>): PaxosRunTimeline {
   return {
     stateChanges,
     firstPrepareUs: ballotStarts[0]?.at,
-    ballotCount: ballotStarts.length,
+    ballotStarts,
     leaders,
     leaderCrash: crash && { atUs: crash.at, node: getElementOrThrow(crash.nodes, 0) },
     leaderAfterCrash: crash && leaders.find((l) => l.at > crash.at),
     healedAtUs: getFaultEvents(run, 'heal')[0]?.at,
   };
+}
+
+/** Finds when a quorum first accepted a value, which is before any proposer knows it. */
+function findChoiceTimeUs(
+  { metrics }: { readonly metrics: { readonly chosen_ms?: number } },
+  { firstPrepareUs = 0 }: PaxosRunTimeline,
+): number | undefined {
+  return metrics.chosen_ms === undefined ? undefined : firstPrepareUs + metrics.chosen_ms * 1000;
 }
 
 export function formatPaxosHeadline(run: SimulationRun<PaxosParams>): string {
@@ -61,15 +69,19 @@ export function formatPaxosHeadline(run: SimulationRun<PaxosParams>): string {
 
 function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRunTimeline): string {
   const [success] = findEvents(run, 'succeed');
-  if (!success)
-    return `No value is chosen after ${timeline.ballotCount} ballot${timeline.ballotCount === 1 ? '' : 's'}`;
+  const { ballotStarts } = timeline;
+  const chosenAtUs = findChoiceTimeUs(run, timeline) ?? success?.at;
+  if (chosenAtUs === undefined)
+    return `No value is chosen after ${ballotStarts.length} ballot${ballotStarts.length === 1 ? '' : 's'}`;
+  if (!success) return 'A value is chosen, but no proposer knows it yet';
   const adopted = findAdoptedProposal(run);
   if (adopted) {
     const { node, ownValue, value } = adopted;
     return `${node} adopts the accepted value ${value} instead of proposing ${ownValue}`;
   }
-  if (timeline.ballotCount > 1)
-    return `Value ${success.value} is chosen after ${timeline.ballotCount} ballots`;
+  // Ballots that began after the winning one had no part in the choice.
+  const ballotCount = 1 + ballotStarts.findLastIndex((e) => e.node === success.node && e.at <= chosenAtUs);
+  if (ballotCount > 1) return `Value ${success.value} is chosen after ${ballotCount} ballots`;
   const informedLearners = timeline.stateChanges.filter((e) => e.state === 'knows').length;
   return `Value ${success.value} is chosen in two round trips${informedLearners > 0 ? ` and reaches ${informedLearners} learner${informedLearners > 1 ? 's' : ''}` : ''}`;
 }
@@ -123,11 +135,12 @@ export function findPaxosHighlightSpan(run: SimulationRun<PaxosParams>) {
   if (timeline.firstPrepareUs === undefined) return undefined;
   if (!run.params.multi) {
     const successes = findEvents(run, 'succeed');
+    if (!successes[0] && findChoiceTimeUs(run, timeline) !== undefined) return undefined;
     if (!successes[0])
       return {
         from: timeline.firstPrepareUs,
         to: run.durationUs,
-        label: `${timeline.ballotCount} failed ballots in ${formatUsAsMs(run.durationUs - timeline.firstPrepareUs)}`,
+        label: `${timeline.ballotStarts.length} failed ballots in ${formatUsAsMs(run.durationUs - timeline.firstPrepareUs)}`,
       };
     const { node } = findAdoptedProposal(run) ?? {};
     const from = timeline.stateChanges.find((e) => e.node === node && e.state === 'phase 1')?.at;

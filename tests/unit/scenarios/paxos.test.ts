@@ -1,6 +1,7 @@
 import { createRunConfig, simulate } from '@quorum/sim';
 import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
+import { formatPaxosHeadline } from '../../../scenarios/paxos/presentation.ts';
 import paxos from '../../../scenarios/paxos/scenario.ts';
 
 /** Tests specific to Paxos. The checks that apply to every scenario are in all-scenarios.test.ts. */
@@ -23,6 +24,18 @@ describe('paxos', () => {
       else expect(winner).toMatchObject({ node: gap < 2 * L ? 'p2' : 'p1' });
     },
   );
+
+  it.each([
+    ['5', 'Value B is chosen after 2 ballots'],
+    ['15', 'A value is chosen, but no proposer knows it yet'],
+    ['25', 'No value is chosen after 3 ballots'],
+    ['45', 'Value A is chosen in two round trips'],
+  ])('counts no ballot after the winning one, with proposers %s ms apart', (gap, headline) => {
+    const settings = { gap, latency: 'fixed:10', fsync: 'fixed:10', duration: '80' };
+    expect(formatPaxosHeadline(simulate(paxos, createRunConfig(paxos, 'dueling', { settings })))).toContain(
+      headline,
+    );
+  });
 
   it('chooses a value after three delays and a write, before any node learns of it', () => {
     const settings = { latency: 'fixed:10', fsync: 'fixed:3' };
