@@ -9,7 +9,7 @@ import { App } from '@slack/bolt';
 import type { Inbox, PlatformAdapter, Refusal } from '../../src/chat/adapter.ts';
 import type { ClusterCoordination } from '../../src/chat/cluster.ts';
 import { createNonDurableInbox } from '../../src/chat/inbox.ts';
-import { type AckMode, type Form, text } from '../../src/chat/index.ts';
+import { type AckMode, type Form, getChatEventKey, text } from '../../src/chat/index.ts';
 import { startAckTimer } from '../../src/chat/metrics.ts';
 import { runWithCurrentChatEvent } from '../../src/chat/request-context.ts';
 import { createSecondCopyAlarm } from '../../src/chat/second-copy.ts';
@@ -22,7 +22,7 @@ import { getInstallUrl } from './install.ts';
 import { createMultiWorkspaceRegistry, type MultiWorkspaceConfig } from './installed.ts';
 import { SLACK_LIMITS } from './limits.ts';
 import { type ModalAckResponse, registerSlackListeners, type SlackPayloadHandler } from './listen.ts';
-import { openSlackForm } from './open-form.ts';
+import { createOpenedFormLog, openSlackForm } from './open-form.ts';
 import { createFormError, rejectSlackPayloadAsBusy } from './overload.ts';
 import { createSlackPayloadProcessor } from './process.ts';
 import { createSlackHttpReceiver, createSlackSocketReceiver } from './receiver.ts';
@@ -72,6 +72,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
     if (!options.cluster?.isMultiProcess) secondCopy.recordSign();
   });
   const processDelivery = createSlackPayloadProcessor({ bot, log });
+  const openedForms = createOpenedFormLog(options.cluster);
   const jobs = new Set<Promise<unknown>>();
   const track = async (job: Promise<unknown>) => {
     jobs.add(job);
@@ -93,7 +94,10 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
   /** Resolves to an explanation for the user if the form could not be opened. */
   const tryOpenForm = async (delivery: DecodedSlackPayload, form: Form) => {
     const workspace = await workspaces.get(delivery.event.channelRef.workspaceId);
-    return workspace ? openSlackForm(delivery, form, workspace, log) : workspaces.notInstalledMessage;
+    if (!workspace) return workspaces.notInstalledMessage;
+    const failureMessage = await openSlackForm(delivery, form, workspace, log);
+    if (!failureMessage) openedForms.add(getChatEventKey(delivery.event));
+    return failureMessage;
   };
 
   const answer = async (
@@ -134,7 +138,7 @@ export async function startSlackAdapter(options: SlackAdapterOptions): Promise<P
       ack(response).then(stopAckTimer, (error: unknown) =>
         log.warn({ err: error }, 'failed to acknowledge a Slack event'),
       );
-    if (!delivery) return acknowledge();
+    if (!delivery || openedForms.has(getChatEventKey(delivery.event))) return acknowledge();
     const refusal = bot.allowlist && (await bot.allowlist.findRefusal(delivery.event));
     if (refusal) return refuse(delivery, refusal, acknowledge);
     const ackMode = bot.getAckMode(delivery.event);

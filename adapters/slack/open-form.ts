@@ -2,13 +2,33 @@
  * Opens a form in response to a click. A trigger id opens only one form, no matter how often or by which
  * process it is used.
  */
+import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../../src/chat/adapter.ts';
+import type { ClusterCoordination } from '../../src/chat/cluster.ts';
 import type { Form } from '../../src/chat/index.ts';
 import { getSlackErrorCode } from './api.ts';
 import { type DecodedSlackPayload, serializeModalMetadata } from './decode.ts';
 import { encodeSlackModal } from './form.ts';
 import { toSlackErrorLogFields } from './refusal.ts';
 import type { SlackWorkspace } from './workspace.ts';
+
+const OPENED_TOPIC = 'slack form opened';
+
+/**
+ * Remembers, in every process, the keys of the latest events that opened a form. They usually skip the inbox, and once
+ * the form has been sent, its button may give a reply instead, which a used trigger doesn't prevent.
+ */
+export function createOpenedFormLog(cluster: ClusterCoordination | undefined) {
+  const keys = new LRUCache<string, true>({ max: 1000 });
+  cluster?.subscribe<string>(OPENED_TOPIC, (key) => keys.set(key, true));
+  return {
+    has: (key: string) => keys.has(key),
+    add(key: string): void {
+      keys.set(key, true);
+      void cluster?.publish(OPENED_TOPIC, key);
+    },
+  };
+}
 
 /** Resolves to undefined if the form is open, or to an explanation for the user. It never rejects. */
 export async function openSlackForm(

@@ -4,7 +4,7 @@ import { ChannelType, PermissionFlagsBits } from 'discord.js';
 import { sum, sumBy } from 'es-toolkit/math';
 import { escapeRegExp } from 'es-toolkit/string';
 import ICAL from 'ical.js';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
@@ -80,6 +80,7 @@ async function startOnSlack(scopes = manifestScopes) {
   const { world } = chat.server;
   return {
     ...bot,
+    server: chat.server,
     person: (name: string) => chat.person(name),
     getId: (name: string) => world.user(name).id,
     main: { platform: 'slack', workspaceId: world.team.id, channel: MAIN_SLACK_CHANNEL_ID } as ChannelRef,
@@ -349,6 +350,28 @@ describe.each([
     const story = await waitForMatch(bo, /Story 1 of 3.*Cy\W* is interviewing/s);
     expect(story.text).toContain(ids[1]);
   });
+});
+
+it('ignores a press that opened a form, if Slack delivers it again after the form was sent', async () => {
+  const { server, person } = await startOnSlack();
+  const [ada, bo] = [person('Ada'), person('Bo')];
+  await ada.command(START);
+  await startFromLobby(ada, 'Ada', bo);
+  await waitForMatch(ada, /This is question 1/);
+  await ada.command('/mock end');
+  await bo.press(await waitForMatch(bo, /I’m waiting for/), 'Give feedback');
+  const deliver = vi.spyOn(server, 'deliver');
+  await bo.press(await waitForMatch(bo, /How did they do/), 'Give feedback');
+  await bo.submit({ hire: 'yes', worked: 'She asked good questions.' });
+  await waitForMatch(bo, /Your feedback is in/);
+
+  await server.deliver(...deliver.mock.calls[0]!);
+  // Replies in a thread keep their order, so a second receipt would come before this one.
+  await bo.press(await waitForMatch(bo, /has arrived/), 'More');
+  const all = await bo.waitForMessages((seen) =>
+    seen.some(({ buttons }) => buttons.includes('Read feedback')),
+  );
+  expect(all.filter(({ text }) => text.includes('Your feedback is in'))).toHaveLength(1);
 });
 
 it('says what works on Discord where it cannot hear, and books no time there', async () => {
