@@ -23,6 +23,7 @@ import {
   PAST_PROJECT_ID,
   type ProblemChoice,
 } from '../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../infra/db/index.ts';
 import { requireInterviewProblem } from './access.ts';
 import { chooseDeepDives, getTopic, type InterviewMinutes, LEVEL_NAMES } from './agenda.ts';
 import { buildTeamStatusBlocks } from './card/details.ts';
@@ -32,7 +33,7 @@ import { sayQuestion } from './cues.ts';
 import { buildGeneralNotices } from './general-problems.ts';
 import { createInterviewState, type Interviewer, type InterviewState, isTeamInterview } from './interview.ts';
 import { getTargetLevel } from './level.ts';
-import { chooseProblem } from './lobby/choose-problem.ts';
+import { drawProblem } from './lobby/choose-problem.ts';
 import { getTeamFormat, MAX_INTERVIEWERS } from './participants.ts';
 import { warmUpMatching } from './reading/index.ts';
 import type { InterviewContext } from './services.ts';
@@ -67,9 +68,11 @@ export async function startInterview(
 ): Promise<Reply> {
   const { store, learner } = context;
   const level = INTERVIEW_LEVELS.find((one) => one === request.level) ?? getTargetLevel(learner);
-  const chosenProblem = request.problem
-    ? requireChosenProblem({ problem: request.problem, question: request.question })
-    : await chooseProblem(learner.id, level, context);
+  const chosenProblem = requireChosenProblem(
+    request.problem
+      ? { problem: request.problem, question: request.question }
+      : await drawProblem(learner.id, level, context, { scope: getWorkspaceScope(context.channelRef) }),
+  );
   await assertThreadIsFree(learner.id, context);
   const listeningLimit = await findListeningLimit(context);
   const record = await createInterview(chosenProblem, { ...request, level, listeningLimit }, context);

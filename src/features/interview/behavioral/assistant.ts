@@ -3,11 +3,12 @@
 import * as z from 'zod';
 import { UserError } from '../../../bot/command.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { parseTypedControl } from '../conversation/typed-controls.ts';
 import { assistantChoiceSchema, resolveAssistantChoice } from '../general-problems.ts';
 import type { AssistantAction } from '../interviewer/assistant-action.ts';
 import { getTargetLevel } from '../level.ts';
-import { chooseProblem } from '../lobby/choose-problem.ts';
+import { drawProblem } from '../lobby/choose-problem.ts';
 import type { InterviewContext } from '../services.ts';
 import { startBehavioralRound } from './commands.ts';
 import { FEEDBACK_INSTRUCTIONS, notesSchema } from './feedback.ts';
@@ -63,8 +64,9 @@ export const BEHAVIORAL_ACTIONS: Record<string, AssistantAction> = {
           'An interview is in progress. Use resume to continue it, or `/mock end` to end it.',
         );
       const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? getTargetLevel(learner);
+      const scope = getWorkspaceScope(context.channelRef);
       const choice = (await resolveAssistantChoice(options, context)) ?? {
-        problem: (await chooseProblem(learner.id, level, context)).id,
+        problem: (await drawProblem(learner.id, level, context, { scope })).problem,
       };
       return startRound({ ...options, level, ...choice }, context);
     },

@@ -113,7 +113,7 @@ export async function buildLobbyCard(
   ]);
   const lines = compact([
     news && headlines[news.kind],
-    `${candidate} is setting up a mock interview: *${escapeDisplayName(formatLobbyTitle(setup))}*.`,
+    `${candidate} ${startsAt === null ? 'is setting up' : 'has scheduled'} a mock interview: *${escapeDisplayName(formatLobbyTitle(setup))}*.`,
     isShared && seating.join(' '),
     news?.kind === 'joined' &&
       (startsAt ?? proposedAt) === null &&

@@ -1,11 +1,10 @@
-import { getElementOrThrow, requireDefined } from '@quorum/util';
+import { getElementOrThrow } from '@quorum/util';
 import { minBy } from 'es-toolkit';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import { getProblemCatalog, type InterviewLevel, type Problem } from '../../../content/problems/index.ts';
 import { listUnits } from '../../../content/syllabus.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { InterviewServices } from '../services.ts';
 
 /**
  * Draws a problem that a candidate hasn't seen and that is often asked at their level. It leaves their group's problems
@@ -35,34 +34,27 @@ export async function drawProblem(
   const seen = await listSeenProblems();
   let { problems } = getProblemCatalog();
   // Each preference narrows the choice, unless that would leave nothing.
-  const preferences: ((problem: Problem) => boolean)[] = [
+  const prefer = (...preferences: ((problem: Problem) => boolean)[]) => {
+    for (const isPreferred of preferences)
+      if (problems.some(isPreferred)) problems = problems.filter(isPreferred);
+  };
+  prefer(
     ({ id }) => id !== skippedIds.at(-1),
     ({ id }) => !seen.has(id),
     ({ id }) => id === preferredId && !seen.has(id) && !skippedIds.includes(id),
     ({ id }) => !currentProblemIds.has(id),
     ({ id }) => !reservedProblemIds.has(id),
     ({ id }) => !skippedIds.includes(id),
-    (problem) => !seen.has(problem.id) || problem === minBy(problems, ({ id }) => seen.get(id) ?? 0),
+  );
+  const seenLongestAgo = minBy(problems, ({ id }) => seen.get(id) ?? 0);
+  prefer(
+    (problem) => !seen.has(problem.id) || problem === seenLongestAgo,
     ({ frequency }) => scoreFrequency(frequency, level) >= FREQUENCY_SCORES.often,
     ({ frequency }) => scoreFrequency(frequency, level) >= FREQUENCY_SCORES.sometimes,
     (problem) => problem.level <= level,
     // A unit's questions and reading give away the answer to its first problem.
     ({ id }) => !listUnits().some(({ problem }) => problem === id),
-  ];
-  for (const isPreferred of preferences)
-    if (problems.some(isPreferred)) problems = problems.filter(isPreferred);
+  );
   const { id } = getElementOrThrow(problems, Math.floor(random() * problems.length));
   return { problem: id, seenAt: seen.get(id) };
-}
-
-/** Draws a problem as `drawProblem` does, in the request's workspace. */
-export async function chooseProblem(
-  candidate: number,
-  level: InterviewLevel,
-  context: Pick<InterviewContext, 'store' | 'learning' | 'channelRef' | 'now' | 'random'>,
-  skippedIds: readonly string[] = [],
-): Promise<Problem> {
-  const scope = getWorkspaceScope(context.channelRef);
-  const { problem } = await drawProblem(candidate, level, context, { scope, skippedIds });
-  return requireDefined(getProblemCatalog().find(problem), 'the drawn problem');
 }

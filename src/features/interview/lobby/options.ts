@@ -27,7 +27,11 @@ function splitRound(phrase: string): { round?: RoundKind; subject: string } {
   if (phrase === '' || findProblemByName(phrase)) return { subject: phrase };
   const words = phrase.split(/\s+/);
   const leading = findRoundKind(words[0]);
-  if (leading) return { round: leading, subject: words.slice(1).join(' ') };
+  const saysRound = /^amazon\s+(?:round|interview)(?:\s|$)/i.test(phrase);
+  const rest = words.slice(saysRound ? 2 : 1).join(' ');
+  // Amazon also begins the names of its products, so `amazon wish list` is a question.
+  if (leading === 'amazon' && rest && !saysRound && !findProblemByName(rest)) return { subject: phrase };
+  if (leading) return { round: leading, subject: rest };
   // `chat amazon` names a round, but `a wish list for Amazon` doesn't.
   const trailing = words.length === 2 ? findRoundKind(words[1]) : undefined;
   return { round: trailing, subject: (trailing && words[0]) ?? phrase };

@@ -12,6 +12,7 @@ import {
   fetchFirstRow,
   fetchFirstRowOrThrow,
   hasRows,
+  isUnsafeNumericId,
   lockRows,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
@@ -220,7 +221,7 @@ export function createLobbyRepository(database: Database) {
       }),
     /** Finds nothing for an ID that isn't an integer, which Postgres would reject. */
     get: async (id: number): Promise<Lobby | undefined> =>
-      Number.isSafeInteger(id) ? fetchFirstRow(listLobbies(eq(lobbies.id, id))) : undefined,
+      isUnsafeNumericId(id) ? undefined : fetchFirstRow(listLobbies(eq(lobbies.id, id))),
     /** Lists the lobbies that have neither started nor closed, oldest first. With a learner, it lists those that they are on. */
     listOpen: (learner?: number) =>
       listLobbies(and(isOpen, learner === undefined ? undefined : isOnCard(learner))),

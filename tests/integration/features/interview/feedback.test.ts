@@ -131,7 +131,7 @@ it('reminds once, and closes after a day with what there is', async () => {
   expect(await wait(HOUR_MS)).toEqual([expect.stringMatching(/^@Eva$.*A reminder/ms)]);
   for (const hours of [1, 20]) expect(await wait(hours * HOUR_MS)).toEqual([]);
   expect(readCard()).toMatch(/Feedback has closed(?!.*Give feedback)/s);
-  expect(await send(eva, 'Too late.')).toContain('closed');
+  expect(await send(eva, 'Too late.')).toMatch(inOrder('closed', 'You wrote', 'Too late.'));
   expect(await press(eva, 'feedback:1')).not.toContain(ADVICE);
   expect(await ana.press('My debrief')).toContain(ADVICE);
   expect(await site.store.interviews.listDueFollowUps(now + DAY_MS)).toEqual([]);

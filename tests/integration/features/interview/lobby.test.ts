@@ -3,7 +3,8 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../../src/content/frequency.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { chooseProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import type { VisibleMessage } from '../../../contracts/adapter.ts';
 import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
 import { getProblem, startFromLobby } from '../../../support/interviews.ts';
@@ -110,7 +111,8 @@ it('swaps roles once, on a problem whose guide and answer the new candidate hasn
           { problem, followUp: 0 },
           group.now,
         );
-    expect((await chooseProblem(learner, 3, { ...group.site.services, ...member })).id).toBe(unseen);
+    const scope = getWorkspaceScope(member.channelRef);
+    expect((await drawProblem(learner, 3, group.site.services, { scope })).problem).toBe(unseen);
   }
   expect(await group.perform(ana, 'mock:swap-roles')).toContain('**Ana** will interview **Ben**');
   expectRejection(await press(ben, 'mock:swap-roles:1'), 'already');

@@ -112,7 +112,7 @@ it('refuses a skipped hour, and books at once for a candidate who is alone', asy
 it('keeps the card when an interviewer leaves, and cancels it when the bot can’t post', async () => {
   await book();
   await press(createGroupMember('Ben', {}, { channel: '@Ben', isDirect: true }), 'lobby-withdraw:1');
-  expect(readPosts().at(-1)).toMatch(inOrder('@Ana', 'has left', 'Booked for'));
+  expect(readPosts().at(-1)).toMatch(inOrder('@Ana', 'has left', 'has scheduled', 'Booked for'));
   group.platform.blockedChannels.set('general', 'The channel is archived.');
   for (const minutes of [24 * 60, 1]) await group.advanceMinutes(minutes);
   for (const name of ['Ana', 'Ben']) expect(readCalendars(name).at(-1)).toContain('METHOD:CANCEL');

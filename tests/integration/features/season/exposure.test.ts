@@ -6,10 +6,11 @@ import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../../../adap
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getOptionKeys, loadQuestionBank, type Question } from '../../../../src/content/questions/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
-import { chooseProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import { createLearningService } from '../../../../src/features/practice/index.ts';
 import { loadExposure } from '../../../../src/features/season/index.ts';
 import { projectRoot } from '../../../../src/infra/content-loader.ts';
+import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import { createGroupMember, listControls, TestStudyGroup } from '../../../support/group.ts';
 import { inOrder } from '../../../support/replies.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
@@ -98,10 +99,10 @@ describe('what the season has yet to use', () => {
   });
 
   it('is never drawn by a lobby, but can be asked for by name', async () => {
-    const context = { ...group.site.services, channelRef: ana.channelRef };
     const drawn: string[] = [];
+    const options = { scope: getWorkspaceScope(ana.channelRef), skippedIds: drawn };
     for (let i = 0; i < 45; i++)
-      drawn.push((await chooseProblem((await loadLearner()).id, 3, context, drawn)).id);
+      drawn.push((await drawProblem((await loadLearner()).id, 3, group.site.services, options)).problem);
     const held = [first.problem, ...listUnits().map((unit) => unit.secondProblem)];
     expect(drawn.filter((id) => held.includes(id))).toEqual([]);
     expect(drawn).toContain(second.problem);

@@ -14,7 +14,7 @@ import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '
 import { getFormat, isInterviewOver, isTeamInterview } from '../../interview.ts';
 import { getTargetLevel } from '../../level.ts';
 import { formatLobbyTitle } from '../../lobby/card.ts';
-import { chooseProblem } from '../../lobby/choose-problem.ts';
+import { drawProblem } from '../../lobby/choose-problem.ts';
 import { isLobbyOpen, lacksChannel, listPeople } from '../../lobby/lifecycle.ts';
 import type { InterviewContext } from '../../services.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
@@ -67,7 +67,9 @@ export async function chooseOwnProblem(
   context: InterviewContext,
 ) {
   const level = INTERVIEW_LEVELS.find((one) => one === input.level) ?? getTargetLevel(context.learner);
-  return { problem: (await chooseProblem(context.learner.id, level, context)).id };
+  const scope = getWorkspaceScope(context.channelRef);
+  const { problem } = await drawProblem(context.learner.id, level, context, { scope });
+  return { problem };
 }
 
 function summarizeInterview(record: InterviewRecord, now: number): InterviewSummary {
