@@ -1,6 +1,6 @@
 /**
  * The soak test with fault injection behind `npm run task -- chaos`. Start reading at `episode.ts`, then `flows.ts`,
- * `judge-flows.ts`, `web-flows.ts`, `faults.ts` and `audit.ts`. It runs on `deployment.ts` and `platforms.ts`, which the parity test and the
+ * `judge-flows.ts`, `team-flow.ts`, `web-flows.ts`, `faults.ts` and `audit.ts`. It runs on `deployment.ts` and `platforms.ts`, which the parity test and the
  * load benchmarks share.
  */
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -212,7 +212,7 @@ export class Episode {
 
   /**
    * Like `actAndAwaitReply`, for a flow that must go on in its channel. Discord gets the late reply to an
-   * unacknowledged action as a direct message, from which nothing is shared or entered in the week.
+   * unacknowledged action as a direct message, from which nothing is shared.
    */
   actAndAwaitReplyInChannel(user: LoadTestUser, act: UserAction, answer: MessageMatcher) {
     const matches = (message: PostedBotMessage) =>
