@@ -202,6 +202,13 @@ const newsFeed = {
       const firstFeed = { operation: 'feed', as: 'first feed' };
       const who = author === 'B' ? 'B, an ordinary author,' : 'C, a celebrity,';
       return [
+        // This comes first, so that the next scenario's setup never has a feed that is already wrong.
+        {
+          title: `${who} posts and opens the feed.`,
+          ...network,
+          clients: [[author, 'post', 'feed']],
+          rules: [authorSeesPost(author)],
+        },
         {
           title: `${who} posts again and opens the feed.`,
           ...network,

@@ -175,7 +175,7 @@ const rideHailing = {
       p99Ms: 300,
     },
     request: {
-      description: 'A rider asks for a ride. The offer may follow the reply.',
+      description: 'A rider asks for a ride. The reply `ok` promises no driver, and the offer may follow it.',
       fields: ['ride_id', 'cell', 'cells', 'city'],
       refusals: ['no_driver'],
       p99Ms: 300,

@@ -33,7 +33,7 @@ const soldOnce: Rule = {
 };
 
 const ticketIsPaid: Rule = {
-  requirement: 'A ticket is issued only to a fan who has paid and is not refunded.',
+  requirement: 'Only a fan who has paid and is not refunded gets a ticket.',
   expected: 'A payment that is kept for each ticket.',
   holds: 'always',
   checked: 'at every step',
@@ -117,9 +117,32 @@ const ticketsArrive = (clients: readonly Client[]): Rule => ({
     ),
 });
 
-const mapShows = (isTaken: boolean): Rule => ({
+/** These two are for scenarios in which A's card is good, and nobody else wants the seat. */
+const okBringsTicket: Rule = {
   requirement:
-    'The map lists a seat if it is held or sold, and not otherwise. A hold appears within 2 seconds.',
+    '`ok` from `pay` promises a ticket, unless the card is declined or someone else gets the seat.',
+  expected: 'A ticket, or the reply `expired`.',
+  holds: 'normally',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.isOk('A', 'pay') && !hasTicket(history, 'A') && "A's `pay` got `ok`, but no ticket followed.",
+};
+
+/** A fault can outlast the hold, and a refund is then a fair way out. */
+const okIsNotDropped: Rule = {
+  requirement: 'A `pay` that gets `ok` is not dropped.',
+  expected: 'A ticket, or a refund after the charge.',
+  holds: 'always',
+  checked: 'at the end',
+  findViolation: (history) =>
+    history.isOk('A', 'pay') &&
+    !history.hasCall('charge') &&
+    !history.hasCall('authorize') &&
+    "A's `pay` got `ok`, but the card was never charged, and no ticket followed.",
+};
+
+const mapShows = (isTaken: boolean): Rule => ({
+  requirement: 'The map lists exactly the seats that are held or sold. A hold appears within 2 seconds.',
   expected: "`browse` lists A's seat only for as long as it is held or sold.",
   holds: 'normally',
   checked: 'at the end',
@@ -129,7 +152,7 @@ const mapShows = (isTaken: boolean): Rule => ({
 });
 
 const mapHasOneSection: Rule = {
-  requirement: 'The map of a section lists no seat of another.',
+  requirement: 'A map lists no seat of another section.',
   expected: "`browse` lists only seats of B's section.",
   holds: 'normally',
   checked: 'at the end',
@@ -176,14 +199,13 @@ const ticketSales = {
   },
   operations: {
     hold: {
-      description: 'A fan picks a seat. The reply `ok` keeps it for them for eight minutes.',
+      description: 'A fan picks a seat. The reply `ok` holds it for eight minutes.',
       fields: ['order_id', 'seat', 'section', 'fan'],
       refusals: ['taken'],
       p99Ms: 500,
     },
     pay: {
-      description:
-        'The fan pays for the seat, perhaps after the hold has ended. The ticket may follow the reply.',
+      description: 'The fan pays, perhaps after the hold has ended. The ticket may follow the reply.',
       fields: ['order_id', 'seat', 'section', 'fan'],
       refusals: ['expired', 'declined'],
       p99Ms: 500,
@@ -349,6 +371,17 @@ const ticketSales = {
       ],
       rules: [soldOnce, paymentIsHonored].map((rule): Rule => ({ ...rule, holds: 'normally' })),
     },
+    // A sweeper may have freed the seat by the second of these times, but not by the first.
+    ...[481, 900].map(
+      (startSeconds): Scenario => ({
+        title: "A's hold ends, and then A pays. Nobody else wants the seat.",
+        before: [['A', 'hold']],
+        startSeconds,
+        clients: [['A', 'pay']],
+        rules: [okBringsTicket],
+      }),
+    ),
+    { title: 'A fan holds a seat and pays.', clients: [['A', 'hold', 'pay']], rules: [okIsNotDropped] },
   ],
   steadyReads: ['browse'],
   traffic: [
@@ -606,7 +639,8 @@ export default {
   followUps: [
     {
       name: 'purchase-limit',
-      change: 'Each fan may now buy only one ticket, which stands for the limit of four.',
+      change:
+        'Each fan may now buy only one ticket, which stands for the limit of four. The reply `ok` to `pay` promises no second one.',
       scenarios: [
         ...ticketSales.scenarios,
         {

@@ -20,7 +20,9 @@ import {
 import { describeRetention } from '../problem/brief.ts';
 import type { SearchBudget } from '../problem/budget.ts';
 import type { Traffic, Value } from '../problem/specification.ts';
+import { listStatedRows } from '../problem/values.ts';
 import type { TestFailure } from '../verdict/index.ts';
+import { findDisplacement } from './overwrites.ts';
 import { listRowsLeftAfter } from './sample.ts';
 
 /** Whether any statement can end the life of a row. */
@@ -37,6 +39,24 @@ const listBlanks = (design: FlowDesign, table: string, columns: readonly string[
     .flatMap(({ column, value }) =>
       columns.includes(column) && value.kind === 'literal' ? [value.value] : [],
     );
+
+/** Whether a statement gives the column something other than the field or a constant, such as another field or a hash. */
+const canReplace = (
+  design: FlowDesign,
+  lineage: Lineage,
+  table: string,
+  column: string,
+  field: string,
+): boolean =>
+  design.flows.some((flow) =>
+    flattenStatements(flow.statements)
+      .flatMap((one) => (isTableStatement(one) && one.table === table ? listAssignments(one) : []))
+      .filter((one) => one.column === column && one.value.kind !== 'literal')
+      .some(
+        ({ value }) =>
+          value.kind === 'hash' || !lineage.traceSources(value, flow, table).origins.includes(field),
+      ),
+  );
 
 /** Whether a request or its background work deletes older rows by their age alone. One visit has no older rows to show that. */
 function isSweptByRequests(design: FlowDesign, table: string, days: number): boolean {
@@ -59,7 +79,8 @@ export function findLostRecord(
 ): TestFailure | undefined {
   const { specification, design } = program;
   for (const [field, days] of Object.entries(specification.retentionDays ?? {})) {
-    const findLoss = ({ name, newest }: Table) => {
+    const findLoss = (table: Table) => {
+      const { name, newest } = table;
       const contract = findContract(design, name);
       if (contract?.memory)
         return `is in ${findStore(design, name)?.product?.written ?? contract.title}, which is not durable`;
@@ -67,19 +88,26 @@ export function findLostRecord(
         lineage.listColumnContents(name, column).includes(field),
       );
       const blanks = listBlanks(design, name, columns);
-      const isFilled = (value: Value = null) => value !== null && !blanks.includes(value);
+      const isReplaced = columns.some((column) => canReplace(design, lineage, name, column, field));
+      const isFilled = (traffic: Traffic, value: Value = null) =>
+        isReplaced
+          ? listStatedRows(specification, traffic).some((row) => row[field] === value)
+          : value !== null && !blanks.includes(value);
       // A sweeper of abandoned holds deletes too, but it leaves the rows of completed visits.
       const isKeptAfter = (traffic: Traffic) =>
         Object.entries(listRowsLeftAfter(program, traffic, days, budget)).some(
           ([address, row]) =>
-            getTableName(address) === name && columns.some((column) => isFilled(row[column])),
+            getTableName(address) === name && columns.some((column) => isFilled(traffic, row[column])),
         );
       if (
         isSweptByRequests(design, name, days) ||
-        ((canRemove(design, name) || blanks.length > 0) && !specification.traffic.some(isKeptAfter))
+        ((canRemove(design, name) || blanks.length > 0 || isReplaced) &&
+          !specification.traffic.some(isKeptAfter))
       )
-        return 'it expires or is deleted sooner';
-      return newest && 'keeps only its newest rows';
+        return isReplaced ? 'it is overwritten or removed sooner' : 'it expires or is deleted sooner';
+      return newest
+        ? 'keeps only its newest rows'
+        : findDisplacement(program, lineage, table, field, columns);
     };
     const tables = lineage.listTablesWith(field);
     if (!tables.every(findLoss)) continue;

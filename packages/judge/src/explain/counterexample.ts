@@ -22,7 +22,7 @@ import {
   LEASES_TABLE,
 } from '../notation/syntax.ts';
 import { getReplyKey } from '../problem/history.ts';
-import type { Finding, Scenario } from '../problem/specification.ts';
+import { type Finding, isYesOrNo, type Scenario } from '../problem/specification.ts';
 import { TIMING } from '../problem/timing.ts';
 import type { VariantViolation } from '../search/bounds/index.ts';
 import type { Deadlock, Violation } from '../search/index.ts';
@@ -36,6 +36,7 @@ import { findPlainRead } from './causes/stale-reads.ts';
 import { describeGap, type EqualTimes, findEqualTimes } from './equal-times.ts';
 import {
   findRelevantEvents,
+  findSymptom,
   listIdleFlows,
   listIgnoredWrites,
   omitBystanders,
@@ -232,8 +233,12 @@ class Narrator {
       case 'reply': {
         const reply =
           event.reply.values.length > 0 ? event.reply.values.map(formatValue).join(', ') : event.reply.status;
+        const operation =
+          trigger.kind === 'operation' && this.#machine.program.specification.operations[trigger.operation];
+        const meaning =
+          reply !== event.reply.status && operation && isYesOrNo(operation) ? ', which counts as `ok`' : '';
         return {
-          text: `${client} gets the reply \`${reply}\` to ${work}.`,
+          text: `${client} gets the reply \`${reply}\` to ${work}${meaning}.`,
           event: { kind: 'reply', to: caller, label: reply, hasFailed: event.reply.status !== 'ok' },
         };
       }
@@ -709,6 +714,12 @@ function markIfDecisive(told: ToldStep, decisive: readonly TraceEvent[]): ToldSt
   return { ...told, step: { ...told.step, isDecisive: true, ...(values ? { values } : {}) } };
 }
 
+/** The mark is not a `cause`, because that would blame a line that may only pass on a wrong result. */
+const markAsSymptom = (step: CounterexampleStep): CounterexampleStep => ({
+  ...omit(step, ['isImplied']),
+  text: `${step.text} ← This is where the requirement is broken.`,
+});
+
 /** Whether the steps around an event make it plain. A diagram and the stored rows still need it. */
 function isImplied(one: TraceEvent, { observed, events }: Relevance): boolean {
   const { event, attempt, index } = one;
@@ -823,14 +834,21 @@ export function describeViolation(violation: Violation): TestFailure {
   const canBlameRefusal = !broken.finding && relevance.callNames.size > 0;
   const relevant = new Set(canBlameRefusal ? relevance.events : omitBystanders(relevance, kept));
   const added = cause ? cited : listIgnoredWrites(relevance);
+  const symptom = findSymptom(relevance, broken.rule);
+  // What follows the symptom is folded, unless the explanation needs it.
+  const end = Math.max(
+    symptom?.index ?? Infinity,
+    ...[...(cause ? [cause.at, ...cause.cited] : []), ...disturbances].map(({ index }) => index),
+  );
   // Time that passes at the end matters only to a rule that waits for a call.
   const shown = dropRightWhile(
-    trace.filter((one) => added.includes(one) || (told.has(one) && relevant.has(one))),
+    trace.slice(0, end + 1).filter((one) => added.includes(one) || (told.has(one) && relevant.has(one))),
     ({ event, phase }) => event.kind === 'time' && phase === 'later' && relevance.callNames.size === 0,
   );
   const { observed } = relevance;
   const repeats = findRepeats(shown, [
     ...kept,
+    ...(symptom ? [symptom] : []),
     ...(observed.length > MAX_UNFOLDED_OBSERVATIONS ? [] : observed),
   ]);
   const equalTimes = findEqualTimes(machine, shown);
@@ -865,6 +883,7 @@ export function describeViolation(violation: Violation): TestFailure {
     ...describeKind(cause?.kind ?? (isOnlyLate ? 'long-interval' : undefined)),
     counterexample: [
       ...addRowChanges(steps).map((step, index) => {
+        if (!cause && symptom && index + 1 === getNumber(symptom)) return markAsSymptom(step);
         if (!cause || !cited.map(getNumber).includes(index + 1)) return step;
         const isCause = index + 1 === getNumber(cause.at);
         return {

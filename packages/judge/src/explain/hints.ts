@@ -83,7 +83,7 @@ const HINTS: Readonly<Partial<Record<CauseKind | DesignMistake, readonly string[
     'Work can arrive just after a tick or a batch. Choose an interval that leaves time to do the work before its deadline.',
   ],
   retention: [
-    'At least one durable table must hold this field for the whole period. Check each table’s store and `ttl`, and what deletes its rows.',
+    'At least one durable table must hold this field for the whole period. Check each table’s store, key and `ttl`, and what overwrites or deletes its rows.',
   ],
   'single-server': [
     'What takes over when the marked component loses a server?',

@@ -199,6 +199,21 @@ export function findRelevantEvents(
   return { observed, callNames, statements, trace, events: listKept() };
 }
 
+/**
+ * Returns the reply or the call that completes the evidence against a design. There is none if the rule may be missing
+ * something that never happened, such as a call or the reply to a request that is still being retried.
+ */
+export function findSymptom({ observed, callNames, trace }: Relevance, rule: Rule): TraceEvent | undefined {
+  const last = observed.at(-1);
+  if (!last) return undefined;
+  const lastMove = trace.at(-1)?.move;
+  if (rule.checked === 'at every step') return last.move === lastMove ? last : undefined;
+  if (last.event.kind !== 'reply') return undefined;
+  if (lastMove?.state.runs.some(({ value }) => value.request && !value.hasReplied)) return undefined;
+  const isOutcome = last.phase === 'later' ? last.event.reply.values.length > 0 : last === trace.at(-1);
+  return callNames.size === 0 || isOutcome ? last : undefined;
+}
+
 /** Leaves out the requests that the rule didn't look at, and that were refused without changing anything. */
 export function omitBystanders({ events, observed }: Relevance, kept: readonly TraceEvent[]): TraceEvent[] {
   const listOrigins = (some: readonly TraceEvent[]) => new Set(some.map(({ attempt }) => attempt?.origin));

@@ -20,6 +20,7 @@ import { isManualCache, listAllCaches } from '../notation/manual-caches.ts';
 import { findTable } from '../notation/names.ts';
 import {
   type Component,
+  type Expression,
   type Flow,
   type FlowDesign,
   flattenStatements,
@@ -160,8 +161,11 @@ function loseServer(design: FlowDesign, findOverload: OverloadFinder): TestFailu
   return undefined;
 }
 
+/** Whether a returned value can turn out to be a refusal. */
+type RefusalTest = (value: Expression) => boolean;
+
 /** A flow has a fallback if it still replies `ok` after the call's `else`, or after an `if not found` that follows it. */
-function hasFallback({ statements }: Flow, call: Statement): boolean {
+function hasFallback({ statements }: Flow, call: Statement, canRefuse?: RefusalTest): boolean {
   const following = listSurroundings(statements, call)
     .toReversed()
     .flatMap(({ after }) => after);
@@ -172,25 +176,38 @@ function hasFallback({ statements }: Flow, call: Statement): boolean {
     : test && [...((test.isNegated ? next?.exit : next?.otherwise) ?? []), ...later];
   const ending = fallback?.find((one) => endsFlow([one]));
   if (!ending) return fallback !== undefined;
-  return flattenStatements([ending]).some((one) => one.verb === 'return' && one.status === 'ok');
+  return flattenStatements([ending]).some(
+    (one) => one.verb === 'return' && one.status === 'ok' && !(canRefuse && one.values.some(canRefuse)),
+  );
 }
 
 /** Returns the call to a third party without which an operation cannot reply `ok`, if it has one. */
-export const findBlockingCall = ({ flow, steps }: FlowDemand, party: string): StepDemand | undefined =>
+export const findBlockingCall = (
+  { flow, steps }: FlowDemand,
+  party: string,
+  canRefuse?: RefusalTest,
+): StepDemand | undefined =>
   steps.find(
     ({ call, statement, isAfterReply }) =>
-      call?.party === party && !isAfterReply && !hasFallback(flow, statement),
+      call?.party === party && !isAfterReply && !hasFallback(flow, statement, canRefuse),
   );
 
 /** Background work only has to wait for the third party, because deadlines pause during an outage. */
 function failThirdParty(
+  { specification }: Program,
+  lineage: Lineage,
   { flows }: Demand,
   { party, operations }: Extract<Fault, { kind: 'outage' }>,
 ): TestFailure | undefined {
   for (const demand of flows) {
     const { flow } = demand;
     if (flow.trigger.kind !== 'operation' || !operations.includes(flow.trigger.operation)) continue;
-    const step = findBlockingCall(demand, party);
+    const refusals = specification.operations[flow.trigger.operation]?.refusals ?? [];
+    const step = findBlockingCall(demand, party, (value) =>
+      lineage
+        .listContents(flow, value)
+        .some((origin) => refusals.some((one) => origin.toLowerCase() === `'${one}'`)),
+    );
     if (!step) continue;
     const { text, line } = step.statement;
     return {
@@ -339,7 +356,8 @@ export function testFaults(
       case 'outage': {
         const demand = estimateDemand(program, lineage, visits, catalog);
         return (
-          failThirdParty(demand, fault) ?? findCatchUpOverload(program.design, demand, fault.party, catalog)
+          failThirdParty(program, lineage, demand, fault) ??
+          findCatchUpOverload(program.design, demand, fault.party, catalog)
         );
       }
       case 'cold cache':

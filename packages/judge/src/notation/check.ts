@@ -3,6 +3,7 @@
 import { findClosestMatch, joinWithAnd, joinWithOr } from '@quorum/util';
 import { differenceBy, isEqual, uniqBy, xor } from 'es-toolkit';
 import type { Brief } from '../problem/brief.ts';
+import { isYesOrNo } from '../problem/specification.ts';
 import { listBreakableKeys } from './access.ts';
 import {
   checkLoop,
@@ -497,14 +498,18 @@ class ReferenceChecker {
       yield* this.#checkNames(known, call?.fields ?? [], `, which \`call ${name}\` needs`);
     } else if (statement.verb === 'return' && flow.trigger.kind === 'operation') {
       const { operation } = flow.trigger;
-      const refusals = this.#brief.operations[operation]?.refusals ?? [];
+      const declared = this.#brief.operations[operation];
+      const refusals = declared?.refusals ?? [];
       const replies = ['ok', ...refusals, RETRY_STATUS];
       if (known && !replies.includes(statement.status))
         yield {
           subject: statement.status,
           message: `\`${operation}\` has no reply \`${statement.status}\`. It can return ${joinWithOr([...quoteAll(replies), 'values such as `:name`'])}.`,
         };
-      if (refusals.length > 0 && isHttpClientError(statement.values[0]))
+      const [first] = statement.values;
+      if (declared && isYesOrNo(declared) && first?.kind === 'literal' && typeof first.value === 'string')
+        yield `\`${operation}\` has no reply \`${first.value}\`. It can return ${joinWithOr(quoteAll(replies))}.`;
+      if (refusals.length > 0 && isHttpClientError(first))
         yield `A number is returned as a result, so this request would succeed. To refuse it, return ${joinWithOr(quoteAll(refusals))} instead of an HTTP status.`;
     }
   }

@@ -378,7 +378,7 @@ export type StatementBody =
   /** Ends the open transaction before the end of its block. `exits.ts` adds the implied ones. */
   | { readonly verb: 'commit'; readonly isImplied?: boolean }
   | { readonly verb: 'rollback' }
-  /** A reply that has values has the status `ok`. */
+  /** A reply that has values has the status `ok`, unless one of them turns out to be a refusal when it runs. */
   | { readonly verb: 'return'; readonly status: string; readonly values: readonly Expression[] };
 
 export type StatementOf<Verb extends Statement['verb']> = Extract<Statement, { verb: Verb }>;

@@ -152,6 +152,15 @@ export interface OperationSpecification {
   readonly p99Ms?: number;
 }
 
+/** Whether an operation only succeeds or refuses. The description of any other says what it returns. */
+export const isYesOrNo = ({
+  refusals = [],
+  returns = [],
+  generates,
+  description,
+}: OperationSpecification): boolean =>
+  refusals.length > 0 && returns.length === 0 && !generates && !/\breturns\b/i.test(description);
+
 export interface CallSpecification {
   /** The third party that answers, such as `processor`. A task that runs on the caller's own CPU has none. */
   readonly party?: string;

@@ -14,7 +14,8 @@ export function getClientFields(specification: Specification, situation: Situati
   return { ...Object.fromEntries(defaults), ...fields, ...clientFields?.[client] };
 }
 
-function listRows(specification: Specification, situation: Situation): Fields[] {
+/** Lists the values that a situation states for its clients, its requests and its existing data. */
+export function listStatedRows(specification: Specification, situation: Situation): Fields[] {
   const { before = [], clients, later = [], data = {} } = situation;
   return [
     ...CLIENTS.map((client) => getClientFields(specification, situation, client)),
@@ -33,7 +34,7 @@ function listRows(specification: Specification, situation: Situation): Fields[] 
  */
 export function listFieldsOfSameKind(specification: Specification, field: string): string[] {
   const { scenarios, traffic, fields } = specification;
-  const rows = [...scenarios, ...traffic].flatMap((situation) => listRows(specification, situation));
+  const rows = [...scenarios, ...traffic].flatMap((situation) => listStatedRows(specification, situation));
   const listTexts = (name: string) =>
     rows.flatMap((row) => row[name]).filter((value) => typeof value === 'string');
   const own = new Set(listTexts(field));

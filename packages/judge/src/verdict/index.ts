@@ -4,7 +4,7 @@ import type { NotationError } from '../notation/syntax.ts';
 import type { CauseKind } from './bugs.ts';
 
 /** Increase this whenever a change to the judge, its catalog or a specification can change a verdict. */
-export const JUDGE_VERSION = 9;
+export const JUDGE_VERSION = 10;
 
 /**
  * The tests, in the order in which they run. Races comes before Capacity because repairing a race changes the flows,
@@ -78,6 +78,8 @@ export interface Verdict {
   readonly nextQuestion?: NextQuestion;
   /** The lines to which `fitUnstatedSizes` added sizes before the design was judged. Its caller sets this. */
   readonly fittedLines?: readonly string[];
+  /** The design's whole text with the sizes that the last step advises. Only `addSizeSuggestion` sets it. */
+  readonly resizedDesign?: string;
   /** The components with their sizes and costs. It is empty if the Capacity test did not run. */
   readonly components: readonly ComponentUsage[];
   /** The parts of the problem that this verdict says nothing about. */

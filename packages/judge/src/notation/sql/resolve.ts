@@ -9,6 +9,7 @@ import { findKnownNames, findStore, findTable, listColumns, listStatements } fro
 import {
   type Assignment,
   type Expression,
+  FAILED_STATUS,
   type Flow,
   type FlowDesign,
   flattenStatements,
@@ -182,17 +183,35 @@ function assertDistinctVariables(
   }
 }
 
+function listReplies(brief: Brief, { trigger, workflow }: Flow): string[] {
+  const refusals = (trigger.kind === 'operation' && brief.operations[trigger.operation]?.refusals) || [];
+  return ['ok', RETRY_STATUS, ...(workflow ? [FAILED_STATUS] : refusals)];
+}
+
+/** Lets a reply be quoted. Only `ok` can have values, so those that follow another reply are dropped. */
+function resolveQuotedReplies(brief: Brief, design: FlowDesign): FlowDesign {
+  const flows = design.flows.flatMap(
+    (flow) =>
+      mapStatements({ ...design, flows: [flow] }, (statement): Statement => {
+        if (statement.verb !== 'return') return statement;
+        const [first, ...others] = statement.values;
+        const word = first?.kind === 'literal' && String(first.value).toLowerCase();
+        const status = listReplies(brief, flow).find((one) => one === word);
+        return status ? { ...statement, status, values: status === 'ok' ? others : [] } : statement;
+      }).flows,
+  );
+  return { ...design, flows };
+}
+
 /**
- * Lets a name go without its colon where no column can be meant, and a reply be quoted. Beside a table's columns, only a
+ * Lets a name go without its colon where no column can be meant. Beside a table's columns, only a
  * variable of `INTO` can, because a column that is missing must not pass for a field of the request.
  */
 function resolveBareWords(brief: Brief, design: FlowDesign): FlowDesign {
   const { beforeStatement } = findKnownNames(brief, design);
   const flows = design.flows.flatMap((flow) => {
-    const { trigger, statements } = flow;
-    const outputs = flattenStatements(statements).flatMap(listResults);
-    const refusals = (trigger.kind === 'operation' && brief.operations[trigger.operation]?.refusals) || [];
-    const replies = ['ok', RETRY_STATUS, ...refusals];
+    const outputs = flattenStatements(flow.statements).flatMap(listResults);
+    const replies = listReplies(brief, flow);
     return mapStatements({ ...design, flows: [flow] }, (statement): Statement => {
       const toName = (word: string) => {
         const known = [...(beforeStatement.get(statement) ?? [])];
@@ -201,9 +220,7 @@ function resolveBareWords(brief: Brief, design: FlowDesign): FlowDesign {
         return name ? ({ kind: 'name', name } as const) : undefined;
       };
       if (statement.verb === 'return') {
-        const { status, values } = statement;
-        const reply = replies.find((one) => isEqual(values, [{ kind: 'literal', value: one }]));
-        if (reply) return { ...statement, status: reply, values: [] };
+        const { status } = statement;
         const value = !replies.includes(status) && toName(status);
         if (value) return { ...statement, status: 'ok', values: [value] };
       }
@@ -389,7 +406,7 @@ export function resolveSql(
   const tables = parsed.tables.map(
     (table) => collectError(errors, () => resolveTable(brief, parsed, table)) ?? table,
   );
-  const withTables = { ...parsed, tables };
+  const withTables = resolveQuotedReplies(brief, { ...parsed, tables });
   const hasTtl = tables.some(({ ttlSeconds }) => ttlSeconds !== undefined);
   if (!(usesSql || hasTtl)) return { design: addAllReplies(withTables), errors };
   const design = mapStatements(
