@@ -137,3 +137,18 @@ on feed:
 on view:
   select body from posts where author = :author and post_id = :post_id consistent
   return :body`;
+
+/** A rate limiter whose Redis has no line of its own, and needs more shards. */
+export const ONE_SHARD_DESIGN = `table quotas in dynamodb, partition key (api_key), starts with (:api_key, :quota)
+table counters in redis, key (api_key, second), ttl 2s
+
+on request:
+  select quota from quotas where api_key = :api_key
+  insert into counters (:api_key, :second, n = 1) on conflict do update set n = n + 1 returning n
+  if :n > :quota:
+    return throttled
+  return ok
+
+on set_quota:
+  update quotas set quota = :quota where api_key = :api_key
+  return ok`;

@@ -2,7 +2,7 @@
 import './judge-workspace.css';
 import { undo } from '@codemirror/commands';
 import type { EditorView } from '@codemirror/view';
-import { type Brief, NOTATION_HELP, readFlowDesign } from '@quorum/judge/notation';
+import { type Brief, hasProse, NOTATION_HELP, readFlowDesign } from '@quorum/judge/notation';
 import { formatVerdictTitle } from '@quorum/judge/report';
 import type { Verdict } from '@quorum/judge/verdict';
 import { Send } from 'lucide-react';
@@ -21,11 +21,13 @@ import { useElementSize } from '../lib/element-size.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { useStoredText } from '../lib/storage.ts';
 import type { WhiteboardBinding } from '../lib/synced-drafts.ts';
+import { ApplySizesButton } from './ApplySizesButton.tsx';
 import { AuditPanel } from './AuditPanel.tsx';
 import { BriefSummary } from './BriefSections.tsx';
 import { DesignMenus } from './DesignMenus.tsx';
 import { createFlowLanguage } from './language.ts';
 import { highlightLine, lineHighlight } from './line-highlight.ts';
+import { ProseNotice } from './ProseNotice.tsx';
 import { createDesignSource } from './source.ts';
 import { useBuilder } from './useBuilder.tsx';
 import {
@@ -87,6 +89,8 @@ interface JudgeWorkspaceProps {
   readonly initialPanelId?: PanelId;
   /** The content of the toolbar, before Submit. */
   readonly toolbar: ReactNode;
+  /** What to offer, besides the menus, to someone who submits sentences. */
+  readonly proseOptions?: ReactNode;
   /** Callouts to show below the toolbar. */
   readonly children?: ReactNode;
 }
@@ -105,6 +109,7 @@ export function JudgeWorkspace({
   stressTarget,
   initialPanelId,
   toolbar,
+  proseOptions,
   children,
 }: JudgeWorkspaceProps) {
   const [container, { width }] = useElementSize<HTMLDivElement>();
@@ -187,6 +192,7 @@ export function JudgeWorkspace({
         <VerdictView
           {...judged}
           {...binding}
+          applySizes={onChange && <ApplySizesButton judged={judged} text={text} onChange={onChange} />}
           onExpand={() => setIsExpanded(true)}
           onStress={(multiple) => {
             setTraffic(multiple);
@@ -349,7 +355,19 @@ export function JudgeWorkspace({
         )}
       </div>
       {children}
-      {failure?.text === text && <ErrorMessage error={failure.error} />}
+      {failure?.text === text &&
+        (hasProse(errors) ? (
+          <ProseNotice
+            onOpenMenus={() => {
+              setMode('menus');
+              setFailure(undefined);
+            }}
+          >
+            {proseOptions}
+          </ProseNotice>
+        ) : (
+          <ErrorMessage error={failure.error} />
+        ))}
       {verdictPane?.element && createPortal(verdictPanel, verdictPane.element)}
       {builder.dialog}
       {isExpanded && judged && (

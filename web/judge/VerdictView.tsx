@@ -62,6 +62,8 @@ export interface VerdictViewProps {
   readonly text?: string;
   /** What the user can do next. */
   readonly nextSteps?: ReactNode;
+  /** The button that follows the last step's advice about sizes. */
+  readonly applySizes?: ReactNode;
   /** The button that disputes the verdict. */
   readonly dispute?: ReactNode;
 }
@@ -220,6 +222,7 @@ export function Finding({
   text,
   diagram,
   nextSteps,
+  applySizes,
   hasLineNumbers,
   onHighlightLine,
   onPlay,
@@ -264,6 +267,7 @@ export function Finding({
               onHighlightLine={onHighlightLine}
             />
           )}
+          {applySizes}
           {(showsAll || !hasMoreSteps) && <FoldedSteps verdict={verdict} />}
           <div className="toolbar">
             {canPlay && (

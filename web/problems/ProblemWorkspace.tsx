@@ -46,6 +46,7 @@ import { AttackOffer } from './AttackOffer.tsx';
 import { StatusBadge } from './Badges.tsx';
 import { DescribeDesignButton } from './DescribeDesignButton.tsx';
 import { Hints } from './Hints.tsx';
+import { ProseOptions } from './ProseOptions.tsx';
 import { ShareDesignButton } from './ShareDesignButton.tsx';
 import { SizingOnlyLink, Statement } from './Statement.tsx';
 import { SubmissionList } from './SubmissionList.tsx';
@@ -212,6 +213,7 @@ export function ProblemWorkspace({
           onChange={draft.setText}
           whiteboard={draft.whiteboard}
           onSubmit={submit}
+          proseOptions={<ProseOptions judged={judged} />}
           stressTarget={target}
           judged={opened ? undefined : judgedDesign}
           verdictPane={getVerdictPane(!opened)}

@@ -20,6 +20,8 @@ export const judgeActions = {
     pasted: z.object({ designId: z.string(), problemId: z.string(), authorId: integerArg }),
     /** Submits a design again after the judge ran out of time for it. */
     retry: z.object({ submissionId: integerArg }),
+    /** Submits a design again with the sizes that its verdict advises. */
+    resize: z.object({ submissionId: integerArg }),
     /** The hints for a rejection's `topic` come before the problem's own for the failed `test`. */
     hint: judgedProblemArgs.extend({
       index: integerArg,

@@ -49,6 +49,15 @@ export const NO_LONGER_PASSES_LABEL = 'No longer passes';
 export const NO_LONGER_PASSES_EXPLANATION =
   'An earlier version of the judge accepted your solution, but it no longer passes. The problem stays solved.';
 
+export const APPLY_SIZES_LABEL = 'Apply the sizes';
+export const SKETCH_INSTEAD_LABEL = 'Sketch in words instead';
+
+/** Tells someone who submitted sentences how those can be judged. */
+export const explainDescribing = (hasModel: boolean): string =>
+  hasModel
+    ? 'To have your sentences written down and judged, press “Describe in words.”'
+    : 'Judging sentences takes a language model. Whoever runs Quorum can turn one on by setting `MODEL_PROVIDER`, `MODEL_NAME` and `MODEL_KEY`.';
+
 export const MAX_DISPUTE_NOTE_LENGTH = 1000;
 
 export const FROM_MEMORY_EXPLANATION =

@@ -15,7 +15,7 @@
  */
 
 export type { DesignSubmission, TranslationReview } from './api.ts';
-export { CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
+export { APPLY_SIZES_LABEL, CORRECTION_PROMPT, ORIGIN_LABELS } from './browser.ts';
 export {
   getCachedDesign,
   saveDesign,

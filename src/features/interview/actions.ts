@@ -57,6 +57,8 @@ const ownActions = defineActions('mock', {
   }),
   /** `draftHash` identifies the draft that the form opened with, if any. */
   drawn: interviewArgs.extend({ draftHash: z.string().optional() }),
+  /** Submits the last design again with the sizes that its verdict advises. */
+  resize: interviewArgs.extend({ submissionId: integerArg }),
   /** Has the operator's model write down the design that the candidate described. */
   test: interviewArgs,
   /** `adopt` submits a translation that was read back, `correct` objects to it, and `readback` shows all of it. */

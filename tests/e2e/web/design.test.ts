@@ -12,6 +12,7 @@ import {
   DEADLOCKING_WALLET_DESIGN,
   HYBRID_FEED_DESIGN,
   LOST_CHARGE_DESIGN,
+  ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
 } from '../../support/judged-designs.ts';
 import { OLD_DESIGN, UPGRADED_DESIGN } from '../../support/old-design.ts';
@@ -507,4 +508,27 @@ it('shows the bounds and the deadlock of an accepted design on a phone', async (
   await click(page, /for B\) is blocked at/);
   expect(await auditViewOn('phone', page, 'deadlock')).toEqual([]);
   await page.context().close();
+});
+
+it('leads from sentences to the menus, and applies and undoes advice about a size', async () => {
+  const page = await workspace.openPage('Sizer', '/problems/rate-limiter');
+  await writeText(page, 'Quotas live in DynamoDB keyed by api_key, cached in each gateway for 30 seconds.');
+  await click(page, 'Submit');
+  await page.getByRole('link', { name: 'Sketch in words instead' }).waitFor();
+  await click(page, 'Use Menus');
+  await page.getByRole('region', { name: 'Design menus' }).waitFor();
+  await click(page, 'Text');
+
+  await writeText(page, ONE_SHARD_DESIGN);
+  await click(page, 'Submit');
+  await click(page, 'Apply the sizes');
+  await pollText(page).toContain('redis: redis, 4 shards');
+  await click(page, 'Undo the sizes');
+  await pollText(page).toBe(ONE_SHARD_DESIGN);
+  const lineCount = await page.getByRole('columnheader', { name: 'Component' }).evaluate((heading) => {
+    const range = heading.ownerDocument.createRange();
+    range.selectNodeContents(heading);
+    return range.getClientRects().length;
+  });
+  expect(lineCount).toBe(1);
 });

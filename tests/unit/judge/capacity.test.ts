@@ -358,3 +358,66 @@ on rating:
     expect(verdict.headline).toMatch(headline);
   });
 });
+
+describe('popular keys', () => {
+  it.each([
+    'select post_id as pulled from posts where author in :author',
+    'for each :author:\n    select post_id as pulled from posts where author = :author',
+  ])('counts the hottest key once for each request in %j', async (read) => {
+    const { words } = await judge(
+      'news-feed',
+      `db: DynamoDB
+memory: redis, 100 GB, 10 shards, 1 replica
+table posts in db, partition key post_id, GSI (partition key author, sort key post_id)
+table follows in db, partition key reader, sort key author, GSI (partition key author), starts with (:reader, :author, :kind)
+table feeds in memory, key (reader, post_id), ttl 7 days
+cache bodies of posts in memory, ttl 1 h, consistent
+on post:
+  PutItem posts (:post_id, :author, :body)
+  insert into feeds (reader = :author, :post_id) on conflict do nothing
+  if :kind = 'ordinary': send to fanout
+  return ok
+on message in fanout:
+  select reader from follows where author = :author
+  for each :reader:
+    insert into feeds (:reader, :post_id) on conflict do nothing
+on feed:
+  select post_id as pushed from feeds where reader = :reader order by post_id desc limit 20
+  select author from follows where reader = :reader and kind = 'celebrity'
+  ${read} order by post_id desc limit 20
+  select body from bodies where post_id in :pushed
+  return :body
+on view:
+  select body from bodies where post_id = :post_id
+  return :body`,
+    );
+    // Half of the 36,000 feed loads per second include that author.
+    expect(words).toContain('18,000/s on one key');
+  });
+
+  it.each(['category, day, product', 'product, day, category'])(
+    'writes a row for each product in a batch, with the key (%s)',
+    async (key) => {
+      const { components } = await judge(
+        'best-sellers',
+        `db: postgres, 2 vCPUs, standby
+memory: redis, 4 GB, 1 replica
+sales: Kinesis, 32 shards, partition key order_line_id
+table ranks in db, key (${key}), index (category, day, total), ttl 2 days
+cache top of ranks in memory, ttl 30 s
+on purchase:
+  send to sales
+  return ok
+on message in sales, batch window 10 s:
+  insert into ranks (:category, :day, :product, total = :quantity) on conflict do update set total = total + :quantity
+on best_sellers:
+  select product from top where category = :category and day = :day order by total desc limit 100
+  return :product
+on units_sold:
+  select total from ranks where category = :category and day = :day and product = :product else return 0
+  return :total`,
+      );
+      expect(components[0]?.utilization).toBeCloseTo(0.24, 2);
+    },
+  );
+});

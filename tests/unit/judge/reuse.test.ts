@@ -182,36 +182,30 @@ describe('a design that fails Capacity', () => {
   function suggest(specification: Specification, text: string, shouldStop?: () => boolean) {
     const verdict = judgeDesign(specification, text, { effort: EFFORT });
     expect(verdict.test, verdict.headline).toBe('Capacity');
-    const { counterexample } = addSizeSuggestion(specification, text, verdict, { shouldStop });
-    return counterexample[verdict.counterexample.length]?.text;
-  }
-
-  /** Writes the suggested sizes into the design, as a learner would. */
-  function follow(suggestion: string, text: string): string {
-    let edited = text;
-    for (const [, sizes, name] of suggestion.matchAll(/`([^`]+)` for `(\w+)`/g))
-      for (const [size, unit] of sizes!.matchAll(/\d+ (\w+?)s?\b/g))
-        edited = edited.replace(
-          new RegExp(`^${name}:.*`, 'm'),
-          (line) => `${line.replace(new RegExp(`, \\d+ ${unit}s?`), '')}, ${size}`,
-        );
-    return edited;
+    const { counterexample, resizedDesign } = addSizeSuggestion(specification, text, verdict, { shouldStop });
+    const step = counterexample[verdict.counterexample.length];
+    return step && { suggestion: step.text, resizedDesign };
   }
 
   it.each([
-    ['a larger machine', loaded, SMALL, /^With `\d+ vCPUs` for `db`, the design would pass Capacity/],
+    [
+      'a larger machine',
+      loaded,
+      SMALL,
+      /^Replace line \d with `db: postgres, .*`\. With `\d+ vCPUs` for `db`, the design would pass Capacity/,
+    ],
     ['two components', loaded, SMALL.replace('50 instances', '1 instance'), /`api` and .*`db`/],
     ['shards', parse('load 900,000/s of claim'), SMALL, /shards` for `db`/],
     [
       'a smaller bill',
       { ...loaded, monthlyBudget: 25_000 },
       LARGE.replace('50', '5000'),
-      /^With `\d\d? instances`/,
+      /\. With `\d\d? instances`/,
     ],
   ])('is told sizes with which it is accepted: %s', (_, specification, text, pattern) => {
-    const suggestion = suggest(specification, text)!;
+    const { suggestion, resizedDesign } = suggest(specification, text)!;
     expect(suggestion).toMatch(pattern);
-    const { verdict, monthlyCost } = judgeDesign(specification, follow(suggestion, text), { effort: EFFORT });
+    const { verdict, monthlyCost } = judgeDesign(specification, resizedDesign!, { effort: EFFORT });
     expect(verdict).toBe('accepted');
     expect(suggestion).toContain(`$${monthlyCost!.toLocaleString('en-US')} per month`);
   });
@@ -221,7 +215,7 @@ describe('a design that fails Capacity', () => {
       '8 vCPUs, standby',
       '128 vCPUs, 500 shards',
     ]);
-    expect(suggest({ ...specification, monthlyBudget: 5000, scenarios: [] }, text)).toContain(
+    expect(suggest({ ...specification, monthlyBudget: 5000, scenarios: [] }, text)?.suggestion).toContain(
       'It would need another change to pass Faults.',
     );
   });

@@ -41,6 +41,8 @@ export interface Usage extends Rate {
   /** The statements of the flow that its sample ran. */
   readonly sampled: FlowSample['statements'];
   readonly listLengths: ListLengths;
+  /** For a statement in a loop, the names that the loop sets, and how often one run goes around. */
+  readonly loop?: { readonly names: readonly string[]; readonly rounds: number };
   /** The share (0 to 1) of its executions that find a row. */
   readonly foundShare: number;
   readonly isBulk: boolean;
@@ -125,15 +127,26 @@ function findOptimisticRead(
   return isAtomic ? undefined : read;
 }
 
+/** Counts the keys that a loop reads one by one. As with `in`, the hottest is only one of them. */
+function countLoopKeys({ statement, loop, plan: { path } }: TableUsage): number {
+  if (!loop || statement.verb !== 'select') return 1;
+  const names = listBoundNames(path.partition ?? path.equalities);
+  return names.some((name) => loop.names.includes(name)) ? Math.max(1, loop.rounds) : 1;
+}
+
 /** Returns the share (0 to 1) of the executions that go to the most popular partition. */
-function getPartitionShare(context: TrafficContext, { flow, table, plan: { path } }: TableUsage): number {
+function getPartitionShare(context: TrafficContext, usage: TableUsage): number {
+  const { flow, table } = usage;
+  const { path } = usage.plan;
   if (!path.partition) return 0;
   const { program, lineage, traffic } = context;
+  const getKeyShare = (popularity: Popularity) =>
+    getHottestShare(spreadOverKeys(popularity, countLoopKeys(usage)));
   // A column can be looked up by another field than the one it holds, such as a reader's own posts by author.
   const getShare = (value: Expression) =>
-    getHottestShare(getPopularity(program.specification, traffic, lineage.listOrigins(flow, value)));
+    getKeyShare(getPopularity(program.specification, traffic, lineage.listOrigins(flow, value)));
   return Math.min(
-    getHottestShare(getColumnPopularity(context, table.name, getPartitionKey(table))),
+    getKeyShare(getColumnPopularity(context, table.name, getPartitionKey(table))),
     ...path.partition
       .filter(({ column }) => !lineage.findBucket(table.name, column))
       .map(({ values }) => Math.max(...values.map(getShare))),
@@ -274,8 +287,9 @@ function locateInTransaction({ statement, transaction, sampled }: TableUsage) {
 /** Returns what a statement asks of its table's indexes. A global one has partitions of its own. */
 function estimateIndexUse(
   context: TrafficContext,
-  { statement, table, plan, foundShare, sampled }: TableUsage,
+  usage: TableUsage,
 ): Pick<Access, 'indexes' | 'indexKeyShares'> {
+  const { statement, table, plan, foundShare, sampled } = usage;
   if (!hasSparseIndexes(table)) return { indexes: table.indexes.length + table.uniqueKeys.length };
   const uses = table.indexes.map((index) => ({
     index,
@@ -285,7 +299,13 @@ function estimateIndexUse(
     const requests =
       statement.verb === 'select' ? Number(index.key === plan.path.columns) : foundShare * perKey;
     if (requests === 0 || !isGlobalIndex(table, index)) return [];
-    const share = getHottestShare(getColumnPopularity(context, table.name, getPartitionKey(index)));
+    const popularity = getColumnPopularity(context, table.name, getPartitionKey(index));
+    // A read of several keys asks for the hottest at most once, whereas several written rows can all have it.
+    const keys = statement.verb === 'select' ? Math.max(1, plan.keys) : 1;
+    const share = Math.min(
+      1 / keys,
+      getHottestShare(spreadOverKeys(popularity, keys * countLoopKeys(usage))),
+    );
     return [[index.key.join(', '), (requests * share) / (table.pieces ?? 1)] as const];
   });
   return {
@@ -400,12 +420,13 @@ export function estimateAccesses(
 ): Access[] {
   const table = getTable(context.program.design, statement.table);
   const transaction = findLongestTransaction(usage.flow, statement);
-  const direct = estimateDirectAccess(context, { ...usage, statement, table, plan, transaction });
+  const tableUsage = { ...usage, statement, table, plan, transaction };
+  const direct = estimateDirectAccess(context, tableUsage);
   // A list that is empty in the sample has rows in reality, but a single row that is missing stays so.
   const isMissing = usage.foundShare === 0 && plan.matched <= plan.keys;
   const limit = ('limit' in statement && statement.limit) || 0;
   const hasManyRows = plan.examined / plan.keys > Math.max(MANY_ROWS, limit);
-  return passThroughCaches(context, statement, direct, isMissing).map((one) => {
+  return passThroughCaches(context, statement, direct, isMissing, countLoopKeys(tableUsage)).map((one) => {
     // A cache holds the combined result, so only a read that reaches the table visits all the pieces.
     if (one.cache) return one;
     const access = visitPieces(context, table, statement, plan.path, one);

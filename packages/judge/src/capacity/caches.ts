@@ -178,12 +178,14 @@ function limitToMisses(context: CacheContext, statement: TableStatement, access:
  * Turns what a statement would ask of its table into the accesses to the caches in front of it, and to the table.
  *
  * @param isMissing It looks for a row that doesn't exist, and so has nothing to store.
+ * @param loopKeys How many keys a loop reads with it, one by one, or 1 outside a loop.
  */
 export function passThroughCaches(
   context: CacheContext,
   statement: TableStatement,
   direct: Access,
   isMissing: boolean,
+  loopKeys: number,
 ): Access[] {
   const access = limitToMisses(context, statement, direct);
   const caches = listCacheChain(context.program.design, statement.table);
@@ -192,7 +194,7 @@ export function passThroughCaches(
   const usedCaches = caches.map((cache) =>
     isMissing || context.invalidatedCaches.has(cache.name) ? { ...cache, ttlSeconds: 0 } : cache,
   );
-  const popularity = getEntryPopularity(context, statement);
+  const popularity = spreadOverKeys(getEntryPopularity(context, statement), loopKeys);
   const hottestPerSecond = access.perSecond * getHottestShare(popularity);
   return readThrough(context, usedCaches, access, spreadOverKeys(popularity, access.keys), hottestPerSecond);
 }

@@ -301,6 +301,8 @@ const estimateRowQuery = (
   }).step;
 
 interface LoopSize {
+  /** The names that have another value in each round. */
+  readonly names: readonly string[];
   /** How often the sample reached the loop. */
   readonly entries: number;
   /** How many real rows each row that the sample went through stands for. */
@@ -320,6 +322,7 @@ function sizeLoop(
   const matched = Math.max(...query.outputs.map(({ name }) => listLengths.get(name) ?? 1));
   const completions = runs - found;
   const size: LoopSize = {
+    names: query.outputs.map(({ name }) => name),
     entries: sampled.get(query)?.runs ?? 1,
     scale: found > 0 ? Math.max(1, (completions * matched) / found) : 1,
   };
@@ -350,6 +353,7 @@ function estimateSteps(context: CacheContext, run: Omit<Usage, 'foundShare' | 'i
       listLengths,
       perSecond: run.perSecond * executions * (throttle?.passedShare ?? 1),
       pace: loop ? undefined : (throttle?.pace ?? run.pace),
+      loop: loop && { names: loop.names, rounds: executions / loop.entries },
       foundShare: found / runs,
       isAfterReply,
     });

@@ -1,5 +1,5 @@
 /** How requests spread over the values of a key, and what follows for hot keys, batches and caches. */
-import { minBy, sumBy } from 'es-toolkit';
+import { sortBy, sumBy } from 'es-toolkit';
 import type { Specification, Traffic } from '../problem/specification.ts';
 
 /** Groups of equally popular values, most popular first. The shares add up to 1. */
@@ -27,16 +27,23 @@ function getOriginPopularity({ fields }: Specification, traffic: Traffic, origin
     .filter(({ count, share }) => count > 0 && share > 0);
 }
 
-/** A key is taken to be as spread out as the most varied of the origins of its columns. */
+/** Returns the probability that two requests have the same value. */
+const getCollisionRate = (popularity: Popularity): number =>
+  sumBy(popularity, ({ count, share }) => share ** 2 / count);
+
+/**
+ * A key is taken to be as spread out as the most varied of the origins of its columns. Where their hottest values are
+ * equally hot, the other values decide, so that the order of the columns doesn't.
+ */
 export const getPopularity = (
   specification: Specification,
   traffic: Traffic,
   origins: readonly string[],
 ): Popularity =>
-  minBy(
+  sortBy(
     origins.map((origin) => getOriginPopularity(specification, traffic, origin)),
-    getHottestShare,
-  ) ?? ONE_VALUE;
+    [getHottestShare, getCollisionRate],
+  )[0] ?? ONE_VALUE;
 
 /** Returns how many different keys are touched per second if repeats within a window count once. Arrivals are Poisson. */
 export const getDistinctRate = (popularity: Popularity, perSecond: number, windowSeconds: number): number =>

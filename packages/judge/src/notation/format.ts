@@ -385,7 +385,7 @@ function formatFlow({
   return [`${heading}:`, ...uniq(declarations), ...formatBlock(statements)].join('\n');
 }
 
-function formatComponent({ name, type, size, key, product }: Component): string {
+export function formatComponent({ name, type, size, key, product }: Component): string {
   const sizes = Object.entries(size).map(([unit, count]) => {
     const { singular, plural } = SIZE_UNITS[unit as keyof ComponentSize];
     return plural ? `${count} ${count === 1 ? singular : plural}` : singular;

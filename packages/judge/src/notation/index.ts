@@ -28,6 +28,7 @@ export { hasLostLineBreaks } from './mistakes.ts';
 export { findEnclosingFlow, findKnownNames, listColumns, listStatements } from './names.ts';
 export { normalizeDesign } from './normalize.ts';
 export { parseFlowDesign } from './parse.ts';
+export { hasProse } from './prose.ts';
 export { locateErrors, MAX_DESIGN_LENGTH, readFlowDesign } from './read.ts';
 export {
   type Assignment,

@@ -19,6 +19,8 @@ import {
 import { expandNamedSteps } from './named-steps.ts';
 import { listStatements } from './names.ts';
 import { parseScript } from './parse.ts';
+import { explainProse } from './prose.ts';
+import { explainMisplacedSizes } from './sizes.ts';
 import { markSparseIndexes } from './sparse-indexes.ts';
 import { splitScript } from './sql/ddl/script.ts';
 import { resolveSql } from './sql/resolve.ts';
@@ -133,13 +135,13 @@ function read(
     findArrow(parsed.lines) ??
     findSizeError(parsed.design) ??
     findSchemaSizeError(parsed.design);
-  if (fatal) return { design: EMPTY_DESIGN, mistakes: [fatal], lines };
+  if (fatal) return { design: EMPTY_DESIGN, mistakes: explainProse(text, parsed.errors, [fatal]), lines };
   const expanded = expandNamedSteps(parsed.design, MAX_STATEMENTS);
   const resolved = resolveSql(brief, expanded.design, usesSql);
   const design = closeScripts(markSparseIndexes(addImpliedComponents(resolved.design)));
   // A line that could not be parsed may define a name, so until everything parses, only the problem's names are checked.
   const unreadable = [
-    explainHiddenCharacters(lines, explainSyntaxErrors(brief, parsed)),
+    explainHiddenCharacters(lines, explainMisplacedSizes(script, parsed, explainSyntaxErrors(brief, parsed))),
     expanded.errors,
     resolved.errors.map(({ line, message }) => ({ line, message })),
   ].find((stage) => stage.length > 0);
@@ -158,7 +160,8 @@ function read(
     ],
     ({ line, message }) => `${line} ${message}`,
   );
-  return { design, mistakes: mergeSymptoms(sortBy(distinct, ['line'])), lines, usesSql };
+  const mistakes = mergeSymptoms(explainProse(text, parsed.errors, sortBy(distinct, ['line'])));
+  return { design, mistakes, lines, usesSql };
 }
 
 /**

@@ -3,19 +3,22 @@
  * back what wasn't needed, and then shrinks what the budget can't pay for. It doesn't promise the lowest possible bill.
  */
 
-import { joinWithAnd } from '@quorum/util';
+import { capitalize, joinWithAnd } from '@quorum/util';
 import { isEqual, memoize, once, sortBy, uniq, uniqBy } from 'es-toolkit';
 import { estimateDemand } from '../capacity/demand.ts';
 import { testCapacity } from '../capacity/index.ts';
-import { COMPONENT_SIZES, getCatalog, getSize, SIZE_UNITS } from '../catalog/index.ts';
+import { COMPONENT_SIZES, getCatalog, getSize } from '../catalog/index.ts';
 import { compileProgram } from '../interpreter/program.ts';
 import { isUndecidable } from '../interpreter/sequential.ts';
 import { type JudgeOptions, prepareRaces, runTrafficTests } from '../judge.ts';
 import { testFaults } from '../load/faults.ts';
 import { testLoad } from '../load/index.ts';
+import { readFlowDesign } from '../notation/read.ts';
+import { describeEdit, listSizes, type SizeChange, writeSizes } from '../notation/sizes.ts';
 import { checkSchema } from '../notation/sql/check.ts';
-import { type Component, type ComponentSize, type FlowDesign, getWrittenType } from '../notation/syntax.ts';
+import type { Component, ComponentSize, FlowDesign } from '../notation/syntax.ts';
 import { testPaths } from '../paths/index.ts';
+import { createBrief } from '../problem/brief.ts';
 import { SearchLimitError } from '../problem/budget.ts';
 import type { Specification } from '../problem/specification.ts';
 import { getTopology } from '../race-cache.ts';
@@ -44,6 +47,15 @@ interface Setting {
 }
 
 type Sizes = ReadonlyMap<Setting, number>;
+
+interface Suggestion {
+  readonly step: CounterexampleStep;
+  /** It is absent if the text is laid out so that the sizes can't be written into it. */
+  readonly resizedDesign?: string;
+}
+
+const getSizesByName = ({ components }: FlowDesign) =>
+  new Map(components.map(({ name, size }) => [name, size]));
 
 const resize = (design: FlowDesign, name: string, size: ComponentSize): FlowDesign => ({
   ...design,
@@ -102,15 +114,15 @@ class SizeSearch {
   }
 
   /** @throws SearchLimitError once `shouldStop` returns true. */
-  suggest(): { step: CounterexampleStep; changes: SizeChange[] } | undefined {
+  suggest(): Suggestion | undefined {
     // Sharding a store is the larger decision, so it comes only if larger machines do less well.
     const unsharded = this.#settings.filter(({ name, written }) => name !== 'shards' || written > 1);
     const starts = [this.#grow(unsharded), this.#grow(this.#settings)];
     const bestScore = Math.max(1, ...starts.map((one) => this.#getScore(one)));
     for (const start of starts.filter((one) => this.#getScore(one) === bestScore)) {
       const sizes = this.#trim(start);
-      const step = sizes && this.#verify(sizes);
-      if (step) return { step, changes: listChanges(sizes, this.#listChanged(sizes)) };
+      const suggestion = sizes && this.#verify(sizes);
+      if (suggestion) return suggestion;
     }
     return undefined;
   }
@@ -214,7 +226,7 @@ class SizeSearch {
   }
 
   /** Runs the judge's own tests on the resized design, so that the sentence claims only what a verdict would. */
-  #verify(sizes: Sizes): CounterexampleStep | undefined {
+  #verify(sizes: Sizes): Suggestion | undefined {
     const { program: original, lineage } = this.#sampled;
     const { shouldStop, catalog = getCatalog() } = this.#options;
     const design = this.#apply(sizes);
@@ -236,33 +248,36 @@ class SizeSearch {
     );
     if (!isSameTopology && prepareRaces(program, lineage, this.#text, this.#options)?.search().failure)
       return undefined;
-    const changed = this.#listChanged(sizes);
-    const phrases = listChanges(sizes, changed).map(
-      ({ component, text }) => `\`${text}\` for \`${component.name}\``,
-    );
+    const changes = listChanges(sizes, this.#listChanged(sizes));
+    const outcome = `With ${joinWithAnd(changes.map(describeChange))}, the design would pass ${joinWithAnd(passed)}, at ${formatBill(this.#measure(sizes).cost)} per month.${remainder}`;
+    const { text, edits } = writeSizes(this.#text, changes);
+    const reread = readFlowDesign(createBrief(original.specification), text);
+    if (
+      edits.length === 0 ||
+      reread.errors.length > 0 ||
+      !isEqual(getSizesByName(reread.design), getSizesByName(design))
+    )
+      return { step: { text: outcome } };
     return {
-      text: `With ${joinWithAnd(phrases)}, the design would pass ${joinWithAnd(passed)}, at ${formatBill(this.#measure(sizes).cost)} per month.${remainder}`,
-      line: changed[0]?.component.line,
+      step: {
+        text: `${capitalize(joinWithAnd(edits.map(describeEdit)))}. ${outcome}`,
+        line: edits.flatMap(({ replacedLines }) => replacedLines)[0],
+      },
+      resizedDesign: text,
     };
   }
 }
 
-interface SizeChange {
-  readonly component: Component;
-  /** The new sizes as a design has them, such as `8 vCPUs, 2 shards`. */
-  readonly text: string;
+function describeChange(change: SizeChange): string {
+  const sizes = listSizes(change).map(({ text }) => text);
+  return `\`${sizes.join(', ')}\` for \`${change.component.name}\``;
 }
 
-function listChanges(sizes: Sizes, changed: readonly Setting[]): SizeChange[] {
-  const formatSize = (setting: Setting) => {
-    const count = getCount(sizes, setting);
-    return `${count} ${SIZE_UNITS[setting.name][count === 1 ? 'singular' : 'plural']}`;
-  };
-  return uniq(changed.map(({ component }) => component)).map((component) => {
-    const own = changed.filter((one) => one.component === component);
-    return { component, text: own.toReversed().map(formatSize).join(', ') };
+const listChanges = (sizes: Sizes, changed: readonly Setting[]): SizeChange[] =>
+  uniq(changed.map(({ component }) => component)).map((component) => {
+    const own = changed.filter((one) => one.component === component).toReversed();
+    return { component, size: Object.fromEntries(own.map((one) => [one.name, getCount(sizes, one)])) };
   });
-}
 
 /**
  * Fits the sizes that a design omits to the load, and adds them to the components' lines. It never changes a stated size
@@ -278,21 +293,8 @@ export function fitUnstatedSizes(
 ): string {
   const isUnstated = ({ component, name }: Setting) => component.size[name] === undefined;
   try {
-    const { changes = [] } =
-      new SizeSearch(sampleDesign(specification, text), text, options, isUnstated).suggest() ?? {};
-    const lines = text.split('\n');
-    for (const { component, text: sizes } of changes) {
-      const line = lines[component.line - 1] ?? '';
-      const declaration = line
-        .slice(0, line.search(/#|--|\/\/|$/))
-        .trimEnd()
-        .replace(/[,;]$/, '');
-      // A component that is only used, as in `table codes in postgres`, gets a declaration at the end.
-      if (line.split(':')[0]?.trim().toLowerCase() === component.name.toLowerCase())
-        lines[component.line - 1] = `${declaration}, ${sizes}${line.slice(declaration.length)}`;
-      else lines.push(`${component.name}: ${getWrittenType(component)}, ${sizes}`);
-    }
-    return lines.join('\n');
+    const search = new SizeSearch(sampleDesign(specification, text), text, options, isUnstated);
+    return search.suggest()?.resizedDesign ?? text;
   } catch (error) {
     if (!isUndecidable(error)) throw error;
     return text;
@@ -300,8 +302,9 @@ export function fitUnstatedSizes(
 }
 
 /**
- * Ends a rejection by the Capacity test with a step that names sizes that would do, within the budget. Any other verdict
- * is returned as it is, and so is one for which no sizes are found before `shouldStop` returns true.
+ * Ends a rejection by the Capacity test with a step that names sizes that would do, within the budget, and the lines
+ * to write. `resizedDesign` has them written in. Any other verdict is returned as it is, and so is one for which no sizes
+ * are found before `shouldStop` returns true.
  *
  * @example
  * const { counterexample } = addSizeSuggestion(payments, text, judgeDesign(payments, text));
@@ -316,8 +319,9 @@ export function addSizeSuggestion(
     return verdict;
   try {
     // The verdict has sampled the same visits, so that can't fail or take long.
-    const step = new SizeSearch(sampleDesign(specification, text), text, options).suggest()?.step;
-    return step ? { ...verdict, counterexample: [...verdict.counterexample, step] } : verdict;
+    const { step, resizedDesign } =
+      new SizeSearch(sampleDesign(specification, text), text, options).suggest() ?? {};
+    return step ? { ...verdict, counterexample: [...verdict.counterexample, step], resizedDesign } : verdict;
   } catch (error) {
     if (!isUndecidable(error)) throw error;
     return verdict;

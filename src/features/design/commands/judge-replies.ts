@@ -2,7 +2,7 @@
 
 import { findBug } from '@quorum/judge/bugs';
 import { findFailedTest, findHintTopic, listProblemHints, listRejectionHints } from '@quorum/judge/hints';
-import { createFollowUpStarter, hasLostLineBreaks } from '@quorum/judge/notation';
+import { createFollowUpStarter, hasLostLineBreaks, hasProse } from '@quorum/judge/notation';
 import { canAbridge, describeWarning, formatVerdictTitle, listShownWarnings } from '@quorum/judge/report';
 import { isTimeoutVerdict, type NextQuestion, type TestName } from '@quorum/judge/verdict';
 import { capitalize, truncateAtWord } from '@quorum/util';
@@ -45,6 +45,8 @@ import {
 } from '../actions.ts';
 import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState } from '../api.ts';
 import {
+  APPLY_SIZES_LABEL,
+  explainDescribing,
   FROM_MEMORY_EXPLANATION,
   findSolution,
   formatFollowUp,
@@ -60,6 +62,7 @@ import {
   OWN_PROBLEM_EXPLANATION,
   OWN_PROBLEM_STATE_LABELS,
   PROBLEM_STATUS_LABELS,
+  SKETCH_INSTEAD_LABEL,
   SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
 import { importDrawingJob } from '../jobs.ts';
@@ -461,6 +464,28 @@ function buildSizingOnlyBlocks({ summary: { sizingOnly } }: ResolvedTarget): Mes
   ];
 }
 
+/** Offers the ways around the notation to a person who submitted sentences. An assistant can translate them itself. */
+function buildProseBlocks(target: ResolvedTarget, context: DesignContext): MessageBlock[] {
+  if (!canSender('use-language-model', context)) return [];
+  const options = [
+    ...createDescribeButtons(target, context),
+    ...(target.isTutorial || target.own
+      ? []
+      : [
+          {
+            action: crossFeatureActions.mock.sketch.id({ problemId: target.problem }),
+            label: SKETCH_INSTEAD_LABEL,
+          },
+        ]),
+  ];
+  const browserButtons = createBrowserButtons(getTargetPath(target), context);
+  return [
+    text(explainDescribing(Boolean(context.translatorModel))),
+    ...(browserButtons.length > 0 ? [text('In the browser, **Menus** can write the notation for you.')] : []),
+    ...(options.length + browserButtons.length > 0 ? [buttons(...options, ...browserButtons)] : []),
+  ];
+}
+
 export const createStepsButton = (submissionId: number): Button => ({
   action: attackActions.steps.id({ submissionId }),
   label: 'Show the steps',
@@ -546,7 +571,16 @@ export async function buildSubmissionReply(
           ? [{ action: judgeActions.retry.id({ submissionId: id }), label: 'Try again' }]
           : []),
         ...(isTranslated ? createDescribeButtons(target, context, 'change') : []),
-        editButton,
+        ...(verdict.resizedDesign
+          ? [
+              {
+                action: judgeActions.resize.id({ submissionId: id }),
+                label: APPLY_SIZES_LABEL,
+                style: 'primary' as const,
+              },
+              { action: editButton.action, label: editButton.label },
+            ]
+          : [editButton]),
         ...(hasMistakes
           ? await createFirstTutorialButtons(target, context)
           : createHintButtons(target, {
@@ -562,6 +596,7 @@ export async function buildSubmissionReply(
       ];
   return privateReply(
     ...(await buildShownVerdictBlocks(submission, context, showsDetails)),
+    ...(hasProse(verdict.errors) ? buildProseBlocks(target, context) : []),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
     ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(isProof

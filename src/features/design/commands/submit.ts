@@ -30,7 +30,7 @@ import { DRAWING_FILE_EXTENSIONS, looksLikeDrawing } from '../../../drawings/for
 import { getProblemDraftName } from '../../../lib/drafts.ts';
 import { judgeActions } from '../actions.ts';
 import type { JudgeTarget } from '../api.ts';
-import { formatFollowUp, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
+import { formatFollowUp, getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { loadDesign } from '../design-cache.ts';
 import { attackSubmission } from '../judge/attack.ts';
 import { presentListedDesign, requireListedDesign } from '../judge/listed-designs.ts';
@@ -323,6 +323,20 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       const target = await requireUnlockedTarget(submission, context);
       // The draft is left alone, because the learner may have edited it since.
       return replyWithVerdict(await submitDesign(target, submission.text, context), context);
+    },
+  },
+  resize: {
+    policy: allowAll,
+    ackMode: 'private',
+    async run({ args }, context) {
+      const submission = await requireSubmission(args.submissionId, context);
+      const target = await requireUnlockedTarget(submission, context);
+      const { resizedDesign } = getShownVerdict(submission);
+      if (!resizedDesign) throw new UserError('This verdict advises no sizes. Submit the design again.');
+      // A translation stays one, and doesn't replace the learner's draft.
+      const isTranslated = submission.origin === 'translated';
+      if (!isTranslated) await saveAsDraft(target, resizedDesign, context, hashDraftText(submission.text));
+      return replyWithVerdict(await submitDesign(target, resizedDesign, context, { isTranslated }), context);
     },
   },
   pasted: {

@@ -24,6 +24,7 @@ import { buildAgendaSelect } from '../views/agenda.ts';
 import {
   buildInterviewRatingPrompt,
   createButtonFactory,
+  createResizeButtons,
   formatInterviewTimeLeft,
 } from '../views/interview.ts';
 import { describePeople, listJoinButtons, listTeamControls, loadTeamInterview } from './interview-card.ts';
@@ -97,11 +98,12 @@ export async function showLatestVerdict(
   const submission = await findLatestSubmission(record, context);
   if (!submission) throw new UserError('There is no submitted design to show.');
   const { id, text: designText, verdict, origin } = submission;
+  const resizeButtons = isInterviewOver(record.state) ? [] : createResizeButtons(record.id, submission);
   const dispute = { action: crossFeatureActions.judge.dispute.id({ submissionId: id }), label: 'Dispute' };
   return privateReply(
     code(designText),
     ...(await buildVerdictBlocks(verdict, context)),
     ...(origin ? [footnote(ORIGIN_LABELS[origin])] : []),
-    ...(record.learner === context.learner.id ? [buttons(dispute)] : []),
+    ...(record.learner === context.learner.id ? [buttons(...resizeButtons, dispute)] : []),
   );
 }

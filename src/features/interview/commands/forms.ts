@@ -1,7 +1,7 @@
 import { extractDesign, MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
 import { capitalize } from '@quorum/util';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { getFormDraft, refreshFormDraft } from '../../../bot/form-drafts.ts';
+import { getFormDraft, hashDraftText, refreshFormDraft } from '../../../bot/form-drafts.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { buttons, type ChatUser, code, type Form, privateReply, type Reply } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -21,7 +21,7 @@ import { listEstimates, SECTIONS } from '../agenda.ts';
 import { formatList } from '../conversation/facts.ts';
 import { describeFigureFormat } from '../conversation/figures.ts';
 import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
-import { getLoadedTask, NOTATION_BUTTON, requireRevealedTask } from '../design/task.ts';
+import { getLoadedTask, isVerdictHeld, NOTATION_BUTTON, requireRevealedTask } from '../design/task.ts';
 import type { InterviewContext } from '../services.ts';
 import { CLOSED_READBACK_MESSAGE } from '../state-machine.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
@@ -164,6 +164,21 @@ export async function handleInterviewDesignForm(
   const shouldSubmit = getFormFieldValue(interaction, 'next') !== 'check';
   const response = await playMove(interviewId, { type: 'enter-design', text, shouldSubmit }, context);
   await saveEnteredDesign(interviewId, text, draftHash, context);
+  return response;
+}
+
+export async function applyAdvisedSizes(
+  { args: { interviewId, submissionId } }: ActionInteraction<MockInterviewActionArgs<'resize'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { learner, state } = await loadInterview(interviewId, context);
+  const submission = await context.store.designSubmissions.get(learner, submissionId);
+  const text = submission?.verdict.resizedDesign;
+  // An earlier attempt at this request may have entered the new text already.
+  if (!text || isVerdictHeld(state) || ![submission.text, text].includes(state.design.latest?.text ?? ''))
+    throw new UserError('Those sizes were for an earlier design. Press Edit design to change this one.');
+  const response = await playMove(interviewId, { type: 'enter-design', text, shouldSubmit: true }, context);
+  await saveEnteredDesign(interviewId, text, hashDraftText(submission.text), context);
   return response;
 }
 

@@ -61,6 +61,7 @@ import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
 import {
+  applyAdvisedSizes,
   buildFiguresForm,
   buildInterviewAnswerForm,
   buildInterviewDesignForm,
@@ -304,6 +305,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'reply',
       run: ({ args }, context) => requestDesignTest(args.interviewId, context),
     },
+    resize: { policy: interviewAnswerPolicy, ackMode: 'reply', run: applyAdvisedSizes },
     adopt: { policy: interviewAnswerPolicy, ackMode: 'reply', run: confirmReadback },
     correct: {
       policy: interviewAnswerPolicy,

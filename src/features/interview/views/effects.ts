@@ -23,7 +23,7 @@ import { getDiscussion, type InterviewState } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import type { TurnResult } from '../turn.ts';
-import { createButtonFactory } from './interview.ts';
+import { createButtonFactory, createResizeButtons } from './interview.ts';
 
 /** With the strong answer and the points, this still fits in one Discord message. */
 const MAX_OWN_ANSWER_LENGTH = 1400;
@@ -81,7 +81,7 @@ async function showEffect(
       // The room's Verdict panel has the diagram, which would push the next question out of view.
       return [
         ...result.map((block) => (block.kind === 'image' ? markChatOnly(block) : block)),
-        buttons(create('verdict', 'Design and verdict')),
+        buttons(...createResizeButtons(id, submission), create('verdict', 'Design and verdict')),
       ];
     }
     case 'show-review-trace':

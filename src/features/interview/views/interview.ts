@@ -11,7 +11,7 @@ import {
   markChatOnly,
 } from '../../../chat/index.ts';
 import type { Problem, Topic } from '../../../content/problems/index.ts';
-import { buildConfirmationButtons } from '../../design/index.ts';
+import { APPLY_SIZES_LABEL, buildConfirmationButtons, type DesignSubmission } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { getSectionId, getTopic, SECTIONS } from '../agenda.ts';
 import { isLastTopic } from '../checklist.ts';
@@ -183,6 +183,18 @@ export function createNextButton({ id, state }: InterviewRecord, name: 'next' | 
     label: isLastTopic(state) ? 'Finish' : 'Next topic',
   };
 }
+
+/** The room's Verdict panel has a button of its own for this. */
+export const createResizeButtons = (interviewId: number, { id, verdict }: DesignSubmission): Button[] =>
+  verdict.resizedDesign
+    ? [
+        {
+          action: mockInterviewActions.resize.id({ interviewId, submissionId: id }),
+          label: APPLY_SIZES_LABEL,
+          role: 'chat-only',
+        },
+      ]
+    : [];
 
 export const createDesignButton = ({ id, state: { design } }: InterviewRecord, problem: Problem): Button => ({
   action: mockInterviewActions.draw.id({

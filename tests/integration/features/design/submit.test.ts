@@ -14,6 +14,7 @@ import { BOOKING_DRAWING } from '../../../support/drawings.ts';
 import {
   BAD_DESIGNS,
   LOST_CHARGE_DESIGN,
+  ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
   SAME_DOOR_DESIGN,
 } from '../../../support/judged-designs.ts';
@@ -114,6 +115,17 @@ it('lists the problems that accept no design apart, and leaves them out of the c
   expect(solvable!.match(/^- /gm)).toHaveLength(Number(count));
   expect(solvable).not.toContain('`object-store`');
   expect(sizingOnly).toContain('`object-store`');
+});
+
+it('applies the advised sizes with one press', { tags: 'slow' }, async () => {
+  expect(await submit(ONE_SHARD_DESIGN, 'rate-limiter')).toContain('Add the line `redis: redis, 4 shards`.');
+  expect(await ana.press('Apply the sizes')).toMatch(/^Rejected by the Faults test/);
+  expect(getDraft()).toBe(`${ONE_SHARD_DESIGN}\nredis: redis, 4 shards`);
+});
+
+it('offers the sketch and a model to someone who submits sentences', async () => {
+  expect(await submit('Quotas live in DynamoDB.', 'rate-limiter')).toMatch(/reads notation.*MODEL_PROVIDER/s);
+  expect(await ana.press('Sketch in words instead')).toMatch(/rate limiter/i);
 });
 
 it.each(BAD_DESIGNS)('explains %s and keeps the text', async (_kind, text, message) => {

@@ -97,6 +97,17 @@ it('checks the text without submitting it, names the first bug, and marks the re
   ]);
 });
 
+it('applies the advised sizes with one press, unless the design has changed since', {
+  tags: 'slow',
+}, async () => {
+  await startAtDesign();
+  await enterDesign(`api: service, 5000 instances\n${ACCEPTED}`);
+  const { action } = ana.button('Apply the sizes');
+  expect(await ana.press('Apply the sizes')).toContain('Accepted');
+  await handIn(REJECTED, 'check');
+  expect(await ana.sendEvent({ kind: 'press', action })).toContain('for an earlier design');
+});
+
 it('asks about a counterexample before it shows the trace, and answers a question meanwhile', async () => {
   await startAtDesign();
   const challenge = await handIn(REJECTED);

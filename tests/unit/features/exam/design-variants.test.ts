@@ -87,7 +87,7 @@ describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond vot
   }, () => {
     const tooFew = setInstances(solveVariant(variant), countFewestInstances(variant) - 1);
     const verdict = judgeExamDesign(createTask(variant), tooFew);
-    expect(JSON.stringify(verdict)).not.toContain('would pass');
+    expect(JSON.stringify(verdict)).not.toMatch(/would pass|resizedDesign/);
     expect(verdict).toMatchObject({
       test: 'Capacity',
       mistake: 'overload',
