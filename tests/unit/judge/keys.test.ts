@@ -17,6 +17,7 @@ on hold:
   return ok
 
 on pay:
+  select 1 from orders where order_id = :order_id and (status = 'sold' or (status = 'held' and expires > now)) else return expired
   send to payments
   return ok
 

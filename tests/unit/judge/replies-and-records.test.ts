@@ -81,6 +81,8 @@ describe('retention', () => {
   it.each<[string, Edit[]]>([
     ['keeps the last book', []],
     ['keeps the first book', [['do update', 'do nothing']]],
+    ['keeps one buyer of each book', [['key (reader)', 'key (book)']]],
+    ['deletes all other rows', addStep('delete from books where reader = :reader and part != :purchase_id')],
     ['keeps a book a day', extendKey('floor(now / 1 day)')],
     ['updates the earlier rows', addStep('update books set book = :book where reader = :reader')],
     ['deletes the earlier rows', addStep('delete from books where reader = :reader')],
@@ -100,6 +102,17 @@ describe('retention', () => {
 
   it.each([':purchase_id', ':book', 'uuid()', 'now'])('is met with %s in the key', async (value) => {
     expect((await judgeBooks(...extendKey(value))).passedTests).toContain('Capacity');
+  });
+
+  it('is not met by a total of the bids', async () => {
+    const design = await loadEdited(
+      'online-auction',
+      '1-row-lock',
+      [':bidder, :amount)', ':bidder)'],
+      ['amount = 0)', 'amount = 0, total = 0)'],
+      ['set amount =', 'set total = total + :amount, amount ='],
+    );
+    expect(judgeWithoutRaces(design).causeKind).toBe('retention');
   });
 
   it('is not met by one bid for each bidder', async () => {

@@ -8,9 +8,11 @@ import { listLookupColumns } from '../notation/access.ts';
 import type { Lineage } from '../notation/lineage.ts';
 import { COPY_NUMBER_COLUMN, listStatements } from '../notation/names.ts';
 import {
+  type Condition,
   flattenStatements,
   isTableStatement,
   listAssignments,
+  listConjuncts,
   listTestedColumns,
   type Statement,
   type Table,
@@ -18,10 +20,34 @@ import {
 import type { Specification } from '../problem/specification.ts';
 import { getModel } from '../problem/text/model.ts';
 
+/** Whether the problem may want only totals of a field, as of units sold, or totals for each of its values, as for an ad. */
+function allowsTotals(specification: Specification, field: string): boolean {
+  const model = getModel(specification);
+  if (!model) return true;
+  const isSummed = model.nodes.some((node) => {
+    const output = 'output' in node ? node.output : undefined;
+    const operand = output?.kind === 'aggregate' && output.name === 'sum' ? output.operand : undefined;
+    return operand?.kind === 'column' && operand.name === field;
+  });
+  return (
+    isSummed ||
+    model
+      .list('operation')
+      .some(({ fields, identifier, returns = [] }) => !identifier && [...fields, ...returns].includes(field))
+  );
+}
+
+/** Whether a condition spares only the request's own value, as `id != :id` does. */
+const isAllButOwn = (condition: Condition): boolean =>
+  condition.kind === 'comparison' &&
+  condition.operator === '!=' &&
+  condition.right.every(({ kind }) => kind === 'name');
+
 /** Counts the records of a field that have the same values of the `given` fields. */
 function countRecordsWith(specification: Specification, field: string, given: readonly string[]): number {
-  // A value that is part of the key can be replaced only by itself.
-  if (given.includes(field)) return 1;
+  // A value that is part of the key can be replaced only by itself. Alone, though, it doesn't say whose it was.
+  if (given.includes(field) && (given.some((name) => name !== field) || allowsTotals(specification, field)))
+    return 1;
   const { fields, operations } = specification;
   const countValues = (name: string) => fields[name]?.distinct ?? 1;
   const listStatedCounts = (owner: string, names: readonly string[]) =>
@@ -68,9 +94,9 @@ export function findDisplacement(
         one.table === source.table &&
         one.outputs.some(({ aggregate, column }) => aggregate === 'sum' && column === source.column),
     );
-  // A total includes the earlier values.
-  if (columns.some((column) => lineage.isUnbounded(table, column) || listSources(column).some(isSummed)))
-    return undefined;
+  const isTotal = (column: string) =>
+    lineage.isUnbounded(table, column) || listSources(column).some(isSummed);
+  if (columns.some(isTotal) && allowsTotals(specification, field)) return undefined;
 
   const listFields = (column: string) =>
     lineage.listColumnOrigins(table, column).filter((origin) => origin in specification.fields);
@@ -86,21 +112,32 @@ export function findDisplacement(
     if (varied.some(isOwnNumber)) return false;
     return Math.floor(countRecordsWith(specification, field, varied.flatMap(listFields))) > columns.length;
   }
+  if (
+    key.every((column) => lineage.listColumnOrigins(table, column).length === 0) &&
+    !statements.some((one) => one.table === table && one.verb === 'insert')
+  )
+    return 'nothing inserts its rows';
   if (isShared(key))
-    return `it has only one row for each \`${key.join(', ')}\`, so a later \`:${field}\` overwrites the earlier one or is dropped`;
+    return `it has only one row for each \`${key.join(', ')}\`, so it can't keep the \`:${field}\` of every request`;
 
   const storesField = (one: Statement) => listAssignments(one).some(({ column }) => columns.includes(column));
   for (const flow of design.flows) {
     const own = flattenStatements(flow.statements)
       .filter(isTableStatement)
       .filter((one) => one.table === table);
-    if (!own.some(storesField)) continue;
     for (const one of own) {
       if (one.verb !== 'delete' && !(one.verb === 'update' && storesField(one))) continue;
+      const conditions = listConjuncts(one.where);
+      // Another flow may be meant to remove records, as when an account is closed.
+      if (!own.some(storesField) && !conditions.some(isAllButOwn)) continue;
       // A condition on anything else, such as a status, can spare the rows that must be kept.
       const lookups = listLookupColumns(one.where);
-      const isSelective = listTestedColumns(one.where).some(
-        (column) => !lookups.includes(column) || listFields(column).length === 0,
+      const isSelective = conditions.some((condition) =>
+        listTestedColumns(condition).some(
+          (column) =>
+            !(lookups.includes(column) || (isAllButOwn(condition) && key.includes(column))) ||
+            listFields(column).length === 0,
+        ),
       );
       if (!isSelective && isShared(lookups))
         return `line ${one.line} ${one.verb === 'delete' ? 'deletes' : 'overwrites'} the rows of earlier requests too`;
