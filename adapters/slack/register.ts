@@ -12,7 +12,8 @@ export const REQUIRED_SLACK_SCOPES: Readonly<Record<string, string>> = {
   'chat:write': 'send messages',
   'chat:write.public': 'reply in public channels without being invited',
   commands: 'provide the /quorum command',
-  'files:read': 'read files submitted through forms, and check when an uploaded image is ready',
+  'files:read':
+    'read files submitted through forms or sent in interviews, and check when an uploaded image is ready',
   'files:write': 'upload diagrams and charts',
   'groups:history': 'do the same as channels:history in private channels that Quorum is invited to',
   'groups:read': 'do the same as channels:read in private channels that Quorum is invited to',

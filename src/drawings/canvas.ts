@@ -181,21 +181,21 @@ function snapArrows({ shapes, connectors }: Canvas): CanvasConnector[] {
     const { x, y } = point;
     const [dx, dy] = previous ? [x - previous.x, y - previous.y] : [0, 0];
     const length = Math.hypot(dx, dy);
+    const measureDepth = ({ rect }: CanvasShape) =>
+      Math.max(0, Math.min(x - rect.x, y - rect.y, rect.x + rect.width - x, rect.y + rect.height - y));
     const reached = shapes.filter((shape) => {
       const { rect } = shape;
       const gap = measureGap(rect, point);
       if (gap > MAX_SNAP_DISTANCE) return false;
       // The empty space in a frame is not the frame.
-      const depth = Math.min(x - rect.x, y - rect.y, rect.x + rect.width - x, rect.y + rect.height - y);
-      if (depth > TOUCH_DISTANCE) return !isFrame(shape);
-      if (gap <= TOUCH_DISTANCE || length === 0) return gap <= 2 * TOUCH_DISTANCE;
+      if (measureDepth(shape) > TOUCH_DISTANCE) return !isFrame(shape);
+      if (gap <= TOUCH_DISTANCE || length === 0) return gap <= (shape.isText ? 1 : 2) * TOUCH_DISTANCE;
       return measureGap(rect, { x: x + (dx * gap) / length, y: y + (dy * gap) / length }) <= gap / 2;
     });
-    // A box wins over the frame around it, and over text, which may be the arrow's own label.
-    const target = minBy(
-      reached,
-      (shape) => measureGap(shape.rect, point) + (shape.isText || isFrame(shape) ? MAX_SNAP_DISTANCE : 0),
-    );
+    // A box wins over text, which may be the arrow's own label, and over a frame whose border is not clearly nearer.
+    const measurePenalty = (shape: CanvasShape) =>
+      shape.isText ? MAX_SNAP_DISTANCE : isFrame(shape) ? measureDepth(shape) + TOUCH_DISTANCE / 3 : 0;
+    const target = minBy(reached, (shape) => measureGap(shape.rect, point) + measurePenalty(shape));
     return { ...end, boundId: target?.id };
   };
   // A plain line may be a divider or an underline, so it must not make a box of whatever it touches.

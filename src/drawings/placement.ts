@@ -18,6 +18,8 @@ interface Item {
 const GAP = { least: 16, arrow: 50 };
 /** This bounds the time that a layout takes. Further arrows are kept, but do not affect positions. */
 const MAX_RANKED_ARROWS = 80;
+/** In pixels. A draft with far larger coordinates could not be saved. */
+const MAX_COORDINATE = 1e7;
 
 /** No font is at hand, so this errs on the wide side. */
 const estimateWidth = (text: string): number =>
@@ -106,7 +108,8 @@ function scaleCenters(items: readonly Item[], arrows: readonly DrawingArrow[]): 
     ),
   );
   const scale = clamp(neededScales.sort((a, b) => a - b)[Math.floor(0.8 * boxes.length)] || 1, 0.2, 2.5);
-  return new Map(located.map(({ id, x, y }) => [id, { x: x * scale, y: y * scale }]));
+  const scaleCoordinate = (value: number) => clamp(value * scale, -MAX_COORDINATE, MAX_COORDINATE);
+  return new Map(located.map(({ id, x, y }) => [id, { x: scaleCoordinate(x), y: scaleCoordinate(y) }]));
 }
 
 /** Uses dagre, as Mermaid does, so the result resembles what the author saw. Notes without arrows get no position. */

@@ -118,6 +118,11 @@ describe('reading a drawing onto the whiteboard', () => {
       ['C -> Group 1', 'Note 1: Group 1 contains A and B'],
     ],
     [
+      'an arrow that ends on a frame, just short of a box in it',
+      [{ ...draw('frame', -25, -25, 710, 130), name: 'EU' }, draw('arrow', 410, 300, 150, -195)],
+      ['C -> EU', 'Note 1: EU contains A and B'],
+    ],
+    [
       'an arrow into the empty part of a frame',
       [{ ...draw('frame', -50, -50, 800, 200), name: 'EU' }, draw('arrow', 330, 295, 0, -250)],
       ['Note 1: EU contains A and B', LOOSE],
@@ -137,14 +142,15 @@ describe('reading a drawing onto the whiteboard', () => {
       <mxCell id="3rd" edge="1" source="B" target="C" style="startArrow=classic;endArrow=none"/>
       <mxCell id="4th" edge="1" source="B" target="C" style="endArrow=none"/>
       <mxCell id="5th" edge="1" source="C" target="A" visible="0"/>
-      <mxCell id="6th" edge="1" source="C" target="gone"><mxPoint x="5" y="5" as="targetPoint"/></mxCell>`;
+      <mxCell id="6th" edge="1" source="C" target="gone"><mxPoint x="5" y="5" as="targetPoint"/></mxCell>
+      <mxCell id="7th" edge="1" source="C"><mxPoint x="900" y="105" as="targetPoint"/></mxCell>`;
     expect(readLines(createDrawioModel(cells.join('') + edges))).toEqual([
       'A -> B: get',
       'A -> C',
       'C -> B',
       'B -- C',
       'Note 1: Remark',
-      LOOSE,
+      'Left out: 2 arrows or lines with a loose end.',
     ]);
   });
 
@@ -187,6 +193,15 @@ describe('reading a drawing onto the whiteboard', () => {
     expect(drawing.notes[0]?.text).toBe('Text 0');
     expectNoOverlap(drawing);
     expect(() => addDrawing(drawing, drawing)).toThrow('at most 40 notes');
+  });
+
+  it('keeps distant boxes at positions that a draft can have', () => {
+    const file = createExcalidrawFile([
+      ...createExcalidrawBox('A', -9e8),
+      ...createExcalidrawBox('B', 9e8),
+      ...createExcalidrawBox('C', 9e8, 81),
+    ]);
+    expect(Math.max(...readDrawing(file).drawing.boxes.map(({ x }) => x))).toBeLessThan(1e9);
   });
 
   it('adds the same file again and again, each time with its own IDs and place', () => {

@@ -341,8 +341,11 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
       if (!resizedDesign) throw new UserError('This verdict advises no sizes. Submit the design again.');
       // A translation stays one, and doesn't replace the learner's draft.
       const isTranslated = submission.origin === 'translated';
-      if (!isTranslated) await saveAsDraft(target, resizedDesign, context, hashDraftText(submission.text));
-      return replyWithVerdict(await submitDesign(target, resizedDesign, context, { isTranslated }), context);
+      const warning = isTranslated
+        ? []
+        : (await saveAsDraft(target, resizedDesign, context, hashDraftText(submission.text))).warning;
+      const result = await submitDesign(target, resizedDesign, context, { isTranslated });
+      return appendBlocks(await replyWithVerdict(result, context), warning);
     },
   },
   pasted: {

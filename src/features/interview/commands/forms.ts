@@ -190,8 +190,8 @@ export async function applyAdvisedSizes(
   if (!text || isVerdictHeld(state) || ![submission.text, text].includes(state.design.latest?.text ?? ''))
     throw new UserError('Those sizes were for an earlier design. Press Edit design to change this one.');
   const response = await playMove(interviewId, { type: 'enter-design', text, shouldSubmit: true }, context);
-  await saveEnteredDesign(interviewId, text, hashDraftText(submission.text), context);
-  return response;
+  const warning = await saveEnteredDesign(interviewId, text, hashDraftText(submission.text), context);
+  return appendBlocks(response, warning);
 }
 
 export async function confirmReadback(

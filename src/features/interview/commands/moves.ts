@@ -257,6 +257,10 @@ export async function handleInterviewThreadMessage(
   const isTeam = isTeamInterview(record.state);
   if (record.learner !== learner.id && !(isTeam && (await findOwnParticipant(record.id, context))))
     return undefined;
+  if (message.text.length > MAX_INTERVIEW_ANSWER_LENGTH)
+    throw new UserError(
+      `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
+    );
   const { ignoredContent } = message;
   const notice =
     record.learner === learner.id && ignoredContent !== 'edit'
@@ -310,10 +314,6 @@ async function handleParticipantText(
   context: InterviewContext,
 ): Promise<Reply> {
   const { learner, now, store } = context;
-  if (message.length > MAX_INTERVIEW_ANSWER_LENGTH)
-    throw new UserError(
-      `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
-    );
   const type = findTypedControl(message, state);
   if (type === 'end') return askBeforeEnding(id, context);
   if (type) return presentTurn(await saveMove(id, { type }, context), context);

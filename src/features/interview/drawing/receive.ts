@@ -41,7 +41,9 @@ export async function receiveDrawing(
   let unreadCount = files.length;
   try {
     const attached = await readDrawingFile(context);
-    const source = attached ?? (looksLikeDrawing(message) ? message : undefined);
+    // Only the start of a text is examined, and a long answer may end with its diagram.
+    const hasDiagram = message.split(/(?=```)/).some(looksLikeDrawing);
+    const source = attached ?? (hasDiagram ? message : undefined);
     if (source) blocks.push(...(await addToWhiteboard(record, source, context)));
     if (attached) unreadCount--;
   } catch (error) {

@@ -72,7 +72,7 @@ export const listCandidateMessages = (lines: readonly TranscriptLine[]): string[
 interface DrawingRecord {
   /** The drawing at the end. An interview that is running, or that ended before version 4.0, has none. */
   readonly final?: Drawing;
-  /** What the last drawing from chat added to the whiteboard, so that the next one can take its place. */
+  /** What the last drawing from chat added to the whiteboard, so that the next can take its place. The end clears it. */
   readonly imported?: Drawing;
   /** The candidate's messages with a file that Quorum can't read. `url` is absent if the platform gave none. */
   readonly attachments?: readonly { readonly event: string; readonly url?: string }[];
@@ -273,7 +273,7 @@ export function createInterviewRepository(database: Database) {
   async function updateDrawing(
     db: DatabaseConnection,
     { id, learner }: InterviewRecord,
-    changes: DrawingRecord,
+    changes: DrawingRecord | { readonly final: Drawing; readonly imported: null },
   ): Promise<void> {
     await db
       .insert(drawings)
@@ -353,7 +353,7 @@ export function createInterviewRepository(database: Database) {
         // Every ending passes through here, including those that no request causes.
         if (isOver && !row.isOver) {
           const [draft] = await selectDraftVersions(tx, interview.learner, getInterviewDraftName(id));
-          await updateDrawing(tx, interview, { final: getDrawing(draft?.whiteboard) });
+          await updateDrawing(tx, interview, { final: getDrawing(draft?.whiteboard), imported: null });
         }
         // A candidate who continues alone unseats everyone.
         if (isTeamInterview(interview.state) && !isTeamInterview(state))

@@ -9,6 +9,7 @@ import design from '../../../../src/features/design/commands/index.ts';
 import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { tickActiveInterviews } from '../../../../src/features/interview/timekeeper.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
 import { FakePlatform } from '../../../support/daily.ts';
@@ -127,12 +128,14 @@ it('merges, exports and erases the final drawing', async () => {
   const other = new TeamMember(() => site, 'Ana', 'discord');
   const { code } = await other.callEndpoint<{ code: string }>('settings/create-link-code', {});
   await startMockInterview(ana, 'chat');
+  await attach(ana, 'one.mmd', MERMAID);
   await draw(DRAWING);
   await ana.runCommand('/mock end');
   await ana.callEndpoint('settings/delete-drafts', {});
   await ana.linkAccount(code);
   await other.runCommand('/privacy export');
   expect(other.file('.json')).toContain(NOTE);
+  expect(other.file('.json'), 'a deleted box is not kept').not.toContain('Mailer');
   await other.runCommand('/privacy erase');
   await other.press(other.buttons.find(({ style }) => style === 'danger')!.label);
   expect(await site.store.interviews.getDrawingRecord(1)).toEqual({});
@@ -164,7 +167,7 @@ it('replaces an earlier file, and keeps what was drawn by hand', async () => {
 
 it('keeps the words around pasted Mermaid, and those sent with a file that it can’t read', async () => {
   await startMockInterview(ana, 'chat');
-  for (const fence of ['```mermaid\n', '```\n', '```'])
+  for (const fence of ['```mermaid\n', '```\n', '```', `${'And so on. '.repeat(200)}\n\`\`\`mermaid\n`])
     expect(await writeInThread(ana, `Like this:\n${fence}${MERMAID}\n\`\`\`\nIt scales.`)).toContain(
       '3 boxes and 2 arrows',
     );
@@ -172,6 +175,9 @@ it('keeps the words around pasted Mermaid, and those sent with a file that it ca
     'couldn’t put that',
   );
   expect(await attach(ana, 'a.drawio', 'x'.repeat(500_001))).toContain('too large');
+  expect(
+    await attach(ana, 'a.mmd', 'flowchart LR\nA --> B', 'x'.repeat(MAX_INTERVIEW_ANSWER_LENGTH + 1)),
+  ).toContain('didn’t save');
   expect((await loadDrawing()).boxes).toHaveLength(3);
   expect(JSON.stringify(await site.store.interviews.getTranscript(1))).toMatch(/It scales.*It is sharded/);
 });
