@@ -163,6 +163,51 @@ async function writeDesign(page: Page, text: string): Promise<void> {
   await page.getByText('Draft saved').waitFor();
 }
 
+async function drawSketch(page: Page): Promise<void> {
+  const pane = page.locator('.board-pane');
+  const findBox = (name: string) => page.getByRole('group', { name: new RegExp(`^${name},`) });
+  for (const [shape, text, x, y] of [
+    ['client', 'Browser', 110, 290],
+    ['service', 'Link service', 410, 100],
+    ['store', 'Links by code', 740, 100],
+    ['service', 'Redirects', 410, 290],
+    ['cache', 'Hot links', 740, 290],
+    ['queue', 'Click events', 410, 480],
+    ['store', 'Click counts', 740, 480],
+    [
+      'note',
+      '100M new links a month\n≈ 40 writes/s\n100:1, so 4,000 reads/s\n500 B each: 3 TB in 5 years',
+      130,
+      450,
+    ],
+  ] as const) {
+    await page.getByRole('button', { name: `Add a ${shape}` }).dragTo(pane, { targetPosition: { x, y } });
+    await pane.getByRole('textbox').fill(text);
+    await page.keyboard.press('Escape');
+  }
+  for (const [from, to, label] of [
+    ['Browser', 'Link service', 'POST /links'],
+    ['Link service', 'Links by code', 'insert if absent'],
+    ['Browser', 'Redirects', 'GET /{code}'],
+    ['Redirects', 'Hot links', 'look up'],
+    ['Redirects', 'Links by code', 'on a miss'],
+    ['Redirects', 'Click events', 'publish'],
+    ['Click events', 'Click counts', 'add in batches'],
+  ] as const) {
+    await findBox(from).click();
+    await page.getByRole('button', { name: 'Connect' }).click();
+    await findBox(to).click();
+    await pane.getByRole('textbox').fill(label);
+    await page.keyboard.press('Enter');
+  }
+  await page.keyboard.press('Escape');
+  await page
+    .getByLabel('Your notes')
+    .fill('Reads dominate, so cache the hot links. A redirect never waits for analytics.');
+  await page.getByRole('heading', { level: 1 }).click();
+  await page.getByText('Draft saved').waitFor();
+}
+
 async function captureWebApp({ openPage }: Workspace): Promise<void> {
   const page = await openPage('Ada', '/problems/payments', { viewport: DESIGN_VIEWPORT });
   await writeDesign(page, RIGHT_DESIGN);
@@ -180,6 +225,10 @@ async function captureWebApp({ openPage }: Workspace): Promise<void> {
   await page.getByAltText(/^Timeline: /).waitFor();
   await page.getByRole('region', { name: 'What happens' }).getByRole('button').nth(1).click();
   await save('web-simulator', await page.screenshot());
+
+  await page.goto('/answers/url-shortener');
+  await drawSketch(page);
+  await save('web-whiteboard', await page.screenshot());
 }
 
 async function captureDiagrams({ server }: Workspace): Promise<void> {
