@@ -111,7 +111,7 @@ function createProgressNotice(
 
 /** Displays a reply. It is idempotent, even across a crash. */
 async function showReply(
-  { messageWriter }: WebReplyServices,
+  { messageWriter, store }: WebReplyServices,
   request: PendingWebEvent,
   reply: Reply,
   noticeId: string | undefined,
@@ -122,7 +122,9 @@ async function showReply(
   if (to && !isPrivate(ackMode))
     for (const id of [userMessageId, noticeId]) if (id) await messageWriter.makePrivate(to, id);
   const idempotencyKey = `answer ${chatEvent.id}`;
-  const existingId = noticeId ?? (to ? undefined : getEditedMessageId(request));
+  const earlier = event.kind === 'press' && event.replaces ? await store.get(event.replaces) : undefined;
+  const replacedId = earlier?.from.bot && earlier.to === chatEvent.user.id ? earlier.id : undefined;
+  const existingId = noticeId ?? (to ? replacedId : getEditedMessageId(request));
   if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
   // If the message to edit is gone, as after an erasure, its replacement must be just as private.
   const recipient = ackMode.type === 'update' && chatEvent.private ? chatEvent.user.id : to;

@@ -15,7 +15,7 @@ export const conversationSchema = z.object({ channel, thread });
 
 export const clientEventSchema: z.ZodType<ClientEvent> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('write'), id, channel, thread, text: z.string() }),
-  z.object({ kind: z.literal('press'), id, message: id, action }),
+  z.object({ kind: z.literal('press'), id, message: id, action, replaces: id.optional() }),
   z.object({
     kind: z.literal('choose'),
     id,

@@ -133,7 +133,13 @@ interface ClientEventBase {
 export type ClientEvent = ClientEventBase &
   (
     | { readonly kind: 'write'; readonly channel: string; readonly thread?: string; readonly text: string }
-    | { readonly kind: 'press'; readonly message: string; readonly action: string }
+    | {
+        readonly kind: 'press';
+        readonly message: string;
+        readonly action: string;
+        /** The id of an earlier private reply to this user, which a private reply overwrites instead of adding a message. */
+        readonly replaces?: string;
+      }
     | {
         readonly kind: 'choose';
         readonly message: string;

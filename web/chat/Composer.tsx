@@ -66,6 +66,8 @@ interface ComposerProps {
   onSend(text: string, files?: Attachments): Promise<boolean>;
 }
 
+const DRAWING_CAPTION = 'Here is my drawing.';
+
 /** The message box. It follows the WAI-ARIA combobox pattern to suggest commands and their options. */
 export function Composer({
   ref,
@@ -123,8 +125,7 @@ export function Composer({
     const [first] = files;
     if (!first) return;
     const opening =
-      text.trim() === '' &&
-      (acceptsDrawings ? 'Here is my drawing.' : findCommandForFile(first.name, commands));
+      text.trim() === '' && (acceptsDrawings ? DRAWING_CAPTION : findCommandForFile(first.name, commands));
     if (opening) replaceText(`${opening} `);
     const option = findFileOption(opening || text);
     if (!option) explainUnusedFile(first);
@@ -148,7 +149,7 @@ export function Composer({
 
   async function submit() {
     // A file on its own isn't an answer.
-    const isOnlyFile = file !== undefined && text.trim() === '';
+    const isOnlyFile = file !== undefined && ['', DRAWING_CAPTION].includes(text.trim());
     if ((await send()) && !isOnlyFile) await sendAction?.onSent(text.trim());
   }
 

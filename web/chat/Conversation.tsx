@@ -30,6 +30,8 @@ interface ConversationProps {
   readonly composerTool?: ComponentType<ComposerToolProps>;
   /** Shows the messages as a transcript, without avatars, times or hints about commands. */
   readonly isTranscript?: boolean;
+  /** Whether an ordinary message can have a drawing's file. */
+  readonly acceptsDrawings?: boolean;
   /** Appears above the message box, and can render the blocks of messages. */
   renderControls?(messages: readonly WebChatMessage[]): ReactNode;
   findSendAction?(messages: readonly WebChatMessage[], actions: MessageActions): SendAction | undefined;
@@ -54,6 +56,7 @@ function ConversationView({
   autoFocus,
   composerTool,
   isTranscript,
+  acceptsDrawings,
   renderControls,
   findSendAction,
   isUrgent,
@@ -147,7 +150,7 @@ function ConversationView({
         tool={composerTool}
         placeholder={isTranscript ? 'Type your reply' : undefined}
         sendAction={findSendAction?.(messages, actions)}
-        acceptsDrawings={isTranscript}
+        acceptsDrawings={acceptsDrawings}
         onSend={send}
       />
       <Confirmation messages={messages} />

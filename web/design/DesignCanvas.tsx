@@ -18,10 +18,10 @@ import {
   useConnection,
   useReactFlow,
 } from '@xyflow/react';
-import { getCenter, measureBounds, formatPath } from '../../src/infra/render/drawing/geometry.ts';
 import { clamp, isEqual } from 'es-toolkit';
 import { type KeyboardEvent, useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { DiagramPoint } from '../../src/infra/render/architecture/place/index.ts';
+import { formatPath, getCenter, measureBounds } from '../../src/infra/render/drawing/geometry.ts';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { showToast } from '../components/Toasts.tsx';
 import { useElementSize } from '../lib/element-size.ts';

@@ -19,7 +19,7 @@ import {
   useConnection,
   useReactFlow,
 } from '@xyflow/react';
-import { capitalize, union, without } from 'es-toolkit';
+import { capitalize, mapValues, union, without } from 'es-toolkit';
 import {
   ArrowRightLeft,
   Maximize2,
@@ -34,7 +34,7 @@ import {
   Trash2,
   Undo2,
 } from 'lucide-react';
-import { type KeyboardEvent, lazy, useMemo, useState } from 'react';
+import { type KeyboardEvent, lazy, useId, useMemo, useState } from 'react';
 import {
   type DiagramPoint,
   type DiagramRect,
@@ -80,6 +80,7 @@ const KEY_DESCRIPTIONS = {
     'Press Enter to edit it, C to connect it, the arrow keys to move it, or Delete to delete it.',
   'edge.a11yDescription.default': 'Press Enter to label it, or Delete to delete it.',
 };
+const NO_KEY_DESCRIPTIONS = mapValues(KEY_DESCRIPTIONS, () => '');
 const HINTS = {
   mouse: {
     add: 'Double-click anywhere to add a box, or choose a shape above.',
@@ -124,6 +125,8 @@ export function DrawingBoard(props: DrawingBoardProps) {
 function Board({ drawing, onChange, label }: DrawingBoardProps) {
   const isEditable = onChange !== undefined;
   const flow = useReactFlow();
+  // Without an ID, its background and key descriptions would clash with those of the judge's diagram.
+  const flowId = useId();
   const editor = useDrawingEditor(drawing, onChange, (): void => view.showAll());
   const { edited } = editor;
   const hints = HINTS[useMediaQuery('(pointer: coarse)') ? 'touch' : 'mouse'];
@@ -414,13 +417,14 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
       </div>
       <div ref={view.pane} className="board-pane" tabIndex={-1}>
         <ReactFlow<Node, Edge>
+          id={flowId}
           {...FLOW_OPTIONS}
           {...(isEditable && handlers)}
           nodes={nodes}
           edges={edges}
           nodeTypes={NODE_TYPES}
           edgeTypes={EDGE_TYPES}
-          ariaLabelConfig={KEY_DESCRIPTIONS}
+          ariaLabelConfig={isEditable ? KEY_DESCRIPTIONS : NO_KEY_DESCRIPTIONS}
           disableKeyboardA11y={!isEditable}
           elementsSelectable={isEditable}
           nodesDraggable={isEditable}

@@ -1,5 +1,5 @@
 import { Import } from 'lucide-react';
-import { lazy, type ReactNode, Suspense, useEffect, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useEffect, useRef, useState } from 'react';
 import { looksLikeDrawing } from '../../src/drawings/formats.ts';
 import type { ImportDialogProps } from './ImportDialog.tsx';
 
@@ -26,9 +26,11 @@ export interface ImportOpening {
 /** A button that opens a dialog. So does dropping a file on the page, or pasting a drawing or a file outside a form field. */
 export function ImportTrigger({ renderDialog }: { renderDialog(opening: ImportOpening): ReactNode }) {
   const [opening, setOpening] = useState<Pick<ImportOpening, 'received'>>();
+  const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
     const receive = (event: Event, received: string | File | undefined) => {
-      if (!received) return;
+      // A room has both the whiteboard and the judge's workspace, and only the one in front takes the drawing.
+      if (!received || button.current?.closest('[inert]')) return;
       // Otherwise, the editor would insert the source into the design, or the browser would navigate to the file.
       event.preventDefault();
       event.stopPropagation();
@@ -59,6 +61,7 @@ export function ImportTrigger({ renderDialog }: { renderDialog(opening: ImportOp
   return (
     <>
       <button
+        ref={button}
         type="button"
         className="ghost"
         title="Import an Excalidraw, draw.io or Mermaid drawing"

@@ -15,11 +15,12 @@ import {
   MessageBlock,
   MessageBlockOverride,
 } from '../chat/MessageBlock.tsx';
-import { isReplyToOwnEvent, sendChatMessage, sendControlEvent } from '../chat/outbox.ts';
+import { isReplyToOwnEvent, sendChatMessage, sendControlEvent, sendEvent } from '../chat/outbox.ts';
 import { getConversationPath } from '../chat/store.ts';
 import { loadHistory, useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Loading } from '../components/Page.tsx';
+import { createRequestId } from '../lib/http.ts';
 import { interviewApi } from './api.ts';
 import { hasButton, hasControls, hasRole, listShownBlocks } from './messages.ts';
 import { renderChecklistBlock } from './PointChecklist.tsx';
@@ -78,17 +79,22 @@ function ThreadDebrief({
 }: DebriefProps & { readonly conversation: ConversationRef }) {
   const { seat, children } = props;
   const isCandidate = seat.role === 'candidate';
-  const { messages, closing, error } = useClosingMessage(conversation, props);
+  const { messages, closing, error: loadError } = useClosingMessage(conversation, props);
   const [, navigate] = useLocation();
   const [form, setForm] = useState<SignedForm>();
   /** These are the newest messages when the first page was requested, and when a control was first used on it. */
   const [{ openedSeq, leftSeq }, setVisit] = useState({ openedSeq: Infinity, leftSeq: Infinity });
   const newestSeq = messages.at(-1)?.seq ?? 0;
-  const page = messages.findLast(
-    (one) =>
-      one.seq > (isCandidate ? openedSeq : leftSeq) &&
-      isReplyToOwnEvent(one) &&
-      listShownBlocks(one).length > 0,
+  /** An earlier visit's first page, as it was before the server was asked to bring it up to date. */
+  const [replaced, setReplaced] = useState<WebChatMessage>();
+  const [refusal, setRefusal] = useState<unknown>();
+  const error = loadError ?? refusal;
+  const page = messages.findLast((one) =>
+    one.id === replaced?.id
+      ? one.rev > replaced.rev
+      : one.seq > (isCandidate ? openedSeq : leftSeq) &&
+        isReplyToOwnEvent(one) &&
+        listShownBlocks(one).length > 0,
   );
   const isDetail = page !== undefined && page.seq > leftSeq && !hasRole(page, 'debrief');
   /** This may announce feedback, or invite the user to swap roles. */
@@ -96,7 +102,16 @@ function ThreadDebrief({
 
   function openFirstPage() {
     setVisit({ openedSeq: newestSeq, leftSeq: Infinity });
-    if (isCandidate && closing) void sendControlEvent(closing, seat.debriefAction);
+    if (!isCandidate || !closing) return;
+    const earlier = messages.findLast((one) => one.seq > closing.seq && hasRole(one, 'debrief'));
+    setReplaced(earlier);
+    sendEvent({
+      id: createRequestId(),
+      kind: 'press',
+      message: closing.id,
+      action: seat.debriefAction,
+      replaces: earlier?.id,
+    }).catch(setRefusal);
   }
   const refresh = useEffectEvent(() => !isDetail && !form && openFirstPage());
   const newsId = news && (hasControls(news) ? closing : news).id;

@@ -36,7 +36,7 @@ interface DesignPaneProps {
   onOpen?(): void;
 }
 
-/** Shows the whiteboard or, with `?judge` in the URL, the workspace. Only one is mounted, because both take dropped files. */
+/** Shows the whiteboard or, with `?judge` in the URL, the workspace. Each stays mounted, to keep its undo history. */
 function DesignPane({
   caption,
   notices,
@@ -47,6 +47,8 @@ function DesignPane({
 }: DesignPaneProps) {
   const [params, setParams] = useSearchParams();
   const showsWorkspace = Boolean(workspace) && params.has('judge');
+  const [wasOpened, setWasOpened] = useState(false);
+  if (showsWorkspace && !wasOpened) setWasOpened(true);
   function toggle() {
     const next = new URLSearchParams(params);
     if (showsWorkspace) next.delete('judge');
@@ -68,7 +70,12 @@ function DesignPane({
         )}
       </div>
       {notices}
-      <div className="content">{showsWorkspace ? workspace : board}</div>
+      <div className="content" hidden={showsWorkspace} inert={showsWorkspace}>
+        {board}
+      </div>
+      <div className="content" hidden={!showsWorkspace} inert={!showsWorkspace}>
+        {wasOpened && workspace}
+      </div>
     </div>
   );
 }

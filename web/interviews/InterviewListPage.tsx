@@ -5,7 +5,7 @@ import type { InterviewSummary } from '../../src/features/interview/api.ts';
 import { getConversationPath } from '../chat/store.ts';
 import { Page, PendingPage } from '../components/Page.tsx';
 import { LocalTime } from '../components/RichText.tsx';
-import { pollEvery } from '../lib/api.ts';
+import { ALWAYS_RELOAD, pollEvery } from '../lib/api.ts';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { StartForm } from './StartForm.tsx';
 
@@ -14,6 +14,7 @@ const POLL_INTERVAL_MS = 4000;
 export default function InterviewListPage() {
   const query = interviewApi.useQuery('mock/interviews', {}, pollEvery(POLL_INTERVAL_MS));
   const problems = interviewApi.useQuery('mock/problems', {});
+  const attended = interviewApi.useQuery('mock/attended', {}, ALWAYS_RELOAD).data?.interviews ?? [];
   if (!query.data) return <PendingPage query={query} />;
   if (!problems.data) return <PendingPage query={problems} />;
 
@@ -76,6 +77,23 @@ export default function InterviewListPage() {
           ))}
         </Section>
       )}
+      {attended.length > 0 && (
+        <Section title="Interviews that you joined">
+          {attended.map((interview) => (
+            <Row
+              key={interview.roomId}
+              interview={interview}
+              detail={
+                <>
+                  {interview.candidate} was the candidate · <LocalTime epochMs={interview.startedAt} />
+                </>
+              }
+            >
+              <span className="button">Wrap-up</span>
+            </Row>
+          ))}
+        </Section>
+      )}
     </Page>
   );
 }
@@ -95,7 +113,7 @@ function Section({ title, children }: { readonly title: string; readonly childre
 }
 
 interface InterviewRowProps {
-  readonly interview: InterviewSummary;
+  readonly interview: Omit<InterviewSummary, 'progress'>;
   readonly detail: ReactNode;
   readonly children: ReactNode;
 }

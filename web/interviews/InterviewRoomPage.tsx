@@ -4,12 +4,12 @@ import useSWR from 'swr';
 import { Redirect, useParams, useSearchParams } from 'wouter';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { useChatStore } from '../chat/store.ts';
-import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
 import { PendingPage } from '../components/Page.tsx';
 import { Tabs } from '../components/Tabs.tsx';
 import { pollEvery } from '../lib/api.ts';
-import { isTransientError } from '../lib/http.ts';
+import { ApiResponseError, isTransientError } from '../lib/http.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { Agenda } from './Agenda.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
@@ -36,17 +36,19 @@ export default function InterviewRoomPage() {
   const { interview = '' } = useParams();
   const [, isBehavioral, digits] = /^(behavioral-)?(\d{1,9})$/.exec(interview) ?? [];
   if (!digits) {
-    const error = 'That isn’t the address of an interview. Choose one from the Interviews page.';
+    const error = 'That isn’t the address of an interview. Choose one from the Interview page.';
     return <PendingPage query={{ error, mutate() {} }} />;
   }
   const Room = isBehavioral ? BehavioralRoom : DesignRoom;
   return <Room key={digits} id={Number(digits)} />;
 }
 
-/** A refusal is shared with chat, so it may end by suggesting a command, which can't be typed on this page. */
+/** The server words a refusal for chat, and suggests commands that can't be typed on this page. */
 function PendingRoom({ error, retry }: { readonly error: unknown; retry(): unknown }) {
-  const [reason, command] = error ? getErrorText(error).split(/ Use `?\//) : [];
-  const shown = command ? `${reason} You can start one from the Interview page.` : error;
+  const isRefused = error instanceof ApiResponseError && [400, 403].includes(error.status);
+  const shown = isRefused
+    ? 'This interview is private or no longer available. Choose or start one on the Interview page.'
+    : error;
   return <PendingPage query={{ error: shown, mutate: retry }} />;
 }
 

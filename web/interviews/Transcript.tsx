@@ -44,6 +44,7 @@ export const Transcript = memo(function Transcript({
         autoFocus={isWide && isAnswering}
         composerTool={Dictation}
         isTranscript
+        acceptsDrawings={isAnswering && seat.interviewId !== undefined}
         isUrgent={hasControls}
         filterMessages={(messages) => listTranscript(messages, { thread, debriefAction, isOver })}
         renderControls={(messages) =>

@@ -246,6 +246,13 @@ export type InterviewApi = {
     output: Pick<SketchResult, 'pointIds'> & { readonly notice?: string };
   };
   'mock/sketches': { input: NoInput; output: { readonly sketches: readonly SketchResult[] } };
+  /** Other people's finished design interviews that the user joined and can still read, newest first. */
+  'mock/attended': {
+    input: NoInput;
+    output: {
+      readonly interviews: readonly (Omit<InterviewSummary, 'progress'> & { readonly candidate: string })[];
+    };
+  };
   'mock/interviews': {
     input: NoInput;
     output: {

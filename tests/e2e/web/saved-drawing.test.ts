@@ -24,6 +24,19 @@ async function addBox(page: Page, shape: string, name: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+/** Drops a Mermaid file on the board, or pastes its text, and waits for its box. */
+async function transferDrawing(page: Page, type: 'drop' | 'paste', name: string): Promise<void> {
+  await page.locator('.board-pane').waitFor();
+  await page.evaluate(`{
+    const data = new DataTransfer();
+    const source = 'flowchart LR\\n App --> ${name}';
+    ${type === 'drop' ? "data.items.add(new File([source], 'design.mmd'))" : "data.setData('text/plain', source)"};
+    const event = Object.assign(new Event('${type}', { bubbles: true }), { dataTransfer: data, clipboardData: data });
+    document.querySelector('.board-pane').dispatchEvent(event);
+  }`);
+  await getNode(page, name).waitFor();
+}
+
 it('keeps a sketch through a reload, a restart and a conflict with a second device, and takes it to the judge', async () => {
   const laptop = await workspace.openPage('Ana', '/problems/url-shortener');
   await getEditor(laptop).press('ControlOrMeta+End');
@@ -97,13 +110,11 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await addBox(candidate, 'queue', 'Receipts');
   await getNode(partner, 'Receipts').waitFor();
   expect(await partner.getByRole('button', { name: 'Add a note' }).count()).toBe(0);
-  await candidate
-    .locator('input[type=file]')
-    .setInputFiles({
-      name: 'design.mmd',
-      mimeType: 'text/plain',
-      buffer: Buffer.from('flowchart LR\n  Checkout --> Fraud'),
-    });
+  await candidate.locator('input[type=file]').setInputFiles({
+    name: 'design.mmd',
+    mimeType: 'text/plain',
+    buffer: Buffer.from('flowchart LR\n  Checkout --> Fraud'),
+  });
   await click(candidate, 'Send');
   await getNode(candidate, 'Fraud').waitFor();
 
@@ -118,6 +129,11 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
     .getByText(/: queue.*# Receipts/)
     .waitFor();
   await click(candidate, 'Back to the whiteboard');
+  await click(candidate, 'Undo');
+  await getNode(candidate, 'Fraud').waitFor({ state: 'hidden' });
+  await click(candidate, 'Redo');
+  await transferDrawing(candidate, 'paste', 'Refunds');
+  expect(await candidate.locator('dialog[open]').count()).toBe(0);
 
   // The last box is still unsaved when the candidate ends the interview.
   const stopBlocking = await interceptRequests(candidate, '**/settings/save-draft', (route) => route.abort());
@@ -127,7 +143,8 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   stopBlocking();
   await click(candidate, 'End interview');
   await candidate.getByRole('button', { name: 'Show the diagram' }).waitFor();
-  await partner.reload();
+  await partner.goto('/interviews');
+  await partner.getByRole('link', { name: 'Ben was the candidate' }).click();
   for (const name of ['Never charge twice', 'Receipts', 'Fraud', 'Ledger'])
     await getNode(partner, name).waitFor();
   expect(await candidate.locator('.drawing-comparison img').count()).toBe(0);
@@ -135,4 +152,29 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
   expect(await auditView(candidate, 'interview-comparison')).toEqual([]);
   for (const page of [candidate, partner]) await page.context().close();
+}, 180_000);
+
+it('keeps a drawing that was dropped on an own question, and one debrief however often it is opened', async () => {
+  const page = await workspace.openPage('Dee', '/interviews');
+  await page.locator('select[name=problem]').selectOption('my-question');
+  await page.locator('textarea[name=question]').fill('Design online chess');
+  await click(page, 'Start interview');
+  await transferDrawing(page, 'drop', 'Matchmaker');
+  await click(page, 'End');
+  await click(page, 'End interview');
+  const heading = page.getByRole('heading', { name: /^Debrief: / });
+  const debrief = page.locator('.debrief .conversation > article');
+  await debrief.waitFor();
+  await page.reload();
+  await debrief.waitFor();
+  await getNode(page, 'Matchmaker').waitFor();
+  expect(await page.locator('.drawing-comparison').innerText()).not.toMatch(/model answer|judge/);
+  const [response] = await Promise.all([page.waitForResponse('**/mock/room'), page.reload()]);
+  const { channel, thread } = (await response.json()).venue;
+  await page.goto(`/chat/${channel}/${thread}`);
+  await heading.first().waitFor();
+  expect(await heading.count()).toBe(1);
+  await page.goto('/interviews/999');
+  await page.getByText('private or no longer available').waitFor();
+  await page.context().close();
 }, 180_000);

@@ -136,6 +136,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
       path: 'content/problems/payments/figures/states.svg',
       theme: 'light',
     },
+    'mock/attended': NO_INPUT,
     'mock/choose-problem': NO_INPUT,
     'mock/find-room': NO_INPUT,
     'mock/interviewer': { action: 'resume' },

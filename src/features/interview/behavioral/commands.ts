@@ -307,20 +307,27 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
     ackMode: 'private',
     async run(interaction, context) {
       const { page, view } = interaction.args;
+      // The room finds the first page by this role, and overwrites it on the next visit.
+      const reply: typeof privateReply = (...blocks) =>
+        privateReply(
+          ...blocks.map((block, i) =>
+            i === 0 && page === 0 && !view ? { ...block, role: 'debrief' as const } : block,
+          ),
+        );
       const round = await loadRound(interaction, context);
       const assessed = !view && (await requestFeedback(round, page, context));
       if (assessed === 'over-budget')
-        return privateReply(
+        return reply(
           text(`*${USAGE_LIMIT_TEXT}, so assess the story yourself.*`),
           ...buildSelfAssessmentBlocks(round, page),
         );
       const feedback = assessed && buildFeedbackBlocks(assessed, page);
-      if (feedback) return privateReply(...feedback);
+      if (feedback) return reply(...feedback);
       const hasFailed = !view && findModel(round, context) && listToldStories(round.state)[page];
       const notice = text(
         '*The language model gave no feedback. Assess the story yourself, or try again later.*',
       );
-      return privateReply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
+      return reply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
     },
   },
   'star-assess': {

@@ -28,7 +28,7 @@ import { requireProblem } from '../../start.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
 import { loadInterviewSheet } from '../sheet.ts';
 import { offerDebrief, roomCandidatePolicy } from './debrief.ts';
-import { chooseOwnProblem, findRoomInThread, listInterviews } from './lobby.ts';
+import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
 import { clipInput, transcribeClip } from './speech.ts';
@@ -90,6 +90,11 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     run: async (_input, { store, learner }) => ({ sketches: await store.sketches.listByLearner(learner.id) }),
   },
   'mock/interviews': { input: noInput, policy: allowAll, run: (_input, context) => listInterviews(context) },
+  'mock/attended': {
+    input: noInput,
+    policy: allowAll,
+    run: (_input, context) => listAttendedInterviews(context),
+  },
   'mock/choose-problem': {
     input: z.object({ level: z.int().min(3).max(5).optional() }),
     policy: allowAll,

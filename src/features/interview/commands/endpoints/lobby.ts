@@ -1,5 +1,6 @@
 /** Finds the interviews whose rooms a user can open. */
 
+import { omit } from 'es-toolkit/object';
 import { canReadChannel } from '../../../../bot/access.ts';
 import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
@@ -37,6 +38,25 @@ export async function listInterviews(
     invitations: await listInvitations(context),
     lobbies: await listLobbies(context),
   };
+}
+
+/** This is apart from `listInterviews`, which is polled, because it may ask a platform about each channel. */
+export async function listAttendedInterviews(context: InterviewContext) {
+  const latest = (await context.store.interviews.listAttended(context.learner.id))
+    .filter(({ role, state }) => role !== 'candidate' && isInterviewOver(state))
+    .sort((a, b) => b.at - a.at)
+    .slice(0, MAX_LISTED_INTERVIEWS);
+  const interviews = [];
+  for (const record of latest) {
+    const canRead =
+      isOpenWebChannel(record.channelRef, context) ||
+      (await canReadChannel(record.channelRef, context).catch(() => false));
+    if (!canRead) continue;
+    const { candidate } = await loadInterviewDisplayNames(record, context);
+    // The result is the candidate's alone.
+    interviews.push({ ...omit(summarizeInterview(record, context.now()), ['progress']), candidate });
+  }
+  return { interviews };
 }
 
 async function listLobbies(context: InterviewContext) {
