@@ -113,15 +113,22 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await loadVersion()).toBeUndefined();
   await draw(DRAWING);
   expect(await loadVersion()).toBeDefined();
-  await attach(ben, 'mine.mmd', MERMAID);
+  expect(await attach(ben, 'mine.mmd', MERMAID)).toContain('Only the candidate’s');
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   const deadline = now + 2 * HOUR_MS;
   for (; now < deadline; now += 60_000) await tickActiveInterviews(site.services);
   await draw({ ...DRAWING, notes: [] });
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   expect(await ben.press('Whiteboard')).toContain(NOTE);
-  expect(await ben.press('My debrief')).toContain('someone else’s');
+  expect(await ben.press('My debrief')).toContain('private to the candidate');
   expect(await ana.press('My debrief')).toContain(NOTE);
+});
+
+it('shows a team the picture of a file, and says only what applies', async () => {
+  await startTeamInterview(ana, 'ticket-sales', ben);
+  expect(await attach(ana, 'one.mmd', MERMAID)).not.toContain('What you drew');
+  expect(listImages(ana)).toEqual(['drawing.png']);
+  expect(await attach(ana, 'a.excalidraw', '{"elements": [')).not.toContain('I got your');
 });
 
 it('merges, exports and erases the final drawing', async () => {
@@ -226,11 +233,12 @@ it('reveals the answer’s diagram only on request, and adds the boxes to an exi
   await draw(DRAWING);
   await saveDraft('judge/ticket-sales', { text: '# Mine' });
   expect(await ana.sendEvent({ kind: 'press', action: 'mock:compare:1' })).toContain('after the interview');
+  expect(await ben.sendEvent({ kind: 'press', action: 'mock:whiteboard:1' })).toContain('someone else’s');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
   const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
   expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
-  await ana.press('Compare with the answer');
+  expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');
   expect([listImages(ana), await listViewed()]).toEqual([['drawing.png', 'figure.png'], ['ticket-sales']]);
   await ana.press('Test it with the judge');
   expect(ana.form('Edit design').fields[0]?.value).toBe('seats: postgres # Seats\n# Mine');
