@@ -105,6 +105,7 @@ function ThreadDebrief({
     if (!isCandidate || !closing) return;
     const earlier = messages.findLast((one) => one.seq > closing.seq && hasRole(one, 'debrief'));
     setReplaced(earlier);
+    setRefusal(undefined);
     sendEvent({
       id: createRequestId(),
       kind: 'press',
