@@ -1,7 +1,7 @@
 /** Adds a drawing's boxes to the design for a problem. Arrows are not imported, because the flows imply them. */
 import { COMPONENT_SIZES } from '@quorum/judge/catalog';
 import { formatCountWithNoun } from '@quorum/util';
-import { sumBy } from 'es-toolkit';
+import { difference, sumBy } from 'es-toolkit';
 import type { ProposedBox } from './proposal.ts';
 
 export interface ImportedBox extends ProposedBox {
@@ -9,6 +9,8 @@ export interface ImportedBox extends ProposedBox {
   readonly name: string;
   /** It is false if the box is left out, or if the design already has a component with its name. */
   readonly isAdded: boolean;
+  /** The judge refuses a service in which no flow runs, so its line starts as a comment. */
+  readonly needsFlow: boolean;
   /** The name of the component of which it is a standby or a replica. */
   readonly storeName?: string;
 }
@@ -23,12 +25,19 @@ export function addComponents(
   const boxes = proposed.map((box, i) => {
     const name = names[i] ?? '';
     const storeName = box.type ? undefined : names[proposed.findIndex(({ label }) => label === box.copyOf)];
-    return { ...box, name, storeName, isAdded: box.type !== undefined && !declared.has(name) };
+    const needsFlow =
+      box.type === 'service' &&
+      !['api', 'worker'].includes(name) &&
+      !new RegExp(`^[^#\\n]*, *in ${name} *:`, 'im').test(designText);
+    return { ...box, name, storeName, needsFlow, isAdded: box.type !== undefined && !declared.has(name) };
   });
   const lines = boxes
     .filter(({ isAdded }) => isAdded)
-    .map((box) => `${box.name}: ${[box.type, ...listSettings(box, boxes)].join(', ')} # ${box.label}`);
-  return { text: [...lines, designText].join('\n'), boxes };
+    .map(
+      (box) =>
+        `${box.needsFlow ? '# ' : ''}${box.name}: ${[box.type, ...listSettings(box, boxes)].join(', ')} # ${box.label}`,
+    );
+  return { text: [...difference(lines, designText.split('\n')), designText].join('\n'), boxes };
 }
 
 /** PostgreSQL has one standby, so any other counts as a replica, as all do in Redis. The other stores manage their own copies. */
@@ -48,13 +57,19 @@ export const formatImportedBox = (box: ImportedBox): string =>
   `${box.label}: ${box.type ? `${box.type} (${describeImportedBox(box)})` : describeImportedBox(box) || 'left out'}`;
 
 /** Returns text such as `as orders` for a box that has a type or is a copy, and an empty string for one that is left out. */
-export function describeImportedBox({ type, name, isAdded, storeName, copies }: ImportedBox): string {
+export function describeImportedBox({
+  type,
+  name,
+  isAdded,
+  needsFlow,
+  storeName,
+  copies,
+}: ImportedBox): string {
   if (storeName)
     return `${copies?.standbys ? 'a standby' : copies?.replicas === 1 ? 'a replica' : 'replicas'} of ${storeName}`;
   if (!type) return '';
   if (!isAdded) return `${name} is already in your design`;
-  const needsFlow = type === 'service' && name !== 'api' && name !== 'worker';
-  return needsFlow ? `as ${name}, which needs a flow that runs in it` : `as ${name}`;
+  return needsFlow ? `as ${name}, in a comment: remove its # once a flow runs in it` : `as ${name}`;
 }
 
 /**

@@ -44,7 +44,7 @@ export function readSketch(text: string, pageIndex: number): { sketch: Sketch; p
   const sketch = canvas ? convertCanvasToSketch(canvas) : readMermaidDiagram(text);
   if (!sketch)
     throw new InvalidInputError(
-      'This is not a drawing that can be imported. Use an `.excalidraw`, `.excalidraw.md` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram.',
+      'This is not a drawing that can be imported. Use an `.excalidraw`, `.excalidraw.md` or `.drawio` file, shapes copied from either tool, or a Mermaid diagram, which must begin with a line such as `flowchart LR`.',
     );
   if (sketch.boxes.length === 0) throw new InvalidInputError('This diagram has no boxes to import.');
   for (const what of ['boxes', 'groups', 'arrows'] as const) checkDiagramSize(what, sketch[what].length);

@@ -3,14 +3,14 @@ common:
   out-of-scope: Leave out reviews, loyalty programs, flights and personalized ranking. A payment provider already exists.
   priorities: Never sell a room that isn't available, and never lose a confirmed booking. Search has to be fast, but it can be slightly out of date.
   users: We list 500,000 hotels, and about 40 million travelers visit each day.
-  traffic: We take 2 million bookings per day, with 200 searches for each. At the peak, that is about 75 bookings and 15,000 searches per second.
+  traffic: We take 2 million bookings per day. At the peak, that is about 75 bookings and 15,000 searches per second.
   read-write-ratio: There are about 200 searches for every booking.
   data-size: We have 500,000 hotels with about five room types each. Availability for one room type on one night takes about 50 bytes.
   retention: Keep bookings for seven years. Availability for past dates can be dropped.
   growth: Expect about 20% growth per year, with searches growing faster than bookings.
   latency: Searching and reserving should each respond within 300 ms at p99. The payment step may take a few seconds.
   availability: We need 99.9% of requests to succeed, and bookings matter more than searches.
-  consistency: A booking has to be checked against the true availability. Search results may be up to a minute old.
+  consistency: A booking has to be checked against the true availability, but a search doesn't.
   durability: A confirmed booking must never be lost.
   geography: Hotels and travelers are all over the world, but you can start in one Region.
   clients: Travelers use browsers and mobile apps. Hotels use a portal or an API.

@@ -54,7 +54,7 @@ const buildReportButton = (post: DailyPost, { id }: Question): Button => ({
 
 export const buildOwnAnswerButton = ({ id, puzzle }: DailyPost): Button => ({
   action: dailyActions.mine.id({ postId: id }),
-  label: puzzle ? 'My attempt' : 'My answer',
+  label: puzzle ? 'My attempt' : 'My result',
 });
 
 export const buildSolutionButton = ({ id }: DailyPost): Button => ({

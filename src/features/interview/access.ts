@@ -110,6 +110,13 @@ export const interviewCandidatePolicy = createRolePolicy(
   (role) => role !== 'candidate' && NOT_YOURS_MESSAGE,
 );
 
+const debriefPolicy = createRolePolicy(interviewCandidatePolicy.audienceDescription, (role) =>
+  role === 'onlooker'
+    ? NOT_YOURS_MESSAGE
+    : role !== 'candidate' &&
+      `The debrief is private to the candidate. Press *More* on the interview’s card for the whiteboard and ${role === 'interviewer' ? 'your feedback' : 'the transcript'}.`,
+);
+
 /** The id comes from the selected value if the debrief was chosen from a list. */
 export const getDebriefInterviewId = ({
   selectedValues,
@@ -122,7 +129,7 @@ export const debriefOwnerPolicy: AuthorizationPolicy<
 > = {
   audienceDescription: interviewCandidatePolicy.audienceDescription,
   check: (interaction, context) =>
-    interviewCandidatePolicy.check({ args: { interviewId: getDebriefInterviewId(interaction) } }, context),
+    debriefPolicy.check({ args: { interviewId: getDebriefInterviewId(interaction) } }, context),
 };
 
 export const interviewAnswerPolicy = createRolePolicy(

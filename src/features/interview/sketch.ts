@@ -6,6 +6,7 @@
 
 import { compact, uniq } from 'es-toolkit';
 import { UserError } from '../../bot/command.ts';
+import { canOpenInBrowser } from '../../bot/links.ts';
 import { type AgendaQuestion, listAgendaQuestions, type Problem } from '../../content/problems/index.ts';
 import { describeAward } from '../leaderboard/index.ts';
 import { recordDeepDiveResult, recordFinishedProblem } from '../practice/index.ts';
@@ -51,13 +52,14 @@ function listSketchQuestions(problem: Problem): AgendaQuestion[] {
 export async function describeSketchTask(problem: Problem, context: InterviewContext): Promise<SketchTask> {
   await assertCanReadAnswer(problem, context);
   const { id, title, prompt, modelAnswer } = problem;
+  const hasWhiteboard = context.channelRef.platform === 'page' || canOpenInBrowser(context);
   return {
     id,
     title,
     prompt,
     requirements: modelAnswer.Requirements.flatMap(({ above, below }) => [above, below]).join('\n\n'),
     instructions: [
-      '**Take about ten minutes.** Draw boxes and arrows on the whiteboard or on paper, and note your reasons. Nothing is timed or graded.',
+      `**Take about ten minutes.** Draw boxes and arrows ${hasWhiteboard ? 'on the whiteboard or ' : ''}on paper, and note your reasons. Nothing is timed or graded.`,
       '',
       '1. What are the main components, what do they store, and how does a request flow through them?',
       ...listSketchQuestions(problem)

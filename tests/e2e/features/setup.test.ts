@@ -116,7 +116,7 @@ it('shows today’s post, the streak, the rank and an interview on Slack’s Hom
   await waitForOutcome(member.openHome);
   expect(member.home()).toEqual({
     text: expect.stringMatching(/#1.*20 points.*1 day.*Question of the day/s),
-    buttons: ['My answer', 'Simulate', 'Start an interview', 'Leaderboard', 'Course'],
+    buttons: ['My result', 'Simulate', 'Start an interview', 'Leaderboard', 'Course'],
   });
   for (const label of member.home()!.buttons)
     expect(await waitForOutcome(() => member.pressHome(label)), label).not.toHaveProperty('isRejection');

@@ -249,7 +249,8 @@ it('does not grant one role in an interview or lobby the rights of another [AUTH
   expect(await getRefusalText(ben, 'mock:assess:1:clarify')).toContain('Only the candidate can');
   await group.perform(ana, 'mock:end');
   await group.perform(ana, 'mock:quit');
-  for (const action of ['card:1', 'colleague:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
+  expect(await getRefusalText(ben, 'mock:card:1')).toContain('private to the candidate');
+  for (const action of ['colleague:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
     expect(await getRefusalText(ben, `mock:${action}`)).toContain('someone else’s');
 });
 

@@ -22,7 +22,7 @@ function importLines(source: string, pageIndex?: number): string[] {
   const { design, errors } = parseFlowDesign(text);
   expect(errors).toEqual([]);
   expect(design.components.map(({ name, type }) => ({ name, type }))).toEqual(
-    boxes.filter(({ isAdded }) => isAdded).map(({ name, type }) => ({ name, type })),
+    boxes.filter(({ isAdded, needsFlow }) => isAdded && !needsFlow).map(({ name, type }) => ({ name, type })),
   );
   return boxes.map(formatImportedBox);
 }
@@ -114,6 +114,16 @@ describe('importing an Excalidraw drawing', () => {
     const design = 'postgres: postgres, 8 vCPUs\non buy:\n  return ok';
     expect(addComponents(design, importDrawing(BOOKING_DRAWING).boxes).text).toBe(
       `api: service # Booking Service\n${design}`,
+    );
+  });
+
+  it('writes a service as a comment, once, unless a flow runs in it', () => {
+    const { boxes } = importDrawing(createFlowchart('Gateway --> Search & b[Booking API]'));
+    const { text } = addComponents('on buy:\n  return ok', boxes);
+    expect(text).toContain('\n# booking_api: service');
+    expect(addComponents(text, boxes).text).toBe(text);
+    expect(addComponents('on buy, in booking_api:\n  return ok', boxes).text).toContain(
+      '\nbooking_api: service',
     );
   });
 
@@ -232,7 +242,7 @@ describe('importing a text diagram', () => {
     expect(importLines(createFlowchart(chart))).toEqual([
       'LB: left out',
       'App 1: service (as api)',
-      'App 2: service (as app_2, which needs a flow that runs in it)',
+      'App 2: service (as app_2, in a comment: remove its # once a flow runs in it)',
       'Cache: redis (as cache)',
       'Cache 2: redis (as cache_2)',
       'Email Worker: service (as worker)',
@@ -275,6 +285,7 @@ describe('importing a text diagram', () => {
       'Line 5: `API --> [broken` is not valid flowchart syntax',
     ],
     ['a box drawing', '+-----+    +----+\n| API |--->| DB |\n+-----+    +----+', 'This is not a drawing'],
+    ['a misspelled header', 'flowchat LR\nA --> B', '`flowchart LR`'],
     ['a design', 'db: postgres\non buy:\n  return ok', 'This is not a drawing'],
     ['an empty diagram', createFlowchart(''), 'no boxes'],
     ['a long diagram', createFlowchart('a --> b\n'.repeat(3000)), 'at most 20,000 characters'],

@@ -30,7 +30,7 @@ export async function showWhiteboard(
     drawing,
     context,
   );
-  const advice = `${canOpenInBrowser(context) ? 'Draw in the browser, or send' : 'Send'} an Excalidraw, draw.io or Mermaid file in the interview. Mermaid in an answer works too.`;
+  const advice = `${canOpenInBrowser(context) ? 'Draw in the browser, or send' : 'Send'} an Excalidraw, draw.io or Mermaid file in the interview. Mermaid in an answer works too. You can also post a photo for people to see, but I can’t read it.`;
   return privateReply(
     ...(picture.length > 0 ? picture : [text(EMPTY_TEXT)]),
     ...buildAttachmentLinks(attachmentUrls),

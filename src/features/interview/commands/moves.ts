@@ -262,10 +262,7 @@ export async function handleInterviewThreadMessage(
       `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
     );
   const { ignoredContent } = message;
-  const notice =
-    record.learner === learner.id && ignoredContent !== 'edit'
-      ? await receiveDrawing(record, message.text, context)
-      : [];
+  const notice = ignoredContent !== 'edit' ? await receiveDrawing(record, message.text, context) : [];
   // People read each other's messages, so a team loses nothing when the bot can't.
   if (ignoredContent && !isTeam && notice.length === 0)
     notice.push(...(await reportUnreadContent(record, ignoredContent, context)));

@@ -40,7 +40,7 @@ export async function chooseNextStep(
       };
   const createReviewButton = (topic: string) => ({
     action: mockInterviewActions.review.id({ interviewId, topic }),
-    label: problem.general ? 'Review my answer' : 'Compare answers',
+    label: 'Review my answer',
   });
   const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());
   const findResource = ({ learn }: RubricPoint) =>

@@ -48,7 +48,7 @@ const MAX_NAMED_POINTS = 8;
 /** Returns a few words for a list of interviews. */
 export function describeOutcome(record: InterviewRecord): string {
   if (!isInterviewOver(record.state)) return 'in progress';
-  return isCompletedInterview(record) ? 'completed' : 'not completed';
+  return isCompletedInterview(record) ? 'completed' : 'ended with topics left';
 }
 
 export async function buildDebriefBlocks(

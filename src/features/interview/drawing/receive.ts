@@ -5,7 +5,7 @@ import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/uti
 import { compact, uniqBy } from 'es-toolkit';
 import { UserError } from '../../../bot/command.ts';
 import { readTextAttachment } from '../../../chat/attachments.ts';
-import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import { buttons, footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.ts';
 import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
@@ -18,17 +18,23 @@ import { assertCanMove } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/interview.ts';
 import { replaceImportedDrawing } from './revise.ts';
+import { buildDrawingBlocks } from './views.ts';
 
 /** Only the latest ones are kept, so that their links fit in the debrief. */
 const MAX_ATTACHMENTS = 8;
 /** Such a file may hold anything. Discord turns a long paste into a `.txt`, for example. */
 const GENERAL_FILE_NAME = /\.(txt|md|json|xml)$/i;
 
+const isReadableFile = ({ name }: { readonly name: string }): boolean =>
+  CHAT_DRAWING_FILES.endings.some((ending) => name.toLowerCase().endsWith(ending));
+const isDrawingFile = (file: { readonly name: string }): boolean =>
+  isReadableFile(file) && !GENERAL_FILE_NAME.test(file.name);
+
 /**
  * Takes one drawing from the request's files or else from the candidate's message, and notes any other file. Repeating
  * it adds nothing. It reports a bad drawing instead of throwing, so that the caller can go on to save the message.
  *
- * @returns What to tell the candidate, which is nothing if they sent only words.
+ * @returns What to tell the sender, which is nothing if they sent only words.
  */
 export async function receiveDrawing(
   record: InterviewRecord,
@@ -37,6 +43,8 @@ export async function receiveDrawing(
 ): Promise<MessageBlock[]> {
   if (isInterviewOver(record.state)) return [];
   const files = context.files.file ?? [];
+  if (record.learner !== context.learner.id)
+    return files.some(isDrawingFile) ? [footnote('Only the candidate’s drawings go on the whiteboard.')] : [];
   const blocks: MessageBlock[] = [];
   let unreadCount = files.length;
   try {
@@ -55,9 +63,9 @@ export async function receiveDrawing(
   const outcome = url ? 'Your debrief will link to this message.' : 'It won’t be in your debrief.';
   if (unreadCount < files.length)
     return [...blocks, footnote(`I read one file per message, so I skipped the rest. ${outcome}`)];
+  if (blocks.length > 0) return url ? [...blocks, footnote(outcome)] : blocks;
   // A team can see the file for itself.
-  if (blocks.length > 0 || isTeamInterview(record.state))
-    return [...blocks, footnote(`I got your attachment. ${outcome}`)];
+  if (isTeamInterview(record.state)) return [footnote(`I got your attachment. ${outcome}`)];
   return [
     text(
       `I can’t read that attachment. ${outcome} Describe it in words, or send an Excalidraw, draw.io or Mermaid file.`,
@@ -66,10 +74,8 @@ export async function receiveDrawing(
 }
 
 async function readDrawingFile({ files }: InterviewContext): Promise<string | undefined> {
-  const readable = (files.file ?? []).filter(({ name }) =>
-    CHAT_DRAWING_FILES.endings.some((ending) => name.toLowerCase().endsWith(ending)),
-  );
-  const drawingFile = readable.find(({ name }) => !GENERAL_FILE_NAME.test(name));
+  const readable = (files.file ?? []).filter(isReadableFile);
+  const drawingFile = readable.find(isDrawingFile);
   const file = await readTextAttachment(
     drawingFile ? [drawingFile] : readable.slice(0, 1),
     CHAT_DRAWING_FILES,
@@ -81,11 +87,12 @@ async function readDrawingFile({ files }: InterviewContext): Promise<string | un
 async function addToWhiteboard(
   record: InterviewRecord,
   source: string,
-  { store, workers, now }: InterviewContext,
+  context: InterviewContext,
 ): Promise<MessageBlock[]> {
+  const { store, workers, now } = context;
   const { id, learner } = record;
   const { drawing: received, notice } = await workers.run(readDrawingJob, source);
-  await store.transaction(async () => {
+  const whole = await store.transaction(async () => {
     // This locks the interview, which may have ended while the file was being read.
     await store.interviews.applyUpdate(id, 'drawing', ({ state }) => {
       assertCanMove(state, 'message');
@@ -102,8 +109,15 @@ async function addToWhiteboard(
       Math.max(now(), (newest?.savedAt ?? 0) + 1),
     );
     await store.interviews.updateDrawingRecord(record, { imported });
+    return drawing;
   });
   const { boxes, arrows, notes } = received;
+  const hasHandmadeParts = (['boxes', 'arrows', 'notes'] as const).some(
+    (part) => whole[part].length > received[part].length,
+  );
+  const picture = isTeamInterview(record.state)
+    ? await buildDrawingBlocks('The whiteboard so far', whole, context)
+    : [];
   const counts = compact([
     boxes.length > 0 && formatCountWithNoun(boxes.length, 'box', 'boxes'),
     arrows.length > 0 && formatCountWithNoun(arrows.length, 'arrow'),
@@ -111,8 +125,9 @@ async function addToWhiteboard(
   ]);
   return [
     buildJudgeText(`Your drawing is on the whiteboard, with ${joinWithAnd(counts)}. ${notice ?? ''}`.trim()),
+    ...picture.map(markChatOnly),
     footnote(
-      'Each drawing that you send replaces the last one. What you drew on the whiteboard itself stays.',
+      `Each drawing that you send replaces the last one.${hasHandmadeParts ? ' What you drew on the whiteboard itself stays.' : ''}`,
     ),
     buttons(createButtonFactory(id)('whiteboard', 'Whiteboard')),
   ];

@@ -9,9 +9,11 @@ import {
   footnote,
   type MessageBlock,
   markChatOnly,
+  splitCodeBlocks,
   text,
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { adaptMarkdownForChat } from '../../../content/markdown.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
@@ -69,7 +71,11 @@ export async function buildDebriefDrawingBlocks(
   if (blocks.length > 0 && !problem.general)
     blocks.push(
       ...(hasDesignTask(problem)
-        ? [footnote('Comparing it counts as help with the judged design for a day.')]
+        ? [
+            footnote(
+              'Comparing shows the answer, so a design that the judge accepts in the next 24 hours counts as solved with help.',
+            ),
+          ]
         : []),
       buttons(
         createButtonFactory(record.id)('compare', 'Compare with the answer'),
@@ -100,7 +106,17 @@ export async function buildDrawingComparison(
     ...(await buildDrawingBlocks('Your drawing', drawing, context)),
     text('**The model answer**'),
   ];
-  for (const figure of listDesignFigures(Object.values(problem.modelAnswer).flat()))
-    blocks.push(await buildFigureBlock(figure, context.workers));
+  const pages = Object.values(problem.modelAnswer).flat();
+  for (const figure of listDesignFigures(pages)) {
+    // The text below a figure explains its numbered arrows.
+    const legend = pages.find((page) => page.figure === figure)?.below ?? '';
+    blocks.push(
+      await buildFigureBlock(figure, context.workers),
+      ...splitCodeBlocks(adaptMarkdownForChat(legend)),
+    );
+  }
+  blocks.push(
+    footnote('Follow a request through both. Yours can differ, as long as something does each job.'),
+  );
   return [...blocks, ...createTestButtons(testAction, drawing, problem).map((button) => buttons(button))];
 }

@@ -39,7 +39,7 @@ const definePolicy = (
 export const lobbyCandidatePolicy = definePolicy(
   'the candidate',
   (lobby, learner) => lobby.learner === learner,
-  'Only the candidate can change or start this interview. If they aren’t here, join and press *Propose a time*.',
+  'Only the candidate can change or start this interview. If they aren’t here, anyone who has joined can press *Propose a time*.',
 );
 
 export const lobbyInterviewerPolicy = definePolicy(

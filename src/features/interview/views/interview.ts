@@ -24,7 +24,11 @@ import type { InterviewRecord } from '../store/interviews.ts';
 import { hasDesignTask, isBriefRevealed } from '../transitions.ts';
 import { buildAgendaSelect } from './agenda.ts';
 
-export const WHITEBOARD_HINT = markChatOnly(footnote('To draw, press More and then Whiteboard.'));
+export const WHITEBOARD_HINT = markChatOnly(
+  footnote(
+    'To share a drawing, paste Mermaid. For files, photos and other ways, press More and then Whiteboard.',
+  ),
+);
 
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(

@@ -88,7 +88,7 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expect(toPlainText(getLiveCard(ben)!.blocks)).toMatch(/^\*\*Estimation\*\*.*18:04 UTC/s);
   await endInterview(ben);
   await ben.press('My debrief');
-  expectRejection(ben.reply, 'someone else');
+  expectRejection(ben.reply, 'private to the candidate');
   expect(await ana.press('My debrief')).toContain('Practice next');
 });
 
