@@ -48,6 +48,7 @@ export interface ComposerToolProps {
 /** Takes the place of Send, and does more once the draft has been sent. */
 export interface SendAction {
   readonly label: string;
+  readonly needsDraft: boolean;
   /** `text` is empty if the button was pressed without a draft. */
   onSent(text: string): unknown;
 }
@@ -259,7 +260,11 @@ export function Composer({
           onBlur={() => setSuggesting(false)}
         />
         {Tool && <Tool onText={receiveToolText} />}
-        {sendAction ? (
+        {sendAction?.needsDraft && !text.trim() ? (
+          <button type="button" disabled>
+            {sendAction.label}
+          </button>
+        ) : sendAction ? (
           <ActionButton className="primary" onActivate={submit}>
             {sendAction.label}
           </ActionButton>

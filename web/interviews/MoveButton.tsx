@@ -42,7 +42,9 @@ export function EndButton({ interviewId }: { readonly interviewId: number }) {
           onConfirm={() => sendMove({ interviewId, type: 'end' })}
           onClose={() => setAsking(false)}
         >
-          It can’t be resumed. The debrief covers what has been asked so far.
+          It can’t be resumed. The debrief covers what has been asked so far. Unless you’ve discussed the
+          central question and half of the agenda, the interview is listed as “ended with topics left” and
+          doesn’t count toward a study plan.
         </ConfirmDialog>
       )}
     </>

@@ -164,6 +164,12 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
           </label>
         )}
       </div>
+      {isBehavioral && (
+        <p className="hint">
+          Prepare on paper or in your own notes: list your projects, incidents, failures and disagreements,
+          with their numbers. Then start, and tell one story at a time.
+        </p>
+      )}
       {isOwnQuestion && !isBehavioral && (
         <label className="stack">
           Your question

@@ -50,7 +50,9 @@ export const Transcript = memo(function Transcript({
         renderControls={(messages) =>
           !isOver && <Controls {...seat} message={messages.findLast(hasControls)} />
         }
-        findSendAction={isAnswering ? findSendAction : undefined}
+        findSendAction={
+          isAnswering ? (messages, actions) => findSendAction(messages, actions, seat) : undefined
+        }
       />
     </MessageBlockOverride>
   );
@@ -58,15 +60,24 @@ export const Transcript = memo(function Transcript({
 
 const findSendButton = (message: WebChatMessage) => listButtons(message).find(({ role }) => role === 'send');
 
+/**
+ * With an empty box, a design interview's Done would skip a question, so a press out of habit must do nothing. Moving on
+ * gets a button of its own.
+ */
+const canSkipQuestion = ({ role, label }: { role?: string; label: string }, interviewId?: number) =>
+  interviewId !== undefined && role === 'send' && label === 'Done';
+
 function findSendAction(
   messages: readonly WebChatMessage[],
   actions: MessageActions,
+  { interviewId }: Seat,
 ): SendAction | undefined {
   const message = messages.findLast(hasControls);
   const button = message && findSendButton(message);
   return (
     button && {
       label: button.label,
+      needsDraft: canSkipQuestion(button, interviewId),
       async onSent(text) {
         const isAnswer = !text.startsWith('/') && !parseTypedControl(text);
         if (isAnswer) await actions.activate(message, button.action);
@@ -88,6 +99,7 @@ function Controls({
   const blocks = message.blocks.filter((block) => block.role === 'interview-controls');
   // In a team, More has what the room doesn't: joining, leaving and continuing alone.
   const buttons = listButtons({ blocks })
+    .map((button) => (canSkipQuestion(button, interviewId) ? { ...button, label: 'Nothing to add' } : button))
     .filter((button) => role === 'interviewer' || button.role !== 'interviewer-only')
     .filter((button) =>
       button.role === 'more'

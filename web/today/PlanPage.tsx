@@ -38,6 +38,12 @@ export default function PlanPage() {
       {overview.plan?.welcome && <p className="callout info">{overview.plan.welcome}</p>}
       {overview.plan?.tradeOffer && <TradeOffer text={overview.plan.tradeOffer} onTraded={reload} />}
       {overview.plan?.note && <p className="callout info">{overview.plan.note}</p>}
+      {overview.plan && !overview.plan.welcome && (
+        <p className="hint">
+          Unfinished tasks move to later days. If they no longer fit your hours, the plan drops the least
+          important ones. Every lesson stays available in Learn.
+        </p>
+      )}
       {weeks.map((days, i) => (
         <Week key={i} title={`Week ${i + 1} of ${weeks.length}`} days={days} onChanged={reload} />
       ))}

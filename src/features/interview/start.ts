@@ -189,6 +189,9 @@ async function planInterview(
   );
 }
 
+/** In the room, sending an answer also finishes it. */
+const DONE_HINT = markChatOnly(footnote('Press Done after each answer.'));
+
 export function buildOpeningBlocks(
   record: InterviewRecord,
   problem: Problem,
@@ -196,8 +199,8 @@ export function buildOpeningBlocks(
   { interviewerModel, now }: InterviewContext,
 ): MessageBlock[] {
   const directions = problem.general
-    ? ' Press Done after each answer, and then tick the points that you made.'
-    : ' To get a fact, write a question now, or press Ask at any point. Press Done after each answer, and you’ll get to compare it with a strong one.';
+    ? ' After each answer, tick the points that you made.'
+    : ' To get a fact, write a question now, or press Ask at any point. Press Done when you have no more questions. You’ll get to compare each answer with a strong one.';
   const privacyNote =
     record.channelRef.isDirect || problem.id === PAST_PROJECT_ID
       ? ''
@@ -208,6 +211,7 @@ export function buildOpeningBlocks(
     ...buildGeneralNotices(problem.id, record.channelRef),
     text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
+    ...(record.state.interviewer.kind === 'quorum' ? [DONE_HINT] : []),
     WHITEBOARD_HINT,
     footnote(
       `This ${LEVEL_NAMES[record.state.level]} interview takes ${record.state.clock.totalMs / MINUTE_MS} minutes.${record.state.interviewer.kind === 'quorum' ? directions : ''}${privacyNote}`,

@@ -211,7 +211,7 @@ function dispatchMove(
         // A model never takes over, because nobody was told that it would read the conversation.
         interview: { ...interview, interviewer: { kind: 'quorum', cardPosts: getCardPosts(interview) } },
         effects: say(
-          'I’ll ask the questions from here on. Press **Done** after each answer.',
+          'I’ll ask the questions from here on. **Done** finishes an answer.',
           formatPrompt(interview, problem),
         ),
       };

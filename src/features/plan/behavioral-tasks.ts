@@ -25,7 +25,7 @@ const STAGES = {
   inventory: {
     label: 'story inventory',
     minutes: 70,
-    note: 'First list 10 to 12 projects, incidents, failures and disagreements, with their numbers, and note which principles each one shows. Then outline and tell these three. Make one of them a failure of your own, with what you changed afterward.',
+    note: 'Before you start, on paper or in your own notes, list 10 to 12 projects, incidents, failures and disagreements, with their numbers, and note which principles each one shows. Then outline these three, and start the round to tell them. Make one of them a failure of your own, with what you changed afterward.',
   },
   draft: {
     label: 'new stories',

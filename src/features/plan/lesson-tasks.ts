@@ -155,7 +155,8 @@ export function trackReading(
   return {
     kind: 'reading',
     id,
-    title: `Read ${formatCountWithNoun(left.length, 'section')}: ${title}`,
+    // The count is of what is left to read, so a completed task has none.
+    title: `${completedAt === undefined ? `Read ${formatCountWithNoun(left.length, 'section')}` : 'Reading'}: ${title}`,
     durationMinutes: estimateReadingMinutes(left.map(({ page }) => page)),
     wholeMinutes: estimateReadingMinutes(own.map(({ page }) => page)),
     actionId: buildReadUnitActionId(id),

@@ -310,6 +310,8 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getButton(page, 'Done').click();
   await getButton(page, 'Discard').click();
   await finishAnswer(page, 'I would have POST /payments with an idempotency key.', 'Already covered');
+  expect(await getButton(page, 'Done').isDisabled()).toBe(true);
+  await getButton(page, 'Nothing to add').waitFor();
   expect(await auditView(page, 'solo-room-pushback')).toEqual([]);
   await finishAnswer(page, 'A retry gets the stored result.', 'A strong answer');
   expect(await page.getByText('A retry gets the stored result.').count()).toBe(1);
@@ -507,7 +509,7 @@ it('links from an Amazon round in chat to its room, which goes on to the design'
   await page.locator('textarea').fill('Our checkout was timing out, so I added a cache.');
   await page.getByRole('button', { name: 'Done' }).click();
   await waitForText(page, 'back to the start');
-  await page.getByRole('button', { name: 'Next question' }).click();
+  await page.getByRole('button', { name: 'Next story' }).click();
   await waitForText(page, 'Story 2 of 2');
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
   await page.waitForURL(/interviews\/\d+$/);

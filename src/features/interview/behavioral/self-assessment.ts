@@ -109,7 +109,7 @@ function buildStoryBlocks(round: BehavioralRound, story: BehavioralStory, page: 
   const transcript = listExchanges(story, level).map(({ question, answer }, index) => {
     const limit = index === 0 ? MAX_STORY_QUOTE_LENGTH : MAX_FOLLOW_UP_QUOTE_LENGTH;
     const quote = escapeDisplayName(truncateAtWord(answer.replace(/\s+/g, ' '), limit));
-    return `${truncateAtWord(question, limit)}\n${answer === '' ? '*I have no written answer.*' : formatBlockquote(quote)}`;
+    return `${truncateAtWord(question, limit)}\n${answer === '' ? '*You gave no written answer.*' : formatBlockquote(quote)}`;
   });
   const opening = [
     heading(formatStoryTitle(story, page)),

@@ -81,10 +81,11 @@ export function buildOpeningBlocks(
   return [
     ...introduction,
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
+    ...(modelNotice ? [] : [markChatOnly(footnote('Press *Done* after each answer.'))]),
     footnote(
       modelNotice
         ? 'There is no score. At the end, the model tells you in private what each story lacks.'
-        : 'Press *Done* after each answer. I can’t understand a story, so I ask the follow-ups that interviewers commonly do. Skip any that you have answered. There is no score. At the end, you assess each story against a strong example.',
+        : 'I can’t understand a story, so I ask the follow-ups that interviewers commonly do. Skip any that you have answered. There is no score. At the end, you assess each story against a strong example.',
     ),
   ];
 }
@@ -97,7 +98,7 @@ const bindControls =
   });
 
 function getNextLabel({ state }: BehavioralRound): string {
-  if (getCurrentStory(state).number < state.plan.length) return 'Next question';
+  if (getCurrentStory(state).number < state.plan.length) return 'Next story';
   return state.amazon ? 'Start the design' : 'Finish';
 }
 

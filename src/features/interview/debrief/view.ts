@@ -108,7 +108,7 @@ export async function buildResultBlocks(
   const notes = [
     problem.general && NO_VETTED_ANSWER_TEXT,
     unassessedCount > 0 &&
-      `Nobody assessed ${formatCountWithNoun(unassessedCount, 'point')}, which you can tick from the menu below.`,
+      `Your answers haven’t been compared with ${formatCountWithNoun(unassessedCount, 'key point')} yet. Choose a topic from the menu below, and tick what you said.`,
     !problem.general &&
       listQuestionResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
       'The questions that you missed or needed help with will come back in your reviews.',

@@ -9,6 +9,7 @@ import {
   footnote,
   type MessageBlock,
   markChatOnly,
+  text,
 } from '../../../chat/index.ts';
 import type { Problem, Topic } from '../../../content/problems/index.ts';
 import { APPLY_SIZES_LABEL, buildConfirmationButtons, type DesignSubmission } from '../../design/index.ts';
@@ -77,7 +78,10 @@ function buildStepChoices(
     return buildTickControls('assess', interviewId, getTopic(problem, topic));
   if (canEnterFigures(state, problem)) {
     const action = mockInterviewActions.figures.id({ interviewId, problemId: problem.id });
-    return [buttons({ action, label: 'Enter my figures', role: 'send' })];
+    return [
+      { ...text('Put your numbers in **Enter my figures**. I can’t check them in a message.'), role: 'turn' },
+      buttons({ action, label: 'Enter my figures', role: 'send' }),
+    ];
   }
   if (getPosition(state) === 'design' && isLedByQuorum(state) && hasDesignTask(problem) && !showsAll)
     return [buttons(createButtonFactory(interviewId)('brief', 'Design brief'))];
@@ -166,6 +170,7 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   whiteboard: 'chat-only',
   kit: 'chat-only',
   card: 'chat-only',
+  transcript: 'chat-only',
   feedback: 'interviewer-only',
   extend: 'turn',
   pause: 'stop',

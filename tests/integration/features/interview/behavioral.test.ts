@@ -113,7 +113,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await answerAndFinish(ana, 'The p99 went from 3 s to 400 ms.')).toContain('differently');
   expect(await ana.runCommand('/mock status')).toContain('differently');
   expect(await answerAndFinish(ana, 'Add an alarm first.')).toContain('all the time we have');
-  expect(await ana.press('Next question')).toContain('Story 2 of 3');
+  expect(await ana.press('Next story')).toContain('Story 2 of 3');
   await ana.runCommand('/mock end');
 
   const page = await ana.press('Assess my stories');
@@ -301,7 +301,7 @@ describe('with a language model', () => {
     await connectModel(['Why three days?', { give_feedback: { notes: [GAP] } }]);
     expect(await startRound(START_AMAZON)).toMatch(inOrder('is sent to a model server', 'Story 1 of 2'));
     await ana.fill('Answer', { words: GOOD_STORY });
-    await ana.press('Next question');
+    await ana.press('Next story');
     await ana.press('Skip');
     expect((await loadOwnInterview(ana)).state.interviewer.kind).toBe('model');
     await ana.runCommand('/mock end');
@@ -420,7 +420,7 @@ describe('an Amazon round', () => {
     ).toHaveLength(1);
     await answerAndFinish(ana);
     expect(await answerAndFinish(ana)).toContain('all the time we have');
-    await ana.press('Next question');
+    await ana.press('Next story');
     await write(ana, TEAM_STORY);
     const { action } = ana.button('Start the design');
     expect(await write(ana, 'next')).toMatch(inOrder('turn to the design', 'Senior', '30 minutes'));
@@ -443,7 +443,7 @@ describe('an Amazon round', () => {
     const cem = new TeamMember(() => site, 'Cem', 'slack');
     expect(await startRound(START_AMAZON, [ben, cem])).toMatch(/Ben.*Cem.* are interviewing/);
     cem.thread = ana.thread;
-    await ben.press('Next question');
+    await ben.press('Next story');
     expect(await cem.press('Start the design')).toMatch(inOrder('30 minutes', 'are interviewing'));
     await ana.runCommand('/mock end');
     expect(await cem.press('Give feedback')).toContain('in the stories');

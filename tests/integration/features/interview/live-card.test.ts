@@ -139,7 +139,7 @@ it('keeps one card in a behavioral round whose stories are told on a call', asyn
   await ben.press('Partner guide');
   await ben.choose('Ask a follow-up', 'situation');
   expect(readCard()).toContain('back to the start');
-  await ben.press('Next question');
+  await ben.press('Next story');
   expect(readCard()).toContain('Story 2 of 3');
   await ben.press('End round');
   await ben.press('End now');
