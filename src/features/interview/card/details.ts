@@ -59,7 +59,7 @@ export async function buildTeamStatusBlocks(
           ? [create('feedback', participant?.feedback ? 'Read feedback' : 'Give feedback')]
           : []),
         ...(team.problem.general ? [] : [create('reference', 'Model answer')]),
-        create('transcript', 'Transcript'),
+        create('transcript', 'Download transcript'),
         create('whiteboard', 'Whiteboard'),
         ...(state.design.submissions.length > 0 ? [create('verdict', 'Design and verdict')] : []),
         ...(team.problem.general ? [] : [retry]),

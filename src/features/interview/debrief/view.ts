@@ -85,7 +85,7 @@ export async function buildResultBlocks(
   if (!problem)
     return [
       text('This problem is no longer available, so I can’t show its points.'),
-      buttons(create('transcript', 'Transcript'), createContinueButton()),
+      buttons(create('transcript', 'Download transcript'), createContinueButton()),
     ];
   const { id, learner, state } = record;
   const loaded = await Promise.all(
@@ -147,7 +147,7 @@ export async function buildResultBlocks(
             create('quiz', 'Optional quiz'),
             { ...create('reference', 'Model answer'), pagePath: `/problems/${problem.id}/answer` },
           ]),
-      create('transcript', 'Transcript'),
+      create('transcript', 'Download transcript'),
     ),
     ...(asked.length > 0
       ? [

@@ -170,7 +170,6 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   whiteboard: 'chat-only',
   kit: 'chat-only',
   card: 'chat-only',
-  transcript: 'chat-only',
   feedback: 'interviewer-only',
   extend: 'turn',
   pause: 'stop',

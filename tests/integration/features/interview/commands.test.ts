@@ -74,7 +74,7 @@ it('runs an interview from the first question to a debrief and a transcript', as
 
   expect(ana.reply?.private).toBe(true);
 
-  await ana.press('Transcript');
+  await ana.press('Download transcript');
   expect(ana.file('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
   expect(await ana.runCommand('/mock history')).toContain('ended with topics left');
   // The thread is now an ordinary thread again.
