@@ -147,9 +147,8 @@ export function routeCalls(
     bendsByPair.set(pair, usedBends);
     const obstacles = [...boxes.values()].filter((box) => box !== source && box !== target);
     const label = labels[i];
-    const hasRoomForLabel = (route: Corners) =>
-      !label || findLabelPosition(label, route, occupied) !== undefined;
-    const corners = routeArrow(source, target, obstacles, usedBends, hasRoomForLabel);
+    const measureCost = (route: Corners) => (!label || findLabelPosition(label, route, occupied) ? 0 : 1);
+    const corners = routeArrow(source, target, obstacles, usedBends, measureCost);
     if (!label) return { corners };
     const labelPosition = findLabelPosition(label, corners, occupied) ?? corners[1];
     occupied.push(measureLabel(label, labelPosition));

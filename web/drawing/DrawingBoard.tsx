@@ -19,7 +19,7 @@ import {
   useConnection,
   useReactFlow,
 } from '@xyflow/react';
-import { capitalize, mapValues, union, without } from 'es-toolkit';
+import { capitalize, mapValues, minBy, union, without } from 'es-toolkit';
 import {
   ArrowRightLeft,
   Maximize2,
@@ -77,14 +77,14 @@ const NOTHING_DRAGGED: Positions = new Map();
 const SPACING = { x: 240, y: 130 };
 const KEY_DESCRIPTIONS = {
   'node.a11yDescription.default':
-    'Press Enter to edit it, C to connect it, the arrow keys to move it, or Delete to delete it.',
+    'Type or press Enter to edit it. Press Alt+C to connect it, Alt+B to add a box, the arrow keys to move it, or Delete to delete it.',
   'edge.a11yDescription.default': 'Press Enter to label it, or Delete to delete it.',
 };
 const NO_KEY_DESCRIPTIONS = mapValues(KEY_DESCRIPTIONS, () => '');
 const HINTS = {
   mouse: {
     add: 'Double-click anywhere to add a box, or choose a shape above.',
-    connect: 'Double-click to add a box. For an arrow, point at a box and drag one of its dots.',
+    connect: 'Drag a box’s dot for an arrow. Double-click or press Alt+B for a box, or Alt+N for a note.',
     target: 'Click the box to connect to, or Tab to it and press Enter.',
   },
   touch: {
@@ -102,15 +102,24 @@ const moveItems = ({ boxes, arrows, notes }: Drawing, moved: Positions): Drawing
 
 const roundPoint = ({ x, y }: DiagramPoint) => ({ x: Math.round(x), y: Math.round(y) });
 
-/** Returns the first free place in reading order, which is below `area` if that is full. */
-function findNextPlace(width: number, area: DiagramRect, obstacles: readonly DiagramRect[]): DiagramPoint {
+/** Returns the free place in `area` that is closest to `near`, or else the first in reading order, which may be below it. */
+function findNextPlace(
+  width: number,
+  area: DiagramRect,
+  obstacles: readonly DiagramRect[],
+  near?: DiagramPoint,
+): DiagramPoint {
   const span = area.width - width;
   const gapCount = Math.max(1, Math.round(span / SPACING.x));
-  for (let y = area.y + 16; ; y += SPACING.y)
+  const places: DiagramPoint[] = [];
+  const top = area.y + (near && near.y > area.y ? (near.y - area.y) % SPACING.y : 16);
+  for (let y = top; places.length === 0 || y + BOX_SIZE.height < area.y + area.height; y += SPACING.y)
     for (let column = 0; column <= gapCount; column++) {
       const x = area.x + (column * span) / gapCount;
-      if (!obstacles.some((rect) => doOverlap({ x, y, ...BOX_SIZE, width }, rect, 30))) return { x, y };
+      if (!obstacles.some((rect) => doOverlap({ x, y, ...BOX_SIZE, width }, rect, 30))) places.push({ x, y });
     }
+  // Designs mostly grow sideways, so a place in the same row counts as closer.
+  return minBy(places, ({ x, y }) => (near ? Math.hypot(x - near.x, 2.5 * (y - near.y)) : 0)) ?? area;
 }
 
 /** Fills its parent. It must be mounted after the saved drawing has arrived, because that decides the first view. */
@@ -174,7 +183,12 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
   const add = (shape: BoxShape | 'note' | undefined, center?: DiagramPoint, from?: string) => {
     const place = center
       ? { x: center.x - BOX_SIZE.width / 2, y: center.y - BOX_SIZE.height / 2 }
-      : findNextPlace(shape === 'note' ? NOTE_WIDTH : BOX_SIZE.width, view.measureVisibleArea(), areas);
+      : findNextPlace(
+          shape === 'note' ? NOTE_WIDTH : BOX_SIZE.width,
+          view.measureVisibleArea(),
+          areas,
+          rects.get(selected?.id ?? '') ?? boxes.at(-1),
+        );
     const item = { id: createRequestId(), ...roundPoint(place) };
     editText(item.id, ({ boxes, arrows, notes }) =>
       shape === 'note'
@@ -214,7 +228,7 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
 
   const handleKey = (event: KeyboardEvent) => {
     const target = event.target as HTMLElement;
-    if (event.altKey || target.closest('input, textarea, select, .drawing-board dialog')) return;
+    if (target.closest('input, textarea, select, .drawing-board dialog')) return;
     const { id } = target.dataset;
     const activate = id ? () => (source ? connect(source.id, id) : editText(id)) : undefined;
     const shortcuts: Record<string, (() => unknown) | undefined> = {
@@ -224,11 +238,14 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
       '-': flow.zoomOut,
       '0': view.showAll,
       ...(isEditable && {
-        ...Object.fromEntries(BOX_SHAPES.map((shape, i) => [i + 1, () => setShape(shape)])),
         enter: activate,
-        b: () => add('service'),
-        n: () => add('note'),
-        c: startConnecting,
+        'alt+b': () => add('service'),
+        'alt+n': () => add('note'),
+        'alt+c': startConnecting,
+        'alt+s': () =>
+          selected &&
+          'shape' in selected &&
+          setShape(BOX_SHAPES[BOX_SHAPES.indexOf(selected.shape) + 1] ?? BOX_SHAPES[0]),
         delete: removeSelection,
         backspace: removeSelection,
         'ctrl+a': () => setSelectedIds([...rects.keys()]),
@@ -244,7 +261,12 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
               ?.id,
           )),
     };
-    const shortcut = shortcuts[`${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${event.key.toLowerCase()}`];
+    // On a Mac, Option changes the character, so the physical key counts.
+    const key = event.altKey ? `alt+${event.code.replace('Key', '')}` : event.key;
+    const chord = `${event.ctrlKey || event.metaKey ? 'ctrl+' : ''}${key.toLowerCase()}`;
+    const shortcut = shortcuts[chord];
+    // The field opens in time to receive this character.
+    if (!shortcut && isEditable && selected && !source && /^\S$/u.test(chord)) editText(selected.id);
     if (!shortcut) return;
     event.preventDefault();
     event.stopPropagation();
@@ -322,15 +344,15 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
             Reverse
           </button>
         ) : (
-          <button type="button" title="Draw an arrow from here (C)" onClick={startConnecting}>
+          <button type="button" title="Draw an arrow from here (Alt+C)" onClick={startConnecting}>
             <MoveUpRight />
-            Connect <kbd aria-hidden>C</kbd>
+            Connect <kbd aria-hidden>Alt+C</kbd>
           </button>
         ))}
       {selected && 'shape' in selected && (
         <select
           aria-label="Shape"
-          title="Shape (1 to 5)"
+          title="Shape (Alt+S)"
           value={selected.shape}
           onChange={({ target }) => setShape(target.value as BoxShape)}
         >
@@ -341,6 +363,7 @@ function Board({ drawing, onChange, label }: DrawingBoardProps) {
           ))}
         </select>
       )}
+      {selected && 'shape' in selected && <kbd aria-hidden>Alt+S</kbd>}
       <IconButton icon={Trash2} label="Delete" onClick={removeSelection} />
     </>
   );

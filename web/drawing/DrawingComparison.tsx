@@ -3,8 +3,9 @@ import { useState } from 'react';
 import { Link } from 'wouter';
 import type { ProblemAnswer } from '../../src/features/interview/api.ts';
 import { listDesignFigures } from '../../src/features/interview/browser.ts';
-import type { Drawing } from '../../src/lib/drawing.ts';
+import { BOX_SIZE, type Drawing } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
@@ -31,16 +32,29 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
   const isRevealed = hasAsked || judged?.status === 'solved';
   const query = useModelAnswer(problemId, isRevealed && !answer);
   const title = author ? `${author}’s drawing` : 'Your drawing';
+  // A wide drawing takes a row of its own rather than shrinking until its labels can't be read.
+  const xs = [...drawing.boxes, ...drawing.notes].map(({ x }) => x);
+  const readableWidth = Math.max(400, 0.85 * (Math.max(...xs) - Math.min(...xs) + BOX_SIZE.width));
 
   function renderDiagram() {
     if (query.error) return <ErrorMessage error={query.error} onRetry={() => query.mutate()} />;
     const shown = answer ?? query.data;
+    const pages = shown?.sections.flatMap((section) => section.pages) ?? [];
+    const figures = listDesignFigures(pages);
     if (shown)
       return (
         <div className="stack">
-          {listDesignFigures(shown.sections.flatMap(({ pages }) => pages)).map((figure) => (
+          {figures.map((figure) => (
             <AnswerFigure key={figure.path} problem={problemId} {...figure} />
           ))}
+          <details>
+            <summary>What each step does</summary>
+            {pages
+              .filter(({ figure }) => figure && figures.includes(figure))
+              .map((page) => (
+                <Markdown key={page.figure?.path} source={page.below || page.above} />
+              ))}
+          </details>
         </div>
       );
     if (isRevealed) return <Loading />;
@@ -56,7 +70,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
 
   return (
     <div className="drawing-comparison">
-      <div className="side">
+      <div className="side" style={{ flexBasis: readableWidth }}>
         <strong>{title}</strong>
         <div className="frame">
           <DrawingBoard label={title} drawing={drawing} />

@@ -7,7 +7,7 @@ import { computeViewport, getZoomToFit, measureRoom, ZOOM } from '../design/view
 import { useElementSize } from '../lib/element-size.ts';
 
 /**
- * Chooses what is in view. A watcher always gets the whole drawing. Whoever draws starts at a readable zoom, and the view
+ * Chooses what is in view. A watcher always gets the whole drawing. Whoever draws starts with all of it too, and the view
  * then moves only as far as it must to show what they are typing.
  *
  * @param rects The areas that the drawing covers.
@@ -23,18 +23,18 @@ export function useDrawingView(
   const room = measureRoom(width, height);
   const bounds = rects.length > 0 ? measureBounds(rects) : undefined;
 
-  const fitView = useEffectEvent((minZoom: number) => {
+  const fitView = useEffectEvent(() => {
     if (!bounds) return;
-    const zoom = clamp(getZoomToFit(bounds, room), minZoom, 1);
+    const zoom = clamp(getZoomToFit(bounds, room), ZOOM.min, 1);
     flow.setViewport(computeViewport(bounds, room, zoom, getCenter(rects[0] ?? bounds)));
   });
   const fitKey =
     width > 0 && flow.viewportInitialized && JSON.stringify([width, isWatching && [height, bounds]]);
   useEffect(() => {
-    if (fitKey) fitView(isWatching ? ZOOM.min : ZOOM.readable);
-  }, [fitKey, isWatching]);
+    if (fitKey) fitView();
+  }, [fitKey]);
   useEffect(() => {
-    if (fitRequestCount > 0) fitView(ZOOM.min);
+    if (fitRequestCount > 0) fitView();
   }, [fitRequestCount]);
 
   function reveal(rect: DiagramRect) {

@@ -20,6 +20,10 @@ export interface ImportDialogProps {
   onClose(): void;
 }
 
+const NEXT_STEP = `# These are your boxes. Arrows appear as you add steps that use them.
+# Next, press Menus to add a table, and then the steps of each request.
+`;
+
 const propose = (source: string | Drawing, pageIndex: number) =>
   typeof source === 'string' ? importDrawing(source, pageIndex) : proposeFromDrawing(source);
 
@@ -28,13 +32,15 @@ export default function ImportDialog({ text, received, onChange, whiteboard, onC
   const drawing = file.result;
   const isFromWhiteboard = typeof file.source === 'object';
   const confirm = (design: ImportedDesign) => {
-    onChange(design.text);
+    onChange(isFromWhiteboard && !design.text.includes(NEXT_STEP) ? NEXT_STEP + design.text : design.text);
     // The other positions stay, because Undo can bring their components back.
     const positions = uniqBy(
       [...design.positions, ...(whiteboard?.value.positions ?? [])],
       ({ name }) => name,
     );
-    whiteboard?.onChange({ ...whiteboard.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
+    // The diagram's pane is far smaller than the whiteboard, so the automatic layout fits it better.
+    if (!isFromWhiteboard)
+      whiteboard?.onChange({ ...whiteboard.value, positions: positions.slice(0, DRAFT_LIMITS.positions) });
     onClose();
   };
   return (

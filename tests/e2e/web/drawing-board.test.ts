@@ -96,10 +96,16 @@ it('draws, edits and undoes by keyboard alone', async () => {
     for (const key of keys) await page.keyboard.press(key);
   };
   await findButton(page, 'Add a client').press('Enter');
-  await page.keyboard.type('App\nbDB\n3c');
-  await press('Tab', 'Enter');
-  await page.keyboard.type('rows\nn5 TB');
-  await press('Escape', 'c', 'Shift+Tab', 'Enter', 'Enter');
+  await page.keyboard.type('App\n');
+  await press('Alt+b', 'Enter');
+  await page.keyboard.type('Token bucket 2\n');
+  await pollItems(page, 'node').toEqual(['App, client', 'Token bucket 2, service']);
+  await page.keyboard.type('DB\n');
+  await press('Alt+s', 'Alt+c', 'Tab', 'Enter');
+  await page.keyboard.type('rows\n');
+  await press('Alt+n');
+  await page.keyboard.type('5 TB');
+  await press('Escape', 'Alt+c', 'Shift+Tab', 'Enter', 'Enter');
   await pollItems(page, 'node').toEqual(['App, client', 'DB, store', 'Note: 5 TB']);
   await pollItems(page, 'edge').toEqual(['Arrow from DB to App: rows', 'Arrow from 5 TB to DB']);
 
@@ -112,7 +118,7 @@ it('draws, edits and undoes by keyboard alone', async () => {
   await pollItems(page, 'edge').toEqual([]);
   await press('Control+z');
   await pollItems(page, 'edge').toHaveLength(2);
-  await press('Control+Shift+z', 'n', 'Escape');
+  await press('Control+Shift+z', 'Alt+n', 'Escape');
   await pollItems(page, 'node').toEqual(['App, client', 'Note: 5 TB']);
 });
 

@@ -1,4 +1,5 @@
 /** Routes arrows between boxes that must not move. The browser and the pictures in chat share it. */
+import { minBy, range } from 'es-toolkit';
 import { type DiagramPoint, type DiagramRect, doOverlap } from '../architecture/place/diagram.ts';
 
 const LABEL_CHARACTER_WIDTH = 7.2;
@@ -47,7 +48,7 @@ function doesCross(from: DiagramPoint, to: DiagramPoint, { x, y, width, height }
 export const isClear = (corners: readonly DiagramPoint[], obstacles: readonly DiagramRect[]): boolean =>
   corners.every((to, i) => i === 0 || !obstacles.some((box) => doesCross(corners[i - 1] ?? to, to, box)));
 
-const interpolate = (from: DiagramPoint, to: DiagramPoint, share: number): DiagramPoint => ({
+export const interpolate = (from: DiagramPoint, to: DiagramPoint, share: number): DiagramPoint => ({
   x: from.x + (to.x - from.x) * share,
   y: from.y + (to.y - from.y) * share,
 });
@@ -61,43 +62,58 @@ function findExit(box: DiagramRect, target: DiagramPoint): DiagramPoint {
 
 /** How far an arrow may bend to either side, in pixels, in order of preference. */
 const BENDS = [0, 50, -50, 100, -100, 160, -160, 240, -240];
+/** With more obstacles than this, searching for a narrow gap would slow down dragging. */
+const MAX_SEARCHED_OBSTACLES = 25;
 /** Where a label may sit, as a share of its arrow's length, in order of preference. */
 const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
 
 export type Corners = readonly [start: DiagramPoint, bend: DiagramPoint, end: DiagramPoint];
 
-/** Returns undefined if the label would cover something everywhere along the arrow. */
-export const findLabelPosition = (
-  label: string,
-  [start, bend, end]: Corners,
-  occupied: readonly DiagramRect[],
-) =>
+export const listLabelPositions = ([start, bend, end]: Corners): DiagramPoint[] =>
   LABEL_SHARES.map((share) =>
     share < 0.5 ? interpolate(start, bend, share * 2) : interpolate(bend, end, share * 2 - 1),
-  ).find((point) => !occupied.some((rect) => doOverlap(measureLabel(label, point), rect)));
+  );
+
+/** Returns undefined if the label would cover something everywhere along the arrow. */
+export const findLabelPosition = (label: string, corners: Corners, occupied: readonly DiagramRect[]) =>
+  listLabelPositions(corners).find(
+    (point) => !occupied.some((rect) => doOverlap(measureLabel(label, point), rect)),
+  );
 
 /**
- * Returns a straight arrow, or one that bends once to avoid a box or an earlier arrow between the same two boxes, or to
- * make room for its label.
+ * Returns a straight arrow, or one that bends once to avoid a box or an earlier arrow between the same two boxes. Of the
+ * routes that avoid every box, it takes the first with the lowest cost.
  */
 export function routeArrow(
   from: DiagramRect,
   to: DiagramRect,
   obstacles: readonly DiagramRect[],
   usedBends: DiagramPoint[],
-  hasRoomForLabel: (corners: Corners) => boolean,
+  measureCost: (corners: Corners) => number,
 ): Corners {
   const [start, end] = [getCenter(from), getCenter(to)];
   const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
   const middle = interpolate(start, end, 0.5);
-  const bends = BENDS.map((offset) => ({
-    x: middle.x + (offset * (end.y - start.y)) / length,
-    y: middle.y - (offset * (end.x - start.x)) / length,
-  })).filter(({ x, y }) => !usedBends.some((used) => Math.hypot(used.x - x, used.y - y) < 1));
+  const listBends = (shares: number[], offsets: number[]) =>
+    shares
+      .flatMap((share) => {
+        const { x, y } = interpolate(start, end, share);
+        return offsets.map((offset) => ({
+          x: x + (offset * (end.y - start.y)) / length,
+          y: y - (offset * (end.x - start.x)) / length,
+        }));
+      })
+      .filter(({ x, y }) => !usedBends.some((used) => Math.hypot(used.x - x, used.y - y) < 1));
   const toCorners = (point: DiagramPoint): Corners => [findExit(from, point), point, findExit(to, point)];
-  const clearBends = bends.filter((point) => isClear([start, point, end], obstacles));
-  const bend =
-    clearBends.find((point) => hasRoomForLabel(toCorners(point))) ?? clearBends[0] ?? bends[0] ?? middle;
+  const avoidsBoxes = (point: DiagramPoint) => isClear([start, point, end], obstacles);
+  const bends = listBends([0.5], BENDS);
+  let clearBends = bends.filter(avoidsBoxes);
+  if (clearBends.length === 0 && obstacles.length <= MAX_SEARCHED_OBSTACLES)
+    clearBends = listBends(
+      range(2, 19).map((i) => i / 20),
+      range(-240, 241, 15),
+    ).filter(avoidsBoxes);
+  const bend = minBy(clearBends, (point) => measureCost(toCorners(point))) ?? bends[0] ?? middle;
   usedBends.push(bend);
   return toCorners(bend);
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { layOutDrawing } from '../../../../src/infra/render/drawing/layout.ts';
 import { renderDrawingSvg } from '../../../../src/infra/render/drawing/picture.ts';
 import { THEME_PALETTES } from '../../../../src/infra/render/palette.ts';
 import { convertSvgToPng, readSvgSize } from '../../../../src/infra/render/render.ts';
@@ -14,6 +15,18 @@ const createDiagonal = (count: number, step: number, heads?: DrawingArrow['heads
   })),
   arrows: [{ id: 'arrow', from: '0', to: '1', label: 'get', heads }],
   notes: [{ id: 'note', text: '<b>\0\ud800\n5 TB', x: 0, y: -step }],
+});
+
+it('joins neighbors with straight, parallel arrows that reach their outlines', () => {
+  const boxes = [0, 200].map((x) => ({ id: `${x}`, name: '', shape: 'cache' as const, x, y: 0 }));
+  const arrows = [
+    { id: 'a', from: '0', to: '200', label: 'conditional put' },
+    { id: 'b', from: '200', to: '0', label: '' },
+  ];
+  const layout = layOutDrawing({ boxes, arrows, notes: [] }, (text) => [text]);
+  expect(
+    layout.arrows.map(({ corners }) => corners.map(({ x, y }) => [x, y].map(Math.round)).join(' ')),
+  ).toEqual(['125,14 166,14 207,14', '207,42 166,42 125,42']);
 });
 
 describe('the picture of a drawing', () => {
