@@ -116,7 +116,7 @@ export function findDisplacement(
     key.every((column) => lineage.listColumnOrigins(table, column).length === 0) &&
     !statements.some((one) => one.table === table && one.verb === 'insert')
   )
-    return 'nothing inserts its rows';
+    return 'nothing inserts its rows, and here an `update` creates none';
   if (isShared(key))
     return `it has only one row for each \`${key.join(', ')}\`, so it can't keep the \`:${field}\` of every request`;
 
