@@ -2,7 +2,7 @@ import './comparison.css';
 import { useState } from 'react';
 import { Link } from 'wouter';
 import type { ProblemAnswer } from '../../src/features/interview/api.ts';
-import { listDesignFigures } from '../../src/features/interview/browser.ts';
+import { ANSWER_WARNING, listDesignFigures } from '../../src/features/interview/browser.ts';
 import { BOX_SIZE, type Drawing } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -63,7 +63,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
         <button type="button" onClick={() => setHasAsked(true)}>
           Show the diagram
         </button>
-        {judged && <p className="hint">Seeing it counts as help with the judged design for a day.</p>}
+        {judged && <p className="hint">{ANSWER_WARNING}</p>}
       </div>
     );
   }

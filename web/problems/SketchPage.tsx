@@ -2,6 +2,7 @@ import './problems.css';
 import { useId } from 'react';
 import { Link, useParams } from 'wouter';
 import type { SketchTask } from '../../src/features/interview/api.ts';
+import { ANSWER_WARNING } from '../../src/features/interview/browser.ts';
 import { getSketchDraftName } from '../../src/lib/drafts.ts';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -60,8 +61,7 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
         </div>
         {countsAsHelp && (
           <p className="hint">
-            Reading the answer counts as help with the judged design for a day.{' '}
-            <Link href={`/problems/${id}`}>Solve it in the judge’s editor first</Link>
+            {ANSWER_WARNING} <Link href={`/problems/${id}`}>Solve it in the judge’s editor first</Link>
           </p>
         )}
       </div>

@@ -21,6 +21,7 @@ import { getProblemCatalog, type Problem } from '../../../content/problems/index
 import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { ANSWER_WARNING } from '../answer-warning.ts';
 import { loadDraftDrawing } from '../drawing/load.ts';
 import { buildDrawingComparison } from '../drawing/views.ts';
 import type { InterviewContext } from '../services.ts';
@@ -62,7 +63,7 @@ export async function showSketchTask(
     text(prompt),
     text(instructions),
     ...notes,
-    ...(isJudged ? [footnote('Reading the answer counts as help with the judged design for a day.')] : []),
+    ...(isJudged ? [footnote(ANSWER_WARNING)] : []),
     buttons(
       {
         action: mockInterviewActions.notes.id({ problemId }),

@@ -19,6 +19,7 @@ import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { ANSWER_WARNING } from '../answer-warning.ts';
 import type { InterviewContext } from '../services.ts';
 import { revealModelAnswer } from '../sketch.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -70,13 +71,7 @@ export async function buildDebriefDrawingBlocks(
   const blocks = await buildDrawingBlocks('Your drawing', drawing, context);
   if (blocks.length > 0 && !problem.general)
     blocks.push(
-      ...(hasDesignTask(problem)
-        ? [
-            footnote(
-              'Comparing shows the answer, so a design that the judge accepts in the next 24 hours counts as solved with help.',
-            ),
-          ]
-        : []),
+      ...(hasDesignTask(problem) ? [footnote(ANSWER_WARNING)] : []),
       buttons(
         createButtonFactory(record.id)('compare', 'Compare with the answer'),
         ...createTestButtons(
