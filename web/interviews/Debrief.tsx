@@ -82,17 +82,18 @@ function ThreadDebrief({
   const { messages, closing, error: loadError } = useClosingMessage(conversation, props);
   const [, navigate] = useLocation();
   const [form, setForm] = useState<SignedForm>();
-  /** These are the newest messages when the first page was requested, and when a control was first used on it. */
-  const [{ openedSeq, leftSeq }, setVisit] = useState({ openedSeq: Infinity, leftSeq: Infinity });
+  /** These are the request for the first page, and the newest message when a control was first used on that page. */
+  const [{ requestId, leftSeq }, setVisit] = useState({ requestId: '', leftSeq: Infinity });
   const newestSeq = messages.at(-1)?.seq ?? 0;
   /** An earlier visit's first page, as it was before the server was asked to bring it up to date. */
   const [replaced, setReplaced] = useState<WebChatMessage>();
   const [refusal, setRefusal] = useState<unknown>();
   const error = loadError ?? refusal;
+  // A late reply to a press on the page that was just left must not cover the first page.
   const page = messages.findLast((one) =>
     one.id === replaced?.id
       ? one.rev > replaced.rev
-      : one.seq > (isCandidate ? openedSeq : leftSeq) &&
+      : (one.event === requestId || one.seq > leftSeq) &&
         isReplyToOwnEvent(one) &&
         listShownBlocks(one).length > 0,
   );
@@ -101,13 +102,14 @@ function ThreadDebrief({
   const news = closing && messages.findLast(({ from, to }) => from.bot && to === undefined);
 
   function openFirstPage() {
-    setVisit({ openedSeq: newestSeq, leftSeq: Infinity });
+    const id = createRequestId();
+    setVisit({ requestId: id, leftSeq: Infinity });
     if (!isCandidate || !closing) return;
     const earlier = messages.findLast((one) => one.seq > closing.seq && hasRole(one, 'debrief'));
     setReplaced(earlier);
     setRefusal(undefined);
     sendEvent({
-      id: createRequestId(),
+      id,
       kind: 'press',
       message: closing.id,
       action: seat.debriefAction,
@@ -132,7 +134,7 @@ function ThreadDebrief({
   if (nextRoomId && messages.some((one) => one.seq > leftSeq && hasControls(one)))
     return <Redirect href={`/interviews/${nextRoomId}`} />;
 
-  const leaveFirstPage = () => setVisit({ openedSeq, leftSeq: Math.min(leftSeq, newestSeq) });
+  const leaveFirstPage = () => setVisit({ requestId, leftSeq: Math.min(leftSeq, newestSeq) });
   const actions: MessageActions = {
     async activate(message, action, values) {
       const path = listButtons(message).find((button) => button.action === action)?.pagePath;

@@ -236,6 +236,6 @@ describe('a flow', () => {
   });
 
   it('puts a string that could pass for markup in code', () => {
-    expect(tell('postgres', "return '__a__'")[0]).toContain('`__a__`');
+    expect(tell('postgres', "select '__a__' as mark")[0]).toContain('`__a__`');
   });
 });
