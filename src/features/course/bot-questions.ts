@@ -45,6 +45,7 @@ const PHRASES_BY_COMMAND = {
   mock: [
     '(?:start|schedule|book|end|stop|cancel|pause|do|run|join) (?:an?|the|my) (?:\\w+ )?mock(?: interview|$)',
     '(?:end|stop|cancel|pause) (?:the|my) interview$',
+    '(?:open|find|where is) (?:the|my) whiteboard|(?:share|send|attach|upload|import) my (?:drawing|diagram)',
     askHowItWorks('mock interviews?'),
   ],
   design: ['submit (?:a|my) design', askHowItWorks('judge')],
@@ -56,7 +57,6 @@ const PHRASES_BY_COMMAND = {
   review: ['my (?:reviews|flashcards)', askHowItWorks('reviews|spaced repetition')],
   learn: ['(?:what|which) (?:lessons|topics) (?:do you|are there)'],
   help: [
-    '(?:open|find|where is) (?:the|my) whiteboard|(?:share|send|attach|upload|import) my (?:drawing|diagram)',
     'this bot|(?:use|invite|add|remove|install|mute|can|does|is) the bot',
     '^(?:who|what) (?:are|made|built) you$|^are you (?:an? )?(?:bot|ai|llm|human|chatgpt|free)',
     '(?:use|invite|add|install) you|^how do you work$|^what (?:else )?(?:do|can) you (?:do|help(?: me)? with)$',

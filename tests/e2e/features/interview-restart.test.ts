@@ -311,7 +311,8 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
   if (kind === 'pair') await (await findLobby(partner, 'Join')).press('Join');
   await (await findLobby(candidate, kind === 'pair' ? 'Leave' : 'Start')).press('Start');
   const thread = await vi.waitUntil(() => loadStoredInterviews().get(name)?.thread, WAIT_OPTIONS);
-  const load = () => loadStoredInterviews().get(name)!;
+  // A Slack user goes by their ID while a lookup is slow, as it can be after a restart.
+  const load = () => [...loadStoredInterviews().values()].find((one) => one.thread === thread)!;
   const pollState = () => expect.poll(() => load().state, { ...WAIT_OPTIONS, message: name });
   const list = async (member: Member, text: string) =>
     (await member.list()).filter(

@@ -24,7 +24,7 @@ const helpActions = defineActions('help', { all: noArgs });
 const MAIN_USES = [
   '- `/simulate` shows a protocol under failure, on a timeline.',
   '- `/daily` asks today’s question.',
-  '- `/mock start` begins an interview, with me or with your team. To share a drawing there, press **More** and then **Whiteboard**.',
+  '- `/mock start` begins an interview, with me or with your team.',
   '- `/leaderboard` shows who leads this week and this season.',
 ].join('\n');
 

@@ -178,7 +178,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         problem ? openProblem(requireProblem(problem), context) : showProblemList(context),
     }),
     status: defineSubcommand({
-      summary: 'Show the current section and the time remaining',
+      summary: 'Show the current section, the time left and the Whiteboard button, for sharing a drawing',
       private: true,
       policy: allowAll,
       input: z.object({}),

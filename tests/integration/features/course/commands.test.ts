@@ -277,8 +277,8 @@ describe('free-text questions', () => {
     ['how do points work?', 'type:/leaderboard'],
     ['what does /assess do?', 'type:/help assess'],
     ['how do I use this bot?', 'type:/help'],
-    ['how do I open the whiteboard', 'type:/help'],
-    ['how do I share my drawing in the interview?', 'type:/help'],
+    ['how do I open the whiteboard', 'type:/help mock'],
+    ['how do I share my drawing in the interview?', 'type:/help mock'],
     ['I want a coding exercise on circuit breakers', 'exercise:open:circuit-breaker'],
   ])('offers an action for "%s"', async (text, action) => {
     // Each case has its own user, because an interview in progress hides its problem's model answer.
