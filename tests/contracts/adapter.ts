@@ -47,6 +47,8 @@ export interface TestChatUser {
   mention(content: string, thread?: string): Promise<void>;
   /** Writes in a thread without a mention. Absent if the platform does not let the bot read such messages. */
   writeInThread?(content: string, thread: string): Promise<void>;
+  /** Answers a confirmation dialog, which only the web app has. */
+  confirm?(question: string, label: string): Promise<void>;
   /** Clicks the suggestion with this text in the welcome panel, which only the web app has. */
   pressWelcome?(text: string): Promise<void>;
   /** Delivers the user's last event again, as a platform does when it misses an acknowledgment. */

@@ -3,6 +3,7 @@ import { getTopic } from '../../src/features/interview/agenda.ts';
 import mock from '../../src/features/interview/commands/index.ts';
 import { formatFactSubject } from '../../src/features/interview/conversation/facts.ts';
 import {
+  confirmEnd,
   getListedDesign,
   getProblem,
   getRequirement,
@@ -84,7 +85,7 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       await pressAfter('I have your design', 'Done');
       await pressAfter('Rejected', 'More');
       await pressAfter('interview started', 'End interview');
-      await pressAfter('End the interview now?', 'End now');
+      await confirmEnd(ana);
       await ana.press(await waitForText('That’s the end of the interview'), 'My debrief');
       const verified = `✓ Asked about: ${formatFactSubject(first.factId)}`;
       const debrief = await waitForText(verified);

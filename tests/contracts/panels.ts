@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { getRequirement, startFromLobby } from '../support/interviews.ts';
+import { confirmEnd, getRequirement, startFromLobby } from '../support/interviews.ts';
 import { createTestApp, type TestApp } from '../support/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
@@ -76,7 +76,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
         .toMatchObject({ made: [point.id] });
 
       await ana.press(await waitForMatch(ana, /This is question 1/), 'End interview');
-      await ana.press(await waitForMatch(ana, /End the interview now/), 'End now');
+      await confirmEnd(ana);
       for (const [index, person] of panel.entries()) await giveFeedback(person, index);
       const closing = await waitForMatch(ana, /has arrived(?!.*waiting)/s);
       expect([closing.private, closing.thread]).toEqual([false, thread]);

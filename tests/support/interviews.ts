@@ -119,6 +119,16 @@ export async function answerAndFinish(user: TestUser, text = VAGUE_ANSWER): Prom
   return user.press('Done');
 }
 
+/** Presses End now, in a dialog on the web and in a message elsewhere. */
+export async function confirmEnd(user: TestChatUser, question = 'End the interview now?'): Promise<void> {
+  if (user.confirm) return user.confirm(question, 'End now');
+  const isQuestion = ({ text }: { text: string }) => text.includes(question);
+  await user.press(
+    (await user.waitForMessages((all) => all.some(isQuestion))).findLast(isQuestion)!,
+    'End now',
+  );
+}
+
 /** Loads the user's latest interview. */
 export const loadOwnInterview = async (user: TestUser) =>
   (await user.site().store.interviews.listByLearner((await user.learner()).id, 1))[0]!;

@@ -187,6 +187,10 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
       await dialog.locator('button[type="submit"]').click();
       await dialog.waitFor({ state: 'detached' });
     },
+    async confirm(question, label) {
+      const dialog = (await ready).getByRole('dialog').filter({ hasText: question });
+      await dialog.getByRole('button', { name: label }).click();
+    },
     async pressWelcome(text) {
       await (await ready)
         .getByRole('region', { name: 'Welcome' })

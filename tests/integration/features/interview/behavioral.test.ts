@@ -6,7 +6,13 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import { isCompletedAmazonRound } from '../../../../src/features/interview/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import type { DiscordTestUser } from '../../../support/discord/users.ts';
-import { answerAndFinish, getLiveCard, loadOwnInterview, TeamMember } from '../../../support/interviews.ts';
+import {
+  answerAndFinish,
+  confirmEnd,
+  getLiveCard,
+  loadOwnInterview,
+  TeamMember,
+} from '../../../support/interviews.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
@@ -623,7 +629,7 @@ it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tag
   await ada.mention('I profiled the service.', opening.thread);
   await ada.mention('done', opening.thread);
   await ada.press(await waitFor('personally do'), 'End round');
-  await ada.press(await waitFor('End this round?'), 'End now');
+  await confirmEnd(ada, 'End this round?');
   await ada.press(await waitFor('end of the behavioral round'), 'Assess my stories');
   await waitFor('A strong example (fictional)');
   await ada.choose(await waitFor('there is no score. The example'), ['situation', 'action']);
