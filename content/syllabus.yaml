@@ -268,8 +268,8 @@ priorities:
     # The most asked problems. Four weeks at six hours gets this far, even after a missed week.
     simulation/saga/orchestrated-compensate, problem/checkout, simulation/event-sourcing/store-crash, problem/payments,
     problem/object-store, problem/metrics, simulation/raft/partition, problem/metadata-service,
-    simulation/bulkhead/shared-pool-collapse, interview/queues-and-bulkheads, problem/best-sellers,
-    simulation/consistency/read-your-writes-violated, problem/news-feed, problem/notifications,
+    simulation/bulkhead/shared-pool-collapse, problem/notifications, problem/best-sellers,
+    simulation/consistency/read-your-writes-violated, problem/news-feed, interview/queues-and-bulkheads,
     simulation/rate-limiter/fixed-window, problem/rate-limiter,
     # What those problems draw on, and the first judged design.
     reading/data-and-failover, simulation/quorum/sloppy, reading/quorums-and-hashing, questions/quorums-and-hashing,

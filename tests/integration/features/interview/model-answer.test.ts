@@ -106,7 +106,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   await ana.press('Read the summary');
   const { action } = ana.button('Next: Requirements');
   await startMockInterview(ana, problem.id);
-  const refusal = 'The model answer is available once you finish';
+  const refusal = 'You’re being interviewed on this problem';
   expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(refusal);
   expect(await ana.sendEvent({ kind: 'press', action })).toContain(refusal);
   for (const name of ['sketch', 'sketch-points', 'sketched', 'test-sketch'])
