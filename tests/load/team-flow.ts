@@ -36,14 +36,20 @@ export const teamInterview: UserFlow = async (episode) => {
     /joined|seat|already/,
   );
   episode.expect(createMatcher('an earlier lobby', /is setting up|moved to a newer message/), 1, lobby.tries);
-  const first = await advance(
+  const refusal = createMatcher('a note on the start', /already (?:have|started)/, candidate);
+  const hasEmptyThread = () =>
+    findPublic(/started a mock interview:/) &&
+    episode.listMessages().some(({ text }) => text.includes('display my reply: the disk'));
+  const { found: first, tries } = await episode.actUntilAnswered(
     'the start',
     candidate,
     pressButton(joined, 'Start'),
-    /This is question 1/,
-    /already (?:have|started)/,
+    () => findPublic(/This is question 1/) ?? hasEmptyThread(),
   );
+  episode.expect({ ...refusal, isFollowUp: true }, 0, tries);
   episode.expect(createMatcher('the invitation', /started a mock interview:/), 1);
+  // The delivery guarantees allow a full disk to leave a thread empty. The timer may then post the card in the channel.
+  if (first === true) return episode.expect(createMatcher('a late first card', /interview takes/), 0, 1);
   episode.expect(createMatcher('the first card', /interview takes/), 1);
   await episode.options.halfway();
 
