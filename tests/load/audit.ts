@@ -96,6 +96,7 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
       ({ isAccepted, problemVersion, problem, followUp }) =>
         isAccepted && !problemVersion && !followUp && !String(problem).startsWith('tutorial-'),
     );
+    const usedAssistant = claims.get(id)?.some((claim) => claim.name === 'designs from the assistant');
     const exactly = (count: number) => ({ min: count, max: count });
     return [
       ...[...Map.groupBy(claims.get(id) ?? [], (claim) => claim.name)].flatMap(
@@ -118,7 +119,8 @@ function auditStoredData(episodes: readonly Episode[]): AuditFinding[] {
       ...checkCount(
         `${name}: credits for solved problems`,
         reviews.filter(({ mode }) => mode === 'design').length,
-        exactly(new Set(solved.map(({ problem }) => problem)).size),
+        // A design that an assistant sent earns no credit.
+        exactly(usedAssistant ? 0 : new Set(solved.map(({ problem }) => problem)).size),
       ),
       ...checkCount(
         `${name}: points in the daily totals`,

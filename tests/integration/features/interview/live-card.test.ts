@@ -84,6 +84,15 @@ it('retires a lobby that was a reply without erasing the metadata by which a ret
   expect(edits.map(([, { dedupeKey }]) => dedupeKey)).toEqual([undefined]);
 });
 
+it('posts no card in the channel while the thread is being opened', async () => {
+  const { site, platform, ana, passMinutes } = await startPair();
+  const { id, channelRef } = await loadOwnInterview(ana);
+  await site.store.interviews.setChannel(id, { ...channelRef, thread: undefined });
+  const { length } = platform.posts;
+  await passMinutes(1);
+  expect(platform.posts).toHaveLength(length);
+});
+
 it('gives the figures to a candidate who starts with the design', async () => {
   const { ana, readCard } = await startPair();
   await ana.press('More');
