@@ -36,17 +36,20 @@ export const teamInterview: UserFlow = async (episode) => {
     /joined|seat|already/,
   );
   episode.expect(createMatcher('an earlier lobby', /is setting up|moved to a newer message/), 1, lobby.tries);
-  const refusal = createMatcher('a note on the start', /already (?:have|started)/, candidate);
-  const hasEmptyThread = () =>
-    findPublic(/started a mock interview:/) &&
-    episode.listMessages().some(({ text }) => text.includes('display my reply: the disk'));
-  const { found: first, tries } = await episode.actUntilAnswered(
+  // Start disappears before the thread has a card, so it can't be pressed again in between.
+  await advance(
     'the start',
     candidate,
     pressButton(joined, 'Start'),
-    () => findPublic(/This is question 1/) ?? hasEmptyThread(),
+    /started a mock interview:/,
+    /already (?:have|started)/,
   );
-  episode.expect({ ...refusal, isFollowUp: true }, 0, tries);
+  const first = await episode.waitFor(
+    'the first card',
+    () =>
+      findPublic(/This is question 1/) ??
+      episode.listMessages().some(({ text }) => text.includes('display my reply: the disk')),
+  );
   episode.expect(createMatcher('the invitation', /started a mock interview:/), 1);
   // The delivery guarantees allow a full disk to leave a thread empty. The timer may then post the card in the channel.
   if (first === true) return episode.expect(createMatcher('a late first card', /interview takes/), 0, 1);
