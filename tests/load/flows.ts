@@ -430,13 +430,25 @@ export const sharing: UserFlow = async (episode, rng) => {
     () => episode.listMessages().find(shared.matches),
   );
   episode.expect(shared, 1);
-  episode.expect(createMatcher('a receipt', /This is now shared/, reader), 0, 1);
+  const receipt = createMatcher('a receipt', /This is now shared/, reader);
+  episode.expect(receipt, 0, 1);
   const refusal = {
     ...createMatcher('it was shared before', /already been shared/, reader),
     isFollowUp: true,
   };
-  await episode.actAndAwaitReply(reader, pressButton(comparison, 'Share with channel'), refusal);
-  episode.expect(refusal, 0, tries - 1);
+  episode.expect(refusal, 1, tries - 1);
+  const wasSent = ({ matches }: MessageMatcher) => episode.listMessages().some(matches);
+  // A full disk can leave a share unfinished. The next press then gets the receipt, and the one after it is refused.
+  while (!wasSent(refusal)) {
+    const hadReceipt = wasSent(receipt);
+    const again = await episode.actUntilAnswered(
+      refusal.name,
+      reader,
+      pressButton(comparison, 'Share with channel'),
+      () => wasSent(refusal) || wasSent(receipt) !== hadReceipt,
+    );
+    episode.expect(refusal, 0, again.tries);
+  }
 };
 
 /** Sets up a study plan, and waits for a reminder that is due 30 to 90 seconds later. */
