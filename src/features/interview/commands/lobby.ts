@@ -40,7 +40,8 @@ const startRound = (id: number, isAlone: boolean, context: InterviewContext): Pr
     if (isSharedPlace(channelRef) && !isRequestFromChannel(channelRef, context))
       throw new UserError('Press *Start* on the newest card.');
     const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
-    const response = await beginRound(setup, interviewers, context);
+    // The lobby is the idempotency key, so that if the update below fails, the next press gets the same round.
+    const response = await beginRound(setup, interviewers, { ...context, eventKey: `lobby ${id}` });
     if (!response.thread) return response;
     const pressedId = getPressedMessageId(context);
     await context.store.lobbies.update(id, {

@@ -93,6 +93,19 @@ it('posts no card in the channel while the thread is being opened', async () => 
   expect(platform.posts).toHaveLength(length);
 });
 
+it('opens the thread when Start is pressed again after the disk filled up halfway', async () => {
+  const { site, ana } = await openApp();
+  await ana.runCommand('/mock start');
+  const start = { kind: 'press', action: ana.button('Start').action };
+  const diskFull = Object.assign(new Error('The disk is full'), { code: 'SQLITE_FULL' });
+  vi.spyOn(site.store.lobbies, 'update').mockRejectedValueOnce(diskFull);
+  expect(await ana.sendEvent(start)).toContain('try again');
+  site.errors.length = 0;
+  const { id } = await loadOwnInterview(ana);
+  expect(await ana.sendEvent(start)).toContain('started a mock interview');
+  expect((await loadOwnInterview(ana)).id).toBe(id);
+});
+
 it('gives the figures to a candidate who starts with the design', async () => {
   const { ana, readCard } = await startPair();
   await ana.press('More');
