@@ -45,12 +45,6 @@ const KINDS_BY_SHAPE: Readonly<Partial<Record<BoxShape, BoxKind>>> = {
   queue: 'queue',
 };
 
-const COUNT_LIMITS = {
-  boxes: DRAWING_LIMITS.boxes,
-  arrows: DRAWING_LIMITS.arrows,
-  notes: DRAFT_LIMITS.notes,
-};
-
 /**
  * Reads an Excalidraw, draw.io or Mermaid file as a drawing that is within the whiteboard's limits.
  *
@@ -72,14 +66,14 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
     return truncateAtWord(printable, maxLength).replace(/\p{Cs}/gu, '');
   };
   // A file's own IDs can be repeated, or of any length.
-  const boxes = attached.boxes.slice(0, COUNT_LIMITS.boxes).map((box, i) => ({
+  const boxes = attached.boxes.slice(0, DRAWING_LIMITS.boxes).map((box, i) => ({
     source: box,
     id: `box-${i + 1}`,
     text: fitText(`${box.text.join('\n') || box.id}\n${box.description ?? ''}`, DRAWING_LIMITS.nameLength),
     center: box.center,
     isNote: false,
   }));
-  const notes = allNotes.slice(0, COUNT_LIMITS.notes).map((note, i) => ({
+  const notes = allNotes.slice(0, DRAWING_LIMITS.notes).map((note, i) => ({
     source: note,
     id: `note-${i + 1}`,
     text: fitText(note.text, DRAFT_LIMITS.noteLength),
@@ -112,9 +106,9 @@ export function readDrawing(source: string, pageIndex = 0): { drawing: Drawing; 
       attached.boxes.length - boxes.length,
       'box',
       'boxes',
-      ` over the limit of ${COUNT_LIMITS.boxes}`,
+      ` over the limit of ${DRAWING_LIMITS.boxes}`,
     ),
-    ...count(allNotes.length - notes.length, 'note', 'notes', ` over the limit of ${COUNT_LIMITS.notes}`),
+    ...count(allNotes.length - notes.length, 'note', 'notes', ` over the limit of ${DRAWING_LIMITS.notes}`),
     ...count(
       (sketch.omitted?.connectors ?? 0) + links.length - arrows.length,
       'arrow or line',
@@ -173,9 +167,9 @@ function listNotes(
  */
 export function addDrawing(existing: Drawing, added: Drawing): Drawing {
   for (const what of ['boxes', 'arrows', 'notes'] as const)
-    if (existing[what].length + added[what].length > COUNT_LIMITS[what])
+    if (existing[what].length + added[what].length > DRAWING_LIMITS[what])
       throw new InvalidInputError(
-        `The whiteboard holds at most ${COUNT_LIMITS[what]} ${what}. Delete some, or import a smaller drawing.`,
+        `The whiteboard holds at most ${DRAWING_LIMITS[what]} ${what}. Delete some, or import a smaller drawing.`,
       );
   if (isDrawingEmpty(existing)) return added;
   const list = ({ boxes, notes }: Drawing, axis: 'x' | 'y') => [...boxes, ...notes].map((item) => item[axis]);

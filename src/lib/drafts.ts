@@ -9,7 +9,7 @@
  * A save names the versions that it replaces. Two editors that didn't see each other's changes therefore leave two
  * versions, like siblings in Dynamo, and the learner chooses between them. Nothing is ever merged or overwritten.
  */
-import type { Drawing, WhiteboardNote } from './drawing.ts';
+import { DRAWING_LIMITS, type Drawing, type WhiteboardNote } from './drawing.ts';
 
 export const getInterviewDraftName = (interviewId: number): string => `whiteboard/interview/${interviewId}`;
 
@@ -72,7 +72,7 @@ export const DRAFT_LIMITS = {
   /** This is also the limit on a solution, so whatever can be submitted can be saved. */
   textLength: 500_000,
   positions: 100,
-  notes: 40,
+  notes: DRAWING_LIMITS.notes,
   noteLength: 1000,
   replacedVersions: 30,
   versionsPerDraft: 5,

@@ -43,8 +43,14 @@ export const BOX_SIZE = { width: 132, height: 56 } as const;
 /** In pixels. A note is as tall as its text. */
 export const NOTE_WIDTH = 184;
 
-/** Lengths are in characters. `DRAFT_LIMITS` has the limits on notes. */
-export const DRAWING_LIMITS = { boxes: 150, arrows: 600, nameLength: 200, labelLength: 200 } as const;
+/** Lengths are in characters. `DRAFT_LIMITS` has the length of a note. */
+export const DRAWING_LIMITS = {
+  boxes: 150,
+  arrows: 600,
+  notes: 40,
+  nameLength: 200,
+  labelLength: 200,
+} as const;
 
 export function getDrawing(whiteboard: Partial<Drawing> | undefined): Drawing {
   const { boxes = [], arrows = [], notes = [] } = whiteboard ?? {};

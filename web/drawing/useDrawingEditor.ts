@@ -1,11 +1,9 @@
 import { isEqual } from 'es-toolkit';
 import { useLayoutEffect, useRef, useState } from 'react';
-import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing } from '../../src/lib/drawing.ts';
 import { showToast } from '../components/Toasts.tsx';
 
 const MAX_UNDO_STEPS = 100;
-const MAX_COUNTS = { ...DRAWING_LIMITS, notes: DRAFT_LIMITS.notes };
 
 export type DrawingItem = Drawing[keyof Drawing][number];
 
@@ -95,10 +93,12 @@ export function useDrawingEditor(
       const before = latest.current;
       const next = { ...before, ...edit(before) };
       const full = (['boxes', 'arrows', 'notes'] as const).find(
-        (list) => next[list].length > MAX_COUNTS[list],
+        (list) => next[list].length > DRAWING_LIMITS[list],
       );
       if (full)
-        return showToast(`A drawing can have at most ${MAX_COUNTS[full]} ${full}. Delete some to make room.`);
+        return showToast(
+          `A drawing can have at most ${DRAWING_LIMITS[full]} ${full}. Delete some to make room.`,
+        );
       save(next);
       if (idToEdit === undefined) return recordStep(before);
       typing.current = { id: idToEdit, before };
