@@ -1,4 +1,4 @@
--- The schema of version 2.0. It has the timestamp of that version's last migration, so a 2.0 database skips it.
+-- The schema of version 4.0. It has the timestamp of that version's last migration, so a 4.0 database skips it.
 -- drizzle-kit cannot express WITHOUT ROWID, so it is written by hand. It saves a B-tree in tables that are read by key.
 CREATE TABLE `activity` (
 	`learner` integer NOT NULL,
@@ -6,60 +6,22 @@ CREATE TABLE `activity` (
 	`answers` integer NOT NULL,
 	`right` integer NOT NULL,
 	`points` integer NOT NULL,
-	`first` integer,
-	`last` integer,
+	"firstAnswerAt" integer,
+	"lastAnswerAt" integer,
 	PRIMARY KEY(`learner`, `day`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 ) WITHOUT ROWID;--> statement-breakpoint
-CREATE TABLE `asks` (
-	`session` integer NOT NULL,
-	`position` integer NOT NULL,
-	`at` integer NOT NULL,
-	`hinted` integer DEFAULT false NOT NULL,
-	`draft` text,
-	`shared` text,
-	PRIMARY KEY(`session`, `position`),
-	FOREIGN KEY (`session`) REFERENCES `sessions`(`id`) ON UPDATE no action ON DELETE cascade
-) WITHOUT ROWID;--> statement-breakpoint
 CREATE TABLE `assistant_tokens` (
 	`learner` integer PRIMARY KEY NOT NULL,
-	`hash` text NOT NULL,
-	`assistant` text NOT NULL,
-	`person` text NOT NULL,
-	`channel` text NOT NULL,
-	`checked` integer NOT NULL,
-	`created` integer NOT NULL,
+	`tokenHash` text NOT NULL,
+	`assistantId` text NOT NULL,
+	`chatUserId` text NOT NULL,
+	`channelRef` text NOT NULL,
+	`checkedAt` integer NOT NULL,
+	`createdAt` integer NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `assistant_tokens_hash` ON `assistant_tokens` (`hash`);--> statement-breakpoint
-CREATE TABLE `attempts` (
-	`id` text PRIMARY KEY NOT NULL,
-	`learner` integer NOT NULL,
-	`exercise` text NOT NULL,
-	`event` text NOT NULL,
-	`at` integer NOT NULL,
-	`language` text NOT NULL,
-	`selfRun` integer NOT NULL,
-	`verdict` text NOT NULL,
-	`done` text NOT NULL,
-	`property` text,
-	`passed` integer NOT NULL,
-	`seeds` integer NOT NULL,
-	`questions` text NOT NULL,
-	`failed` text,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `attempts_event` ON `attempts` (`event`);--> statement-breakpoint
-CREATE INDEX `attempts_learner` ON `attempts` (`learner`,`at`);--> statement-breakpoint
-CREATE TABLE `awards` (
-	`code` text PRIMARY KEY NOT NULL,
-	`learner` integer NOT NULL,
-	`returned` integer DEFAULT false NOT NULL,
-	`credential` text,
-	FOREIGN KEY (`code`) REFERENCES `certificates`(`code`) ON UPDATE no action ON DELETE no action,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `awards_learner` ON `awards` (`learner`);--> statement-breakpoint
+CREATE INDEX `assistant_tokens_hash` ON `assistant_tokens` (`tokenHash`);--> statement-breakpoint
 CREATE TABLE `behavioral_partners` (
 	`round` integer PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
@@ -69,36 +31,29 @@ CREATE TABLE `behavioral_partners` (
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `behavioral_partners_learner` ON `behavioral_partners` (`learner`);--> statement-breakpoint
-CREATE TABLE `behavioral_rounds` (
-	`id` integer PRIMARY KEY NOT NULL,
-	`learner` integer NOT NULL,
-	`place` text NOT NULL,
-	`state` text NOT NULL,
-	`activeAt` integer,
-	`at` integer NOT NULL,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+CREATE TABLE "behavioral_rounds" (
+	"id" integer PRIMARY KEY AUTOINCREMENT NOT NULL,
+	"learner" integer NOT NULL,
+	"channelRef" text NOT NULL,
+	"state" text NOT NULL,
+	"activeAt" integer,
+	"at" integer NOT NULL,
+	FOREIGN KEY ("learner") REFERENCES "learners"("id") ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `behavioral_rounds_learner` ON `behavioral_rounds` (`learner`,`at`);--> statement-breakpoint
-CREATE INDEX `behavioral_rounds_active` ON `behavioral_rounds` (`activeAt`);--> statement-breakpoint
-CREATE TABLE `boards` (
-	`id` integer PRIMARY KEY NOT NULL,
-	`scope` text NOT NULL,
-	`period` text NOT NULL,
-	`topic` text NOT NULL
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `boards_key` ON `boards` (`scope`,`period`,`topic`);--> statement-breakpoint
-CREATE TABLE `breaks` (
+CREATE INDEX "behavioral_rounds_learner" ON "behavioral_rounds" ("learner","at");--> statement-breakpoint
+CREATE INDEX "behavioral_rounds_active" ON "behavioral_rounds" ("activeAt");--> statement-breakpoint
+CREATE TABLE `bug_hunt_solutions` (
 	`learner` integer NOT NULL,
 	`scope` text NOT NULL,
 	`task` text NOT NULL,
-	`moves` integer NOT NULL,
+	`moveCount` integer NOT NULL,
 	`failsAtUs` integer NOT NULL,
-	`answer` text NOT NULL,
+	`encodedMoves` text NOT NULL,
 	`at` integer NOT NULL,
 	PRIMARY KEY(`learner`, `task`, `scope`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `breaks_board` ON `breaks` (`scope`,`task`,`moves`,`failsAtUs`);--> statement-breakpoint
+CREATE INDEX `bug_hunt_solutions_board` ON `bug_hunt_solutions` (`scope`,`task`,`moveCount`,`failsAtUs`);--> statement-breakpoint
 CREATE TABLE `cards` (
 	`learner` integer NOT NULL,
 	`question` text NOT NULL,
@@ -117,15 +72,74 @@ CREATE TABLE `cards` (
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 ) WITHOUT ROWID;--> statement-breakpoint
 CREATE INDEX `cards_due` ON `cards` (`learner`,`due`);--> statement-breakpoint
+CREATE TABLE `certificate_holders` (
+	`code` text PRIMARY KEY NOT NULL,
+	`learner` integer NOT NULL,
+	`isRevokedByHolder` integer DEFAULT false NOT NULL,
+	`credential` text,
+	FOREIGN KEY (`code`) REFERENCES `certificates`(`code`) ON UPDATE no action ON DELETE no action,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `certificate_holders_learner` ON `certificate_holders` (`learner`);--> statement-breakpoint
+CREATE TABLE `certificate_keys` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`did` text NOT NULL,
+	`privateKey` text NOT NULL,
+	`secretKeyId` text,
+	`statusLists` text
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `certificate_keys_did_unique` ON `certificate_keys` (`did`);--> statement-breakpoint
 CREATE TABLE `certificates` (
 	`serial` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
 	`code` text NOT NULL,
 	`scope` text NOT NULL,
 	`at` integer NOT NULL,
-	`revoked` integer
+	`revokedAt` integer
 );--> statement-breakpoint
 CREATE UNIQUE INDEX `certificates_code_unique` ON `certificates` (`code`);--> statement-breakpoint
-CREATE INDEX `certificates_revoked` ON `certificates` (`revoked`);--> statement-breakpoint
+CREATE INDEX `certificates_revoked` ON `certificates` (`revokedAt`);--> statement-breakpoint
+CREATE TABLE `daily_answers` (
+	`postId` integer NOT NULL,
+	`learner` integer NOT NULL,
+	`response` text NOT NULL,
+	`at` integer NOT NULL,
+	`day` text NOT NULL,
+	`changeCount` integer NOT NULL,
+	`session` integer,
+	`isInSplit` integer DEFAULT false NOT NULL,
+	PRIMARY KEY(`postId`, `learner`),
+	FOREIGN KEY (`postId`) REFERENCES `daily_posts`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `daily_answers_learner` ON `daily_answers` (`learner`);--> statement-breakpoint
+CREATE TABLE `daily_posts` (
+	`id` integer PRIMARY KEY NOT NULL,
+	`schedule` integer NOT NULL,
+	`day` text NOT NULL,
+	`at` integer NOT NULL,
+	`closesAt` integer,
+	`question` text,
+	`generatedQuestion` text,
+	`session` integer,
+	`leaseExpiresAt` integer NOT NULL,
+	`attemptCount` integer DEFAULT 0 NOT NULL,
+	`messageId` text,
+	`dropReason` text,
+	`revealedAt` integer,
+	`refreshAt` integer,
+	`resultMessageId` text,
+	`threadOpenedAt` integer,
+	`puzzle` text,
+	`season` text,
+	`split` text,
+	`daysOffEndAt` integer,
+	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `daily_posts_day` ON `daily_posts` (`schedule`,`day`);--> statement-breakpoint
+CREATE INDEX `daily_posts_claimed` ON `daily_posts` (`leaseExpiresAt`) WHERE `messageId` is null and `dropReason` is null;--> statement-breakpoint
+CREATE INDEX `daily_posts_open` ON `daily_posts` (`closesAt`) WHERE `revealedAt` is null and `messageId` is not null;--> statement-breakpoint
+CREATE INDEX `daily_posts_refresh` ON `daily_posts` (`refreshAt`) WHERE `refreshAt` is not null and `messageId` is not null;--> statement-breakpoint
+CREATE INDEX `daily_posts_puzzle` ON `daily_posts` (`puzzle`) WHERE puzzle is not null;--> statement-breakpoint
 CREATE TABLE `deliveries` (
 	`key` text PRIMARY KEY NOT NULL,
 	`at` integer NOT NULL
@@ -134,17 +148,17 @@ CREATE INDEX `deliveries_at` ON `deliveries` (`at`);--> statement-breakpoint
 CREATE TABLE `design_answer_views` (
 	`learner` integer NOT NULL,
 	`problem` text NOT NULL,
-	`isFollowUp` integer NOT NULL,
+	`followUp` integer NOT NULL,
 	`at` integer NOT NULL,
 	`sharedHashes` text,
-	PRIMARY KEY(`learner`, `problem`, `isFollowUp`),
+	PRIMARY KEY(`learner`, `problem`, `followUp`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE TABLE `design_submissions` (
 	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
 	`learner` integer NOT NULL,
 	`problem` text NOT NULL,
-	`isFollowUp` integer NOT NULL,
+	`followUp` integer NOT NULL,
 	`event` text NOT NULL,
 	`at` integer NOT NULL,
 	`isAccepted` integer NOT NULL,
@@ -168,22 +182,10 @@ CREATE TABLE `design_translations` (
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `design_translations_learner` ON `design_translations` (`learner`);--> statement-breakpoint
-CREATE TABLE `design_tries` (
-	`learner` integer NOT NULL,
-	`at` integer NOT NULL,
-	`text` text NOT NULL,
-	`seed` integer NOT NULL,
-	`passed` integer,
-	`task` text,
-	`verdict` text,
-	`undecidedCount` integer DEFAULT 0 NOT NULL,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `design_tries_learner` ON `design_tries` (`learner`);--> statement-breakpoint
 CREATE TABLE `designs` (
 	`id` text NOT NULL,
 	`learner` integer NOT NULL,
-	`recipe` text NOT NULL,
+	"text" text NOT NULL,
 	`at` integer NOT NULL,
 	PRIMARY KEY(`learner`, `id`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
@@ -207,6 +209,38 @@ CREATE TABLE `exam_accommodations` (
 	PRIMARY KEY(`learner`, `scope`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
+CREATE TABLE `exam_attempts` (
+	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
+	`learner` integer NOT NULL,
+	`scope` text NOT NULL,
+	`at` integer NOT NULL,
+	`endedAt` integer,
+	`items` text NOT NULL,
+	`account` text,
+	`isUnmanaged` integer DEFAULT false NOT NULL,
+	`lastReachableAt` integer,
+	`outageMs` integer DEFAULT 0 NOT NULL,
+	`extraMs` integer DEFAULT 0 NOT NULL,
+	`warned` integer DEFAULT false NOT NULL,
+	`voided` integer DEFAULT false NOT NULL,
+	`cooldownWaiver` text,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `exam_attempts_learner` ON `exam_attempts` (`learner`);--> statement-breakpoint
+CREATE INDEX `exam_attempts_scope` ON `exam_attempts` (`scope`);--> statement-breakpoint
+CREATE INDEX `exam_attempts_ended` ON `exam_attempts` (`endedAt`);--> statement-breakpoint
+CREATE TABLE `exam_design_submissions` (
+	`learner` integer NOT NULL,
+	`at` integer NOT NULL,
+	`text` text NOT NULL,
+	`seed` integer NOT NULL,
+	`passed` integer,
+	`task` text,
+	`verdict` text,
+	`undecidedCount` integer DEFAULT 0 NOT NULL,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `exam_design_submissions_learner` ON `exam_design_submissions` (`learner`);--> statement-breakpoint
 CREATE TABLE `exam_holds` (
 	`accountHash` text PRIMARY KEY NOT NULL,
 	`until` integer NOT NULL
@@ -216,138 +250,182 @@ CREATE TABLE `exam_notices` (
 	`learner` integer NOT NULL,
 	`subject` text NOT NULL,
 	`recipients` text NOT NULL,
-	`tries` integer DEFAULT 0 NOT NULL,
-	`due` integer DEFAULT 0 NOT NULL,
+	`attemptCount` integer DEFAULT 0 NOT NULL,
+	`dueAt` integer DEFAULT 0 NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `exam_notices_learner` ON `exam_notices` (`learner`);--> statement-breakpoint
-CREATE TABLE `guesses` (
-	`learner` integer PRIMARY KEY NOT NULL,
-	`count` integer NOT NULL,
-	`since` integer NOT NULL,
+CREATE TABLE `exercise_attempts` (
+	`id` text PRIMARY KEY NOT NULL,
+	`learner` integer NOT NULL,
+	`exercise` text NOT NULL,
+	`event` text NOT NULL,
+	`at` integer NOT NULL,
+	`language` text NOT NULL,
+	`isGradedLocally` integer NOT NULL,
+	`verdict` text NOT NULL,
+	`passedStageIds` text NOT NULL,
+	`violatedProperty` text,
+	`passedRunCount` integer NOT NULL,
+	`runCount` integer NOT NULL,
+	`reviewQuestionIds` text NOT NULL,
+	`reproCase` text,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
+CREATE UNIQUE INDEX `exercise_attempts_event` ON `exercise_attempts` (`event`);--> statement-breakpoint
+CREATE INDEX `exercise_attempts_learner` ON `exercise_attempts` (`learner`,`at`);--> statement-breakpoint
 CREATE TABLE `guest_sessions` (
-	`hash` text PRIMARY KEY NOT NULL,
+	`tokenHash` text PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
-	`person` text NOT NULL,
-	`channel` text NOT NULL,
+	`chatUserId` text NOT NULL,
+	`channelRef` text NOT NULL,
 	`path` text NOT NULL,
-	`guest` text,
-	`checked` integer NOT NULL,
-	`expires` integer NOT NULL,
+	`guestId` text,
+	`checkedAt` integer NOT NULL,
+	`expiresAt` integer NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `guest_sessions_learner` ON `guest_sessions` (`learner`);--> statement-breakpoint
-CREATE INDEX `guest_sessions_expires` ON `guest_sessions` (`expires`);--> statement-breakpoint
-CREATE TABLE `guests` (
-	`meeting` integer NOT NULL,
-	`learner` integer NOT NULL,
-	`person` text NOT NULL,
-	`host` integer NOT NULL,
-	`comes` integer NOT NULL,
-	`came` integer,
-	`invited` integer DEFAULT false NOT NULL,
-	PRIMARY KEY(`meeting`, `learner`),
-	FOREIGN KEY (`meeting`) REFERENCES `meetings`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `guests_learner` ON `guests` (`learner`);--> statement-breakpoint
+CREATE INDEX `guest_sessions_expires` ON `guest_sessions` (`expiresAt`);--> statement-breakpoint
 CREATE TABLE `identities` (
 	`platform` text NOT NULL,
-	`realm` text NOT NULL,
-	`person` text NOT NULL,
+	`userIdScope` text NOT NULL,
+	`userId` text NOT NULL,
 	`learner` integer NOT NULL,
-	PRIMARY KEY(`platform`, `realm`, `person`),
+	PRIMARY KEY(`platform`, `userIdScope`, `userId`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 ) WITHOUT ROWID;--> statement-breakpoint
 CREATE INDEX `identities_learner` ON `identities` (`learner`);--> statement-breakpoint
 CREATE TABLE `inbox` (
 	`key` text PRIMARY KEY NOT NULL,
 	`platform` text NOT NULL,
-	`realm` text NOT NULL,
-	`person` text NOT NULL,
+	`userIdScope` text NOT NULL,
+	`userId` text NOT NULL,
 	`at` integer NOT NULL,
-	`incoming` text NOT NULL,
-	`way` text NOT NULL,
-	`ends` integer DEFAULT 0 NOT NULL,
+	`event` text NOT NULL,
+	`replyContext` text NOT NULL,
+	`crashedAttemptCount` integer DEFAULT 0 NOT NULL,
 	`conversation` text DEFAULT '' NOT NULL,
 	`owner` text DEFAULT '' NOT NULL,
-	`passed` integer DEFAULT 0 NOT NULL,
-	`answer` text);--> statement-breakpoint
-CREATE INDEX `inbox_person` ON `inbox` (`platform`,`realm`,`person`);--> statement-breakpoint
+	`isNonBlocking` integer DEFAULT 0 NOT NULL,
+	`storedReply` text
+);--> statement-breakpoint
+CREATE INDEX `inbox_user` ON `inbox` (`platform`,`userIdScope`,`userId`);--> statement-breakpoint
 CREATE INDEX `inbox_conversation` ON `inbox` (`conversation`);--> statement-breakpoint
 CREATE TABLE `installations` (
-	`space` text PRIMARY KEY NOT NULL,
+	`workspaceId` text PRIMARY KEY NOT NULL,
 	`token` text NOT NULL,
-	`key_id` text NOT NULL,
-	`bot_user` text NOT NULL,
-	`bot` text NOT NULL,
-	`bot_name` text NOT NULL,
+	`keyId` text NOT NULL,
+	`botUserId` text NOT NULL,
+	`botId` text NOT NULL,
+	`botName` text NOT NULL,
 	`scopes` text NOT NULL,
 	`at` integer NOT NULL
 );--> statement-breakpoint
-CREATE TABLE `interviews` (
-	`id` integer PRIMARY KEY NOT NULL,
+CREATE TABLE `interview_drawings` (
+	`interview` integer PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
-	`place` text NOT NULL,
-	`state` text NOT NULL,
-	`card` text,
-	`over` integer DEFAULT false NOT NULL,
-	`at` integer NOT NULL,
-	`self` text,
-	`draft` text,
+	`final` text,
+	`imported` text,
+	`attachments` text,
+	FOREIGN KEY (`interview`) REFERENCES `interviews`(`id`) ON UPDATE no action ON DELETE cascade,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `interviews_learner` ON `interviews` (`learner`,`at`);--> statement-breakpoint
-CREATE INDEX `interviews_open` ON `interviews` (`over`);--> statement-breakpoint
-CREATE TABLE "learners" (
+CREATE INDEX `interview_drawings_learner` ON `interview_drawings` (`learner`);--> statement-breakpoint
+CREATE TABLE "interviews" (
+	"id" integer PRIMARY KEY AUTOINCREMENT NOT NULL,
+	"learner" integer NOT NULL,
+	"channelRef" text NOT NULL,
+	"state" text NOT NULL,
+	"isOver" integer DEFAULT false NOT NULL,
+	"scorecard" text,
+	"selfAssessment" text,
+	"draft" text,
+	"at" integer NOT NULL,
+	"followUpAt" integer,
+	FOREIGN KEY ("learner") REFERENCES "learners"("id") ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX "interviews_learner" ON "interviews" ("learner","at");--> statement-breakpoint
+CREATE INDEX "interviews_open" ON "interviews" ("isOver");--> statement-breakpoint
+CREATE INDEX "interviews_follow_up" ON "interviews" ("followUpAt");--> statement-breakpoint
+CREATE TABLE `learner_model_usage` (
+	`learner` integer NOT NULL,
+	`counter` text NOT NULL,
+	`tokens` integer NOT NULL,
+	`noticeEvent` text,
+	`at` integer NOT NULL,
+	PRIMARY KEY(`learner`, `counter`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE TABLE `learners` (
 	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
 	`name` text NOT NULL,
 	`timezone` text,
 	`hidden` integer DEFAULT false NOT NULL,
-	`interview` text,
+	`interviewDate` text,
 	`retention` real,
 	`easyDays` text DEFAULT '[]' NOT NULL,
-	`rhythm` text,
-	`since` integer NOT NULL
+	`preferences` text,
+	`createdAt` integer NOT NULL
 );--> statement-breakpoint
-CREATE TABLE `links` (
+CREATE TABLE `link_code_guesses` (
+	`learner` integer PRIMARY KEY NOT NULL,
+	`count` integer NOT NULL,
+	`firstGuessAt` integer NOT NULL,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE TABLE `link_codes` (
 	`code` text PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
-	`expires` integer NOT NULL,
+	`expiresAt` integer NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `links_learner` ON `links` (`learner`);--> statement-breakpoint
-CREATE INDEX `links_expires` ON `links` (`expires`);--> statement-breakpoint
-CREATE TABLE `meetings` (
+CREATE INDEX `link_codes_learner` ON `link_codes` (`learner`);--> statement-breakpoint
+CREATE INDEX `link_codes_expires` ON `link_codes` (`expiresAt`);--> statement-breakpoint
+CREATE TABLE `lobbies` (
 	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
-	`event` text,
-	`kind` text NOT NULL,
-	`place` text NOT NULL,
-	`problem` text,
-	`day` text NOT NULL,
-	`minute` integer NOT NULL,
-	`timezone` text NOT NULL,
+	`learner` integer NOT NULL,
+	`channelRef` text NOT NULL,
+	`setup` text NOT NULL,
+	`dedupeKey` text NOT NULL,
+	`openEvent` text NOT NULL,
+	`startEvent` text,
 	`at` integer NOT NULL,
-	`made` integer NOT NULL,
-	`stage` text DEFAULT 'agreed' NOT NULL,
-	`ended` text,
-	`why` text,
-	`thread` text,
-	`opened` integer,
-	`seen` integer,
-	`rounds` text NOT NULL,
-	`revision` integer DEFAULT 0 NOT NULL
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `meetings_event_unique` ON `meetings` (`event`);--> statement-breakpoint
-CREATE INDEX `meetings_stage` ON `meetings` (`stage`,`at`);--> statement-breakpoint
-CREATE TABLE `memories` (
-	`learner` integer PRIMARY KEY NOT NULL,
-	`parameters` text,
-	`report` text NOT NULL,
+	"stage" text DEFAULT 'waiting' NOT NULL,
+	"activeAt" integer DEFAULT 0 NOT NULL,
+	"startsAt" integer,
+	"proposedAt" integer,
+	"proposedBy" text,
+	"revision" integer DEFAULT 0 NOT NULL,
+	"calendarId" text,
+	"news" text,
+	"cardPosts" text,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
+CREATE INDEX `lobbies_learner` ON `lobbies` (`learner`);--> statement-breakpoint
+CREATE INDEX `lobbies_dedupe_key` ON `lobbies` (`dedupeKey`);--> statement-breakpoint
+CREATE INDEX "lobbies_stage" ON "lobbies" ("stage");--> statement-breakpoint
+CREATE TABLE `lobby_interviewers` (
+	`lobby` integer NOT NULL,
+	`learner` integer NOT NULL,
+	`at` integer NOT NULL,
+	PRIMARY KEY(`lobby`, `learner`),
+	FOREIGN KEY (`lobby`) REFERENCES `lobbies`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `lobby_interviewers_learner` ON `lobby_interviewers` (`learner`);--> statement-breakpoint
+CREATE TABLE "lobby_notices" (
+	"id" integer PRIMARY KEY AUTOINCREMENT NOT NULL,
+	"lobby" integer NOT NULL,
+	"learner" integer,
+	"kind" text NOT NULL,
+	"attemptCount" integer DEFAULT 0 NOT NULL,
+	"leaseExpiresAt" integer NOT NULL,
+	FOREIGN KEY ("lobby") REFERENCES "lobbies"("id") ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY ("learner") REFERENCES "learners"("id") ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX "lobby_notices_lease" ON "lobby_notices" ("leaseExpiresAt");--> statement-breakpoint
+CREATE INDEX "lobby_notices_lobby" ON "lobby_notices" ("lobby");--> statement-breakpoint
 CREATE TABLE `model_usage` (
 	`counter` text PRIMARY KEY NOT NULL,
 	`tokens` integer NOT NULL,
@@ -360,23 +438,10 @@ CREATE TABLE `nicknames` (
 	PRIMARY KEY(`learner`, `scope`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE TABLE `notices` (
-	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
-	`meeting` integer NOT NULL,
-	`learner` integer,
-	`about` text NOT NULL,
-	`tries` integer DEFAULT 0 NOT NULL,
-	`lease` integer NOT NULL,
-	FOREIGN KEY (`meeting`) REFERENCES `meetings`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `notices_lease` ON `notices` (`lease`);--> statement-breakpoint
-CREATE INDEX `notices_meeting` ON `notices` (`meeting`);--> statement-breakpoint
 CREATE TABLE `own_problems` (
 	`id` text PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
 	`idempotencyKey` text NOT NULL,
-	`isGroupCopy` integer NOT NULL,
 	`at` integer NOT NULL,
 	`version` text NOT NULL,
 	`title` text NOT NULL,
@@ -386,83 +451,35 @@ CREATE TABLE `own_problems` (
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `own_problems_learner` ON `own_problems` (`learner`);--> statement-breakpoint
-CREATE TABLE `page_channels` (
-	`name` text PRIMARY KEY NOT NULL,
-	`position` integer NOT NULL
-);--> statement-breakpoint
-CREATE TABLE `page_files` (
-	`key` text PRIMARY KEY NOT NULL,
-	`reader` text,
-	`name` text NOT NULL,
-	`mime` text NOT NULL,
+CREATE TABLE `page_views` (
+	`learner` integer NOT NULL,
+	`lesson` text NOT NULL,
+	`page` text NOT NULL,
 	`at` integer NOT NULL,
-	`size` integer NOT NULL,
-	`bytes` blob NOT NULL
+	PRIMARY KEY(`learner`, `lesson`, `page`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `page_files_age` ON `page_files` (`at`,`key`,`size`);--> statement-breakpoint
-CREATE TABLE `page_log` (
-	`n` integer PRIMARY KEY NOT NULL,
-	`tag` text NOT NULL,
-	`event` text NOT NULL,
-	`channel` text,
-	`reader` text,
-	`spared` text,
-	`author` text,
-	`data` text NOT NULL
+CREATE TABLE `participants` (
+	`interview` integer NOT NULL,
+	`learner` integer NOT NULL,
+	`role` text NOT NULL,
+	"feedback" text,
+	`at` integer NOT NULL,
+	PRIMARY KEY(`interview`, `learner`),
+	FOREIGN KEY (`interview`) REFERENCES `interviews`(`id`) ON UPDATE no action ON DELETE cascade,
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE TABLE `page_members` (
-	`id` text PRIMARY KEY NOT NULL,
-	`name` text NOT NULL,
-	`skeleton` text NOT NULL,
-	`manages` integer NOT NULL
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `page_members_skeleton` ON `page_members` (`skeleton`);--> statement-breakpoint
-CREATE TABLE `page_messages` (
-	`seq` integer PRIMARY KEY NOT NULL,
-	`id` text NOT NULL,
-	`rev` integer NOT NULL,
-	`channel` text NOT NULL,
-	`thread` text NOT NULL,
-	`reader` text,
-	`author` text NOT NULL,
-	`once` text,
-	`marker` text,
-	`replies` integer NOT NULL,
-	`body` text NOT NULL
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `page_messages_id` ON `page_messages` (`id`);--> statement-breakpoint
-CREATE UNIQUE INDEX `page_messages_once` ON `page_messages` (`once`);--> statement-breakpoint
-CREATE INDEX `page_messages_place` ON `page_messages` (`channel`,`thread`,`seq`);--> statement-breakpoint
-CREATE TABLE `page_secret` (
+CREATE INDEX `participants_learner` ON `participants` (`learner`);--> statement-breakpoint
+CREATE TABLE "practice_sessions" (
 	`id` integer PRIMARY KEY NOT NULL,
-	`secret` text NOT NULL
-);--> statement-breakpoint
-CREATE TABLE `partners` (
 	`learner` integer NOT NULL,
-	`platform` text NOT NULL,
-	`space` text NOT NULL,
-	`person` text NOT NULL,
-	`place` text NOT NULL,
-	`level` integer NOT NULL,
-	`free` text NOT NULL,
-	`since` integer,
-	`first` integer NOT NULL,
-	PRIMARY KEY(`learner`, `platform`, `space`),
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `partners_waiting` ON `partners` (`platform`,`space`,`since`);--> statement-breakpoint
-CREATE TABLE `plays` (
-	`round` integer NOT NULL,
-	`learner` integer NOT NULL,
-	`did` text NOT NULL,
+	`mode` text NOT NULL,
+	`questions` text NOT NULL,
+	`filter` text NOT NULL,
 	`at` integer NOT NULL,
-	`option` integer,
-	`points` integer,
-	PRIMARY KEY(`round`, `learner`, `did`),
-	FOREIGN KEY (`round`) REFERENCES `rounds`(`id`) ON UPDATE no action ON DELETE cascade,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `plays_learner` ON `plays` (`learner`);--> statement-breakpoint
+CREATE INDEX `practice_sessions_learner` ON `practice_sessions` (`learner`);--> statement-breakpoint
 CREATE TABLE `puzzle_plays` (
 	`learner` integer NOT NULL,
 	`puzzle` text NOT NULL,
@@ -477,262 +494,180 @@ CREATE TABLE `puzzle_plays` (
 	PRIMARY KEY(`learner`, `puzzle`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE TABLE `ratings` (
-	`learner` integer NOT NULL,
-	`kind` text NOT NULL,
-	`occasion` text NOT NULL,
-	`what` text NOT NULL,
-	`scope` text NOT NULL,
-	`stars` integer NOT NULL,
-	`at` integer NOT NULL,
-	PRIMARY KEY(`learner`, `kind`, `occasion`),
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `ratings_scope` ON `ratings` (`scope`,`at`);--> statement-breakpoint
-CREATE TABLE `readings` (
-	`learner` integer NOT NULL,
-	`lesson` text NOT NULL,
-	`page` text NOT NULL,
-	`at` integer NOT NULL,
-	PRIMARY KEY(`learner`, `lesson`, `page`),
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE TABLE `replies` (
-	`slot` integer NOT NULL,
-	`learner` integer NOT NULL,
-	`given` text NOT NULL,
-	`at` integer NOT NULL,
-	`day` text NOT NULL,
-	`changes` integer NOT NULL,
-	`session` integer,
-	PRIMARY KEY(`slot`, `learner`),
-	FOREIGN KEY (`slot`) REFERENCES `slots`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `replies_learner` ON `replies` (`learner`);--> statement-breakpoint
-CREATE TABLE `reports` (
+CREATE TABLE `question_reports` (
 	`learner` integer NOT NULL,
 	`question` text NOT NULL,
-	`put` text NOT NULL,
+	`instanceId` text NOT NULL,
 	`reason` text NOT NULL,
 	`note` text NOT NULL,
-	`aside` integer NOT NULL,
+	`isSetAside` integer NOT NULL,
 	`at` integer NOT NULL,
 	PRIMARY KEY(`learner`, `question`),
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
+CREATE TABLE `question_usage` (
+	`schedule` integer NOT NULL,
+	`question` text NOT NULL,
+	`count` integer NOT NULL,
+	`lastUsedOn` text NOT NULL,
+	PRIMARY KEY(`schedule`, `question`),
+	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE TABLE `ratings` (
+	`learner` integer NOT NULL,
+	`kind` text NOT NULL,
+	`activityId` text NOT NULL,
+	`description` text NOT NULL,
+	`scope` text NOT NULL,
+	`stars` integer NOT NULL,
+	`at` integer NOT NULL,
+	PRIMARY KEY(`learner`, `kind`, `activityId`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE INDEX `ratings_scope` ON `ratings` (`scope`,`at`);--> statement-breakpoint
 CREATE TABLE `reviews` (
 	`id` integer PRIMARY KEY NOT NULL,
 	`learner` integer NOT NULL,
 	`question` text NOT NULL,
 	`topic` text NOT NULL,
 	`level` integer NOT NULL,
-	`event` text NOT NULL,
+	"eventKey" text NOT NULL,
 	`session` integer,
 	`position` integer,
 	`mode` text NOT NULL,
 	`scope` text NOT NULL,
 	`day` text NOT NULL,
 	`at` integer NOT NULL,
-	`took` integer,
+	"responseTimeMs" integer,
 	`hinted` integer NOT NULL,
-	`given` text NOT NULL,
+	"response" text NOT NULL,
 	`score` real NOT NULL,
 	`grade` integer NOT NULL,
-	`derived` integer NOT NULL,
-	`predicted` real,
+	"derivedGrade" integer NOT NULL,
 	`points` integer NOT NULL,
-	`before` text,
-	`undone` integer,
+	"cardBefore" text,
+	"undoneAt" integer,
 	`channel` text DEFAULT '' NOT NULL,
-	`after` integer REFERENCES learners(id) ON DELETE set null,
+	`pointRule` text,
+	`creditedAt` integer,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE UNIQUE INDEX `reviews_event` ON `reviews` (`event`);--> statement-breakpoint
-CREATE UNIQUE INDEX `reviews_ask` ON `reviews` (`session`,`position`) WHERE session is not null;--> statement-breakpoint
+CREATE UNIQUE INDEX `reviews_event` ON `reviews` ("eventKey");--> statement-breakpoint
 CREATE INDEX `reviews_card` ON `reviews` (`learner`,`question`);--> statement-breakpoint
-CREATE INDEX `reviews_question` ON `reviews` (`question`,`at`);--> statement-breakpoint
-CREATE INDEX `reviews_after` ON `reviews` (`after`) WHERE after is not null;--> statement-breakpoint
-CREATE INDEX `reviews_at` ON `reviews` (`learner`,`at`,`after`);--> statement-breakpoint
-CREATE TABLE `rounds` (
-	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
-	`channel` text NOT NULL,
-	`place` text NOT NULL,
-	`event` text NOT NULL,
-	`at` integer NOT NULL,
-	`closes` integer NOT NULL,
-	`ended` text,
-	`carried` integer,
-	`asked` text NOT NULL,
-	`message` text,
-	`result` text,
-	`due` integer,
-	`tries` integer DEFAULT 0 NOT NULL,
-	`puzzle` text NOT NULL
-);--> statement-breakpoint
-CREATE UNIQUE INDEX `rounds_open` ON `rounds` (`channel`) WHERE ended is null;--> statement-breakpoint
-CREATE INDEX `rounds_channel` ON `rounds` (`channel`);--> statement-breakpoint
-CREATE INDEX `rounds_due` ON `rounds` (`due`);--> statement-breakpoint
-CREATE INDEX `rounds_at` ON `rounds` (`at`);--> statement-breakpoint
+CREATE UNIQUE INDEX `reviews_session_item` ON `reviews` (`session`,`position`) WHERE session is not null;--> statement-breakpoint
+CREATE INDEX `reviews_at` ON `reviews` (`learner`,`at`);--> statement-breakpoint
+CREATE INDEX `reviews_board` ON `reviews` (`scope`,`creditedAt`,`learner`,`channel`,`points`) WHERE "creditedAt" is not null and "undoneAt" is null;--> statement-breakpoint
 CREATE TABLE `runs` (
 	`id` text PRIMARY KEY NOT NULL,
-	`recipe` text NOT NULL,
+	`runConfig` text NOT NULL,
 	`at` integer NOT NULL
 ) WITHOUT ROWID;--> statement-breakpoint
 CREATE TABLE `saved_replies` (
 	`id` text PRIMARY KEY NOT NULL,
 	`kind` text NOT NULL,
 	`learner` integer NOT NULL,
-	`channel` text NOT NULL,
+	`channelRef` text NOT NULL,
 	`content` text NOT NULL,
-	`shared_by` text,
-	`expires` integer NOT NULL,
+	`sharedBy` text,
+	`expiresAt` integer NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `saved_replies_learner` ON `saved_replies` (`learner`);--> statement-breakpoint
-CREATE INDEX `saved_replies_expires` ON `saved_replies` (`expires`);--> statement-breakpoint
+CREATE INDEX `saved_replies_expires` ON `saved_replies` (`expiresAt`);--> statement-breakpoint
 CREATE TABLE `schedules` (
 	`id` integer PRIMARY KEY NOT NULL,
 	`kind` text NOT NULL,
-	`target` text NOT NULL,
+	`targetKey` text NOT NULL,
 	`platform` text NOT NULL,
-	`space` text NOT NULL,
-	`place` text NOT NULL,
+	`workspaceId` text NOT NULL,
+	`channelRef` text NOT NULL,
 	`owner` integer,
-	`person` text,
-	`maker` integer,
-	`minute` integer NOT NULL,
+	`user` text,
+	`creator` integer,
+	`minuteOfDay` integer NOT NULL,
 	`timezone` text NOT NULL,
 	`weekdays` text NOT NULL,
 	`holidays` text NOT NULL,
 	`pausedUntil` text,
 	`topic` text,
-	`lowest` integer NOT NULL,
-	`highest` integer NOT NULL,
-	`rising` integer NOT NULL,
-	`runs` integer NOT NULL,
-	`closeAfter` integer,
-	`since` integer NOT NULL,
-	`next` integer,
-	`flagged` text,
+	`minLevel` integer NOT NULL,
+	`maxLevel` integer NOT NULL,
+	`isDifficultyRising` integer NOT NULL,
+	`generatedPercent` integer NOT NULL,
+	`closeAfterMinutes` integer,
+	`updatedAt` integer NOT NULL,
+	`nextDueAt` integer,
+	`lastError` text,
 	`mention` text,
-	`suspended` integer,
+	`suspendedAt` integer,
 	`content` text,
+	`seasonChoice` text,
+	`offerSeasonAfter` text,
+	`autoPausedAt` integer,
+	`pauseNoticeDueAt` integer,
+	`pauseNoticeAttemptCount` integer,
+	`restartedAt` integer,
+	`mixedNoticeAfter` text,
 	FOREIGN KEY (`owner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`maker`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE set null
+	FOREIGN KEY (`creator`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE set null
 );--> statement-breakpoint
-CREATE UNIQUE INDEX `schedules_target` ON `schedules` (`target`);--> statement-breakpoint
-CREATE INDEX `schedules_next` ON `schedules` (`platform`,`next`);--> statement-breakpoint
-CREATE INDEX `schedules_space` ON `schedules` (`platform`,`space`);--> statement-breakpoint
+CREATE UNIQUE INDEX `schedules_target` ON `schedules` (`targetKey`);--> statement-breakpoint
+CREATE INDEX `schedules_next` ON `schedules` (`platform`,`nextDueAt`);--> statement-breakpoint
+CREATE INDEX `schedules_workspace` ON `schedules` (`platform`,`workspaceId`);--> statement-breakpoint
 CREATE INDEX `schedules_owner` ON `schedules` (`owner`);--> statement-breakpoint
-CREATE TABLE `seats` (
-	`interview` integer NOT NULL,
-	`learner` integer NOT NULL,
-	`role` text NOT NULL,
-	`dimensions` text NOT NULL,
-	`ballot` text,
-	`at` integer NOT NULL,
-	PRIMARY KEY(`interview`, `learner`),
-	FOREIGN KEY (`interview`) REFERENCES `interviews`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `seats_learner` ON `seats` (`learner`);--> statement-breakpoint
-CREATE TABLE `sessions` (
-	`id` integer PRIMARY KEY NOT NULL,
-	`learner` integer NOT NULL,
-	`mode` text NOT NULL,
-	`questions` text NOT NULL,
-	`filter` text NOT NULL,
-	`at` integer NOT NULL,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `sessions_learner` ON `sessions` (`learner`);--> statement-breakpoint
-CREATE TABLE `sittings` (
-	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
-	`learner` integer NOT NULL,
-	`scope` text NOT NULL,
-	`at` integer NOT NULL,
-	`ended` integer,
-	`items` text NOT NULL,
-	`account` text,
-	`unmanaged` integer DEFAULT false NOT NULL,
-	`heartbeat` integer,
-	`outageMs` integer DEFAULT 0 NOT NULL,
-	`extraMs` integer DEFAULT 0 NOT NULL,
-	`warned` integer DEFAULT false NOT NULL,
-	`voided` integer DEFAULT false NOT NULL,
-	`waived` text,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `sittings_learner` ON `sittings` (`learner`);--> statement-breakpoint
-CREATE INDEX `sittings_scope` ON `sittings` (`scope`);--> statement-breakpoint
-CREATE INDEX `sittings_ended` ON `sittings` (`ended`);--> statement-breakpoint
-CREATE TABLE `slots` (
-	`id` integer PRIMARY KEY NOT NULL,
+CREATE TABLE `seasons` (
+	`scope` text PRIMARY KEY NOT NULL,
 	`schedule` integer NOT NULL,
-	`day` text NOT NULL,
-	`at` integer NOT NULL,
-	`closes` integer,
-	`question` text,
-	`made` text,
-	`session` integer,
-	`lease` integer NOT NULL,
-	`tries` integer DEFAULT 0 NOT NULL,
-	`message` text,
-	`dropped` text,
-	`graded` integer,
-	`shown` integer,
-	`calls` integer,
-	`result` text,
-	`told` integer,
-	`sealed` integer DEFAULT false NOT NULL,
-	`puzzle` text,
-	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade
+	`startedAt` integer,
+	`endedAt` integer,
+	`unitId` text NOT NULL,
+	`finishedUnitIds` text NOT NULL,
+	`nextSlot` integer NOT NULL,
+	`postCount` integer NOT NULL,
+	`unitEndsOn` text,
+	`lastPostedOn` text
 );--> statement-breakpoint
-CREATE UNIQUE INDEX `slots_day` ON `slots` (`schedule`,`day`);--> statement-breakpoint
-CREATE INDEX `slots_claimed` ON `slots` (`lease`) WHERE message is null and dropped is null;--> statement-breakpoint
-CREATE INDEX `slots_open` ON `slots` (`closes`) WHERE shown is null and message is not null;--> statement-breakpoint
-CREATE INDEX `slots_calling` ON `slots` (`calls`) WHERE calls is not null and message is not null;--> statement-breakpoint
-CREATE INDEX `slots_puzzle` ON `slots` (`puzzle`) WHERE puzzle is not null;--> statement-breakpoint
-CREATE TABLE "standings" (
+CREATE INDEX `seasons_schedule` ON `seasons` (`schedule`);--> statement-breakpoint
+CREATE TABLE `session_items` (
+	`session` integer NOT NULL,
+	`position` integer NOT NULL,
+	`at` integer NOT NULL,
+	`hinted` integer DEFAULT false NOT NULL,
+	`draft` text,
+	PRIMARY KEY(`session`, `position`),
+	FOREIGN KEY (`session`) REFERENCES `practice_sessions`(`id`) ON UPDATE no action ON DELETE cascade
+) WITHOUT ROWID;--> statement-breakpoint
+CREATE TABLE `simulation_views` (
 	`learner` integer NOT NULL,
-	`board` integer NOT NULL,
-	`points` integer NOT NULL,
-	PRIMARY KEY(`learner`, `board`),
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`board`) REFERENCES `boards`(`id`) ON UPDATE no action ON DELETE cascade
-) WITHOUT ROWID;--> statement-breakpoint
-CREATE INDEX `standings_order` ON `standings` (`board`,points desc,`learner`);--> statement-breakpoint
-CREATE TABLE "tallies" (
-	`board` integer NOT NULL,
-	`points` integer NOT NULL,
-	`learners` integer NOT NULL,
-	PRIMARY KEY(`board`, `points`),
-	FOREIGN KEY (`board`) REFERENCES `boards`(`id`) ON UPDATE no action ON DELETE cascade
-) WITHOUT ROWID;--> statement-breakpoint
+	`scenario` text NOT NULL,
+	`preset` text NOT NULL,
+	`at` integer NOT NULL,
+	PRIMARY KEY(`learner`, `scenario`, `preset`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
+CREATE TABLE `sketches` (
+	`learner` integer NOT NULL,
+	`problem` text NOT NULL,
+	`at` integer NOT NULL,
+	`pointIds` text NOT NULL,
+	PRIMARY KEY(`learner`, `problem`),
+	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+);--> statement-breakpoint
 CREATE TABLE `threads` (
-	`place` text PRIMARY KEY NOT NULL,
+	`threadKey` text PRIMARY KEY NOT NULL,
 	`command` text NOT NULL,
-	`about` text NOT NULL,
+	`subject` text NOT NULL,
 	`learner` integer NOT NULL,
 	`at` integer NOT NULL,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
 CREATE INDEX `threads_learner` ON `threads` (`learner`);--> statement-breakpoint
-CREATE TABLE `uses` (
-	`schedule` integer NOT NULL,
-	`question` text NOT NULL,
-	`count` integer NOT NULL,
-	`last` text NOT NULL,
-	PRIMARY KEY(`schedule`, `question`),
-	FOREIGN KEY (`schedule`) REFERENCES `schedules`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE TABLE `utterances` (
+CREATE TABLE `transcript_lines` (
 	`interview` integer NOT NULL,
 	`position` integer NOT NULL,
 	`learner` integer NOT NULL,
-	`by` text NOT NULL,
-	`words` text NOT NULL,
+	`speaker` text NOT NULL,
+	`text` text NOT NULL,
 	`event` text NOT NULL,
 	`at` integer NOT NULL,
 	`effects` text,
@@ -740,64 +675,63 @@ CREATE TABLE `utterances` (
 	FOREIGN KEY (`interview`) REFERENCES `interviews`(`id`) ON UPDATE no action ON DELETE cascade,
 	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
 );--> statement-breakpoint
-CREATE INDEX `utterances_learner` ON `utterances` (`learner`);--> statement-breakpoint
-CREATE INDEX `utterances_event` ON `utterances` (`interview`,`event`);--> statement-breakpoint
-CREATE TABLE `week_entries` (
-	`week` integer NOT NULL,
-	`learner` integer NOT NULL,
-	`shownAs` text,
-	`hasSubmitted` integer NOT NULL,
-	`failures` text NOT NULL,
-	`design` text,
-	`pendingDesigns` text,
-	PRIMARY KEY(`week`, `learner`),
-	FOREIGN KEY (`week`) REFERENCES `weeks`(`id`) ON UPDATE no action ON DELETE cascade,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE cascade
+CREATE INDEX `transcript_lines_learner` ON `transcript_lines` (`learner`);--> statement-breakpoint
+CREATE INDEX `transcript_lines_event` ON `transcript_lines` (`interview`,`event`);--> statement-breakpoint
+CREATE TABLE `web_change_log` (
+	`sequence` integer PRIMARY KEY NOT NULL,
+	`nonce` text NOT NULL,
+	`event` text NOT NULL,
+	`channel` text,
+	`onlyUserId` text,
+	`exceptUserId` text,
+	`author` text,
+	`data` text NOT NULL
 );--> statement-breakpoint
-CREATE INDEX `week_entries_learner` ON `week_entries` (`learner`);--> statement-breakpoint
-CREATE INDEX `week_entries_pending` ON `week_entries` (`week`) WHERE "pendingDesigns" is not null;--> statement-breakpoint
-CREATE TABLE `week_posts` (
-	`week` integer NOT NULL,
-	`kind` text NOT NULL,
-	`messageId` text,
-	`dueAt` integer,
-	`isStale` integer NOT NULL,
-	`attemptCount` integer NOT NULL,
-	PRIMARY KEY(`week`, `kind`),
-	FOREIGN KEY (`week`) REFERENCES `weeks`(`id`) ON UPDATE no action ON DELETE cascade
+CREATE TABLE `web_channels` (
+	`name` text PRIMARY KEY NOT NULL,
+	`position` integer NOT NULL
 );--> statement-breakpoint
-CREATE INDEX `week_posts_due` ON `week_posts` (`dueAt`);--> statement-breakpoint
-CREATE TABLE `week_schedules` (
+CREATE TABLE "web_files" (
+	`key` text PRIMARY KEY NOT NULL,
+	"onlyUserId" text,
+	`name` text NOT NULL,
+	`mime` text NOT NULL,
+	`at` integer NOT NULL,
+	`size` integer NOT NULL,
+	`bytes` blob NOT NULL
+);--> statement-breakpoint
+CREATE INDEX `web_files_age` ON `web_files` (`at`,`key`,`size`);--> statement-breakpoint
+CREATE TABLE `web_members` (
+	`id` text PRIMARY KEY NOT NULL,
+	`name` text NOT NULL,
+	`skeleton` text NOT NULL,
+	`isAdministrator` integer NOT NULL
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `web_members_skeleton` ON `web_members` (`skeleton`);--> statement-breakpoint
+CREATE TABLE `web_messages` (
+	`seq` integer PRIMARY KEY NOT NULL,
+	`id` text NOT NULL,
+	`rev` integer NOT NULL,
+	`channel` text NOT NULL,
+	`thread` text NOT NULL,
+	`onlyUserId` text,
+	`author` text NOT NULL,
+	`idempotencyKey` text,
+	`dedupeKey` text,
+	`replies` integer NOT NULL,
+	`body` text NOT NULL
+);--> statement-breakpoint
+CREATE UNIQUE INDEX `web_messages_id` ON `web_messages` (`id`);--> statement-breakpoint
+CREATE UNIQUE INDEX `web_messages_idempotency_key` ON `web_messages` (`idempotencyKey`);--> statement-breakpoint
+CREATE INDEX `web_messages_channel` ON `web_messages` (`channel`,`thread`,`seq`);--> statement-breakpoint
+CREATE TABLE `web_secret` (
 	`id` integer PRIMARY KEY NOT NULL,
-	`platform` text NOT NULL,
-	`workspaceId` text NOT NULL,
-	`channelRef` text NOT NULL,
-	`learner` integer,
-	`weekday` integer NOT NULL,
-	`minuteOfDay` integer NOT NULL,
-	`timezone` text NOT NULL,
-	`nextProblem` text,
-	`isActive` integer NOT NULL,
-	`lastError` text,
-	FOREIGN KEY (`learner`) REFERENCES `learners`(`id`) ON UPDATE no action ON DELETE set null
+	`secret` text NOT NULL
 );--> statement-breakpoint
-CREATE UNIQUE INDEX `week_schedules_workspace` ON `week_schedules` (`platform`,`workspaceId`);--> statement-breakpoint
-CREATE TABLE `weeks` (
-	`id` integer PRIMARY KEY AUTOINCREMENT NOT NULL,
-	`schedule` integer NOT NULL,
-	`problem` text NOT NULL,
-	`channelRef` text NOT NULL,
-	`opensAt` integer NOT NULL,
-	`closesAt` integer NOT NULL,
-	`closedAt` integer,
-	FOREIGN KEY (`schedule`) REFERENCES `week_schedules`(`id`) ON UPDATE no action ON DELETE cascade
-);--> statement-breakpoint
-CREATE INDEX `weeks_schedule` ON `weeks` (`schedule`,`closedAt`);--> statement-breakpoint
-CREATE INDEX `weeks_problem` ON `weeks` (`problem`);--> statement-breakpoint
 CREATE TABLE `workspaces` (
 	`platform` text NOT NULL,
-	`space` text NOT NULL,
-	`removed` integer,
-	`home_channel` text,
-	PRIMARY KEY(`platform`, `space`)
+	`workspaceId` text NOT NULL,
+	`removedAt` integer,
+	`homeChannel` text,
+	PRIMARY KEY(`platform`, `workspaceId`)
 );

@@ -11,22 +11,7 @@ import {
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { retry } from '../../lib/retry.ts';
 
-const ROW_CONVERSIONS: RowConversions = {
-  1: async (tx) => (await import('./upgrade-2.0/index.ts')).convertRows(tx),
-  11: async (tx) => (await import('./upgrade-2.0/designs.ts')).convertDesigns(tx),
-  12: async (tx) => (await import('./upgrade-3.0.ts')).extractDesignTexts(tx),
-  13: async (tx) => {
-    await (await import('./upgrade-3.0-seasons.ts')).convertSeasons(tx);
-    await (await import('./upgrade-3.0.ts')).datePoints(tx);
-    await (await import('./upgrade-3.0-marks.ts')).markEarlierWork(tx);
-    await (await import('./upgrade-3.0.ts')).convertPlans(tx);
-  },
-  14: async (tx) => {
-    await (await import('./upgrade-3.0-lobbies.ts')).convertBookings(tx);
-    await (await import('./upgrade-3.0-ticks.ts')).convertTicks(tx);
-    await (await import('./upgrade-3.0-feedback.ts')).convertBallots(tx);
-  },
-};
+const ROW_CONVERSIONS: RowConversions = {};
 
 /** Brings a database's schema and rows up to date, after backing up an SQLite file. See `applyPendingMigrations`. */
 export const migrateDatabase = (database: Database): Promise<void> =>

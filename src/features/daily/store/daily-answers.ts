@@ -74,8 +74,6 @@ export const dailyAnswerTables = defineTables((schema) => {
       response: json<unknown>().notNull(),
       at: integer().notNull(),
       day: text().notNull(),
-      /** Only version 1.1 and earlier let an answer be changed. */
-      changeCount: integer().notNull(),
       /** The practice session in which the answer was graded. */
       session: integer(),
       /** Whether the post's `split` includes this answer. */
@@ -144,10 +142,9 @@ export function createDailyAnswerRepository(database: Database) {
   );
   const selectAnswer = prepareQuery((db) => db.select().from(dailyAnswers).where(isAnswer));
   const insertAnswer = prepareQuery((db) =>
-    db.insert(dailyAnswers).values({
-      ...placeholdersFor(dailyAnswers, 'postId', 'learner', 'response', 'at', 'day'),
-      changeCount: 0,
-    }),
+    db
+      .insert(dailyAnswers)
+      .values(placeholdersFor(dailyAnswers, 'postId', 'learner', 'response', 'at', 'day')),
   );
   const claimSession = prepareQuery((db) =>
     db
@@ -357,7 +354,6 @@ export function createDailyAnswerRepository(database: Database) {
 
 function toDailyAnswer({
   session,
-  changeCount: _changeCount,
   isInSplit: _isInSplit,
   ...row
 }: RowOf<typeof dailyAnswerTables, 'dailyAnswers'>): DailyAnswer {

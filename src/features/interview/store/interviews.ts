@@ -100,10 +100,6 @@ export const interviewTables = defineTables((schema) => {
       isOver: flag(),
       /** When a finished team interview next needs a reminder or closing. */
       followUpAt: integer(),
-      /** These three are from removed features, and only `/privacy export` reads them. */
-      scorecard: json<unknown>(),
-      selfAssessment: json<unknown>(),
-      draft: json<unknown>(),
       at: integer().notNull(),
     },
     (t) => [

@@ -94,7 +94,7 @@ export interface StudyDaysOffSchedule {
 export type StudyPreferencesUpdate = { readonly [K in keyof StudyPreferences]: StudyPreferences[K] | null };
 
 export const learnerTables = defineTables(
-  ({ table, permanentId, integer, real, text, json, flag, primaryKey, index }) => {
+  ({ table, permanentId, integer, text, json, flag, primaryKey, index }) => {
     const learners = table('learners', {
       /** IDs are never reused, so a job that outlives its learner cannot affect a later one. */
       id: permanentId(),
@@ -105,8 +105,6 @@ export const learnerTables = defineTables(
       hidden: flag(),
       /** The local date of the interview that the learner is preparing for. */
       interviewDate: text(),
-      /** The target recall of the former review plan. It is no longer read, but still appears in exports. */
-      retention: real(),
       /** The weekdays with half the usual review load, from 1 (Monday) to 7 (Sunday). */
       easyDays: json<readonly number[]>().notNull().default(sql`'[]'`),
       preferences: json<StudyPreferences>(),
@@ -285,5 +283,5 @@ export function createLearnerRepository(database: Database) {
   };
 }
 
-const toLearner = ({ createdAt: _since, retention: _retention, ...row }: LearnerRow): Learner =>
+const toLearner = ({ createdAt: _since, ...row }: LearnerRow): Learner =>
   omitNulls({ ...row, easyDays: row.easyDays.length > 0 ? row.easyDays : null });

@@ -96,7 +96,7 @@ export async function assertUpgradable(db: DatabaseConnection): Promise<void> {
   const lastApplied = await readLastAppliedTime(db);
   if (lastApplied > 0 && readMigrations(db.dialect).every(({ folderMillis }) => folderMillis > lastApplied))
     throw new DatabaseOpenError(
-      'this database is older than Quorum 2.0; start commit 93c149558 on it first, and then this version',
+      'this database is older than Quorum 4.0; start commit 52b8efd11 on it first, and then this version',
     );
 }
 
