@@ -1,4 +1,4 @@
-/** Databases as earlier versions left them, with activities in progress, and ways to read them with the drivers alone. */
+/** Databases as version 4.0 left them, with activities in progress, and ways to read them with the drivers alone. */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -13,29 +13,28 @@ import { postgresBinFolder } from './postgres-server.ts';
 
 type Row = Record<string, unknown>;
 
-const MIGRATION_COUNTS = { '2.0': 1, '3.0': 12 };
-type Version = keyof typeof MIGRATION_COUNTS;
+type Fixture = 'from-2.0' | 'played';
 
 export const PATH = [postgresBinFolder, process.env.PATH].join(delimiter);
 const isSqlite = (url: string) => url.startsWith('file:');
 
-function buildSchemaSql(dialect: SqlDialect, version: Version): string {
-  const migrations = readMigrations(dialect).slice(0, MIGRATION_COUNTS[version]);
-  return `${migrations.flatMap(({ sql }) => sql).join('\n')}
+function buildSchemaSql(dialect: SqlDialect): string {
+  const { sql, folderMillis } = readMigrations(dialect)[0]!;
+  // Version 4.0 recorded 16 migrations where a new database records one.
+  const journal = Array.from({ length: 16 }, (_, age) => `('', ${folderMillis - age})`).reverse();
+  return `${sql.join('\n')}
     create table ${MIGRATIONS_TABLE} (id serial primary key, hash text not null, created_at numeric);
-    insert into ${MIGRATIONS_TABLE} (hash, created_at) values ('', ${migrations.at(-1)!.folderMillis})`;
+    insert into ${MIGRATIONS_TABLE} (hash, created_at) values ${journal}`;
 }
 
-/** Fills an empty database. The fixture is an SQLite dump, so Postgres gets that version's migrations and the same rows. */
-export async function loadUsedDatabase(url: string, version: Version = '2.0'): Promise<void> {
+/** Fills an empty database. The fixture is an SQLite dump, so Postgres gets its own baseline and the same rows. */
+export async function loadUsedDatabase(url: string, fixture: Fixture = 'from-2.0'): Promise<void> {
   const db = new Database(isSqlite(url) ? url.slice('file:'.length) : ':memory:');
-  // The dump of 2.0 has its own schema, which migrations from before the baseline built.
-  if (version !== '2.0')
-    db.exec(`pragma foreign_keys = off; begin; ${buildSchemaSql('sqlite', version)}; commit`);
-  db.exec(readFileSync(new URL(`../fixtures/upgrade/${version}.sql`, import.meta.url), 'utf8'));
+  const rows = readFileSync(`tests/fixtures/upgrade/${fixture}.sql`, 'utf8');
+  db.exec(`pragma foreign_keys = off; begin; ${buildSchemaSql('sqlite')}; ${rows} commit`);
   if (!isSqlite(url))
     await withPostgresClient(url, async (client) => {
-      await client.query(buildSchemaSql('postgres', version));
+      await client.query(buildSchemaSql('postgres'));
       // This suspends the foreign keys, so that the tables can be filled in any order.
       await client.query('set session_replication_role = replica');
       const { rows: tables } = await client.query(
@@ -112,8 +111,8 @@ export async function createEmptyDatabase(engine: string) {
   return { url, folder, file, storage: { ...createDeploymentStorage(url, { PATH }), dataFolder: folder } };
 }
 
-export async function createUsedDatabase(engine: string, version?: Version) {
+export async function createUsedDatabase(engine: string, fixture?: Fixture) {
   const database = await createEmptyDatabase(engine);
-  await loadUsedDatabase(database.url, version);
+  await loadUsedDatabase(database.url, fixture);
   return database;
 }
