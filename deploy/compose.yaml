@@ -27,7 +27,7 @@ x-bot: &bot
   stop_grace_period: 15s
   tmpfs: [/tmp]
   volumes:
-    # This holds the optional models, and the certificate keys that an upgrade from version 2.0 imports.
+    # This holds the optional models.
     - data:/quorum/data
     - backups:/quorum/backups
   depends_on:

@@ -6,7 +6,7 @@
  *   npm run -s task -- try-container FOLDER [CHECKOUT]
  *
  * It needs a few gigabytes. FOLDER/base is reused between runs, and FOLDER/image holds the result. Given a CHECKOUT of
- * version 2.0 (93c149558), it builds that image too, compares the CPU time of their restarts and upgrades its volume.
+ * version 2.0 (93c149558), it builds that image too, and compares the CPU time of their restarts.
  *
  * The base image is not pulled. It is approximated by a minimal Debian of the same release, the Node and npm
  * that run this script, and the user `node`. An unsupported Dockerfile instruction aborts the test.
@@ -238,12 +238,6 @@ async function compareWithBaseline(image: BuildStage, baseline: BuildStage): Pro
     console.log(`A restart took ${ownMs} ms of CPU time, and ${baselineMs} ms in version 2.0.`);
     ratios.push(ownMs / baselineMs);
   }
-
-  const upgraded = { ...image, mount: { source: join(baseline.root, 'app/data'), target: '/app/data' } };
-  // Ana has joined in both images, and must be found in the baseline's database.
-  runInImage(image, 'rm data/quorum.db*');
-  await withContainer(upgraded, () => runInImage(upgraded, 'quorum admin add Ana'));
-  console.log('ok: a volume of version 2.0 keeps its database');
 
   const summary = `a restart takes ${median(ratios).toFixed(2)} times the CPU time of version 2.0`;
   assert(median(ratios) <= 0.5, summary);

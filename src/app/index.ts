@@ -46,7 +46,6 @@ import { preloadContent } from './preload.ts';
 import { registerShutdownHandlers } from './shutdown.ts';
 import {
   logJavaGradingAvailability,
-  tryImportKeyFiles,
   tryPrepareSigningKey,
   warnAboutStaleTimeZones,
 } from './startup-checks.ts';
@@ -163,7 +162,6 @@ export async function startApp(
   };
 
   await warnAboutStaleTimeZones(store, log);
-  await tryImportKeyFiles(config, store, issuer, log);
   if (isMcpMode) await startMcpAdapter({ commands, services }, log).then(registerAdapter).then(startServing);
   else {
     preloadContent(services);

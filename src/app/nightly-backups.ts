@@ -25,7 +25,7 @@ export function startNightlyBackups(
   for (const folder of backups.listKept().map((kept) => resolve(kept)))
     log.warn(
       { folder },
-      `The database went missing, and Quorum created an empty one. To get the data back, stop Quorum, move ${resolve(toSqlitePath(url))}* elsewhere and run \`${formatQuorumCommand(`restore ${quoteForShell(folder)}`)}\`. If you have done so or don't need the data, delete that backup.`,
+      `The database went missing, and Quorum created an empty one. To get the data back, stop Quorum and run \`${formatQuorumCommand(`restore ${quoteForShell(folder)}`)}\`. If you have done so or don't need the data, delete that backup.`,
     );
   let finishedNight: number | undefined;
   let failedAt = Number.NEGATIVE_INFINITY;

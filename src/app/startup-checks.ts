@@ -4,10 +4,8 @@ import type { AppLogger } from '../chat/adapter.ts';
 import type { CertificateKeyStore } from '../features/exam/index.ts';
 import type { GradingService } from '../grader/index.ts';
 import { formatInstallationProblem, type InstallationCheck } from '../infra/ops/health.ts';
-import { type AppConfig, getSecretKeys } from '../lib/config.ts';
 import { describeOutdatedTimeZones, findOutdatedTimeZones } from '../lib/time/outdated-zones.ts';
 import type { Store } from './store/index.ts';
-import { importKeyFiles } from './store/key-import.ts';
 
 export async function logJavaGradingAvailability(grading: GradingService, log: AppLogger): Promise<void> {
   const unavailableReason = await grading.getJavaUnavailableReason();
@@ -27,20 +25,6 @@ export async function warnAboutStaleTimeZones(store: Store, log: AppLogger): Pro
   const schedules = await store.schedules.listActive().catch(() => []);
   const zones = outdatedZones.filter((zone) => schedules.some((schedule) => schedule.timezone === zone));
   if (zones.length > 0) log.warn({}, describeOutdatedTimeZones(zones));
-}
-
-export async function tryImportKeyFiles(
-  config: AppConfig,
-  store: Store,
-  issuer: CertificateKeyStore,
-  log: AppLogger,
-): Promise<void> {
-  try {
-    for (const warning of await importKeyFiles(config.DATABASE_URL, store, issuer, getSecretKeys(config)))
-      log.warn({}, warning);
-  } catch (err) {
-    log.warn({ err }, 'failed to move certificate-keys/ into the database; the next start will try again');
-  }
 }
 
 /**

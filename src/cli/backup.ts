@@ -1,11 +1,10 @@
 import { resolve } from 'node:path';
 import type { Command } from '@commander-js/extra-typings';
-import { formatCountWithNoun } from '@quorum/util';
 import { createBackup } from '../infra/backup/index.ts';
 import { isPostgresUrl, redactDatabaseUrl } from '../infra/db/index.ts';
 import { openDatabaseForReading } from '../infra/db/inspect.ts';
 import { toSqlitePath } from '../infra/db/open.ts';
-import { assertNotMoved } from '../infra/db/sql/migrations.ts';
+import { assertNotMoved, assertUpgradable } from '../infra/db/sql/migrations.ts';
 import { resolvePathFromCallerDirectory, writeOutput } from './command-line.ts';
 import { withConfiguredDeploymentStorage } from './configured-deployment.ts';
 import { readDatabaseUrl } from './configured-store.ts';
@@ -22,15 +21,17 @@ export function configureCliCommand(command: Command): void {
       withConfiguredDeploymentStorage(async (source) => {
         const url = readDatabaseUrl();
         const database = await openDatabaseForReading(url);
-        await database.read(assertNotMoved).finally(() => database.close());
+        await database
+          .read(assertNotMoved)
+          .then(() => database.read(assertUpgradable))
+          .finally(() => database.close());
         const now = new Date();
         const folder = requestedFolder ?? resolve('backups', now.toISOString().replace(/:|\.\d+/g, ''));
-        const keyCount = await createBackup(source, folder, now.getTime());
+        await createBackup(source, folder, now.getTime());
         const name = isPostgresUrl(url)
           ? `Postgres database ${redactDatabaseUrl(url)}`
           : `SQLite database ${toSqlitePath(url)}`;
-        const keyFiles = keyCount > 0 ? ` and ${formatCountWithNoun(keyCount, 'certificate key file')}` : '';
-        writeOutput(`Backed up the ${name}${keyFiles} to ${folder}`);
+        writeOutput(`Backed up the ${name} to ${folder}`);
       }),
     );
 }

@@ -9,13 +9,13 @@ import {
   type IssuerKeysAndRevocations,
   issuerKeysAndRevocationsSchema,
   MAX_CERTIFICATE_BYTES,
+  openCertificateKeyStore,
   parseCertificateCode,
   verifyCertificateFile,
 } from '../features/exam/cli.ts';
-import { KEY_FOLDER, listKeyFiles } from '../infra/backup/key-files.ts';
 import { redactDatabaseUrl } from '../infra/db/index.ts';
 import { toSqlitePath } from '../infra/db/open.ts';
-import { getDataFolder } from '../lib/config.ts';
+import { getSecretKeys, readConfig } from '../lib/config.ts';
 import {
   describeReadError,
   EXIT_FAILURE,
@@ -23,7 +23,6 @@ import {
   UsageError,
   writeOutput,
 } from './command-line.ts';
-import { openConfiguredIssuer } from './configured-issuer.ts';
 import { readDatabaseUrl, withConfiguredStore } from './configured-store.ts';
 
 const DETAILS = `
@@ -84,11 +83,6 @@ export function configureCliCommand(command: Command): void {
           throw new UsageError(`There is no such key. The keys are ${keys.join(', ')}.`);
         if (did === keys.at(-1))
           throw new UsageError('That key signs new certificates. Run `quorum certificate rotate` first.');
-        const folder = getDataFolder(readDatabaseUrl());
-        if (listKeyFiles(folder).length > 0)
-          throw new UsageError(
-            `Remove ${KEY_FOLDER}/ from ${folder} first, or the key could be imported again and sign new certificates.`,
-          );
         await store.certificateKeys.delete(did);
         writeOutput(`Deleted ${did}. Revoke the certificates that it signed.`);
       }),
@@ -103,7 +97,9 @@ async function withOwnIssuer<T>(use: (issuer: CertificateKeyStore, store: Store)
   // Someone who only verifies a certificate should not be left with an empty database.
   if (/^file:./.test(url) && !existsSync(toSqlitePath(url))) throw noKeysError;
   return withConfiguredStore(async (store) => {
-    const issuer = await openConfiguredIssuer(url, store);
+    const { SECRET_KEY, SECRET_KEY_FALLBACK } = process.env;
+    const secrets = getSecretKeys(readConfig({ SECRET_KEY, SECRET_KEY_FALLBACK }));
+    const issuer = openCertificateKeyStore(store.certificateKeys, secrets);
     if ((await issuer.listKeys()).length === 0) throw noKeysError;
     return use(issuer, store);
   });

@@ -1,13 +1,10 @@
 import type { Command } from '@commander-js/extra-typings';
 import { sumBy } from 'es-toolkit/math';
-import { createStore } from '../app/store/index.ts';
 import { copyStoreToDatabase, removeMovedMarker, StoreCopyIncompleteError } from '../app/store/move.ts';
 import { DatabaseOpenError, DatabaseUrlError, isPostgresUrl, redactDatabaseUrl } from '../infra/db/index.ts';
 import { getErrorCode } from '../infra/db/sql/errors.ts';
-import type { Database } from '../infra/db/sql/index.ts';
 import { restrictDataFilesToOwner } from '../lib/file-permissions.ts';
 import { EXIT_FAILURE, resolvePathFromCallerDirectory, UsageError, writeOutput } from './command-line.ts';
-import { openConfiguredIssuer } from './configured-issuer.ts';
 
 const EXAMPLE = '--from file:./data/quorum.db --to postgres://quorum@host/quorum';
 const DETAILS = `
@@ -80,8 +77,7 @@ async function migrateStore(from: string, to: string): Promise<void> {
     lastProgressAt = Date.now();
     process.stderr.write(`copying ${table}: ${copiedRows} rows\n`);
   };
-  const importKeyFiles = (source: Database) => openConfiguredIssuer(from, createStore(source));
-  const tables = await copyStoreToDatabase(from, to, reportProgress, importKeyFiles);
+  const tables = await copyStoreToDatabase(from, to, reportProgress);
   // The source still holds personal data, and no bot will start on it again to tighten its permissions.
   restrictDataFilesToOwner(from);
   const lines = tables.map(({ table, rowCount, checksum, adjustedValueCount }) => {

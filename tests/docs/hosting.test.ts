@@ -153,6 +153,17 @@ it.for(METHODS)('leaves the database in place when the copy is damaged, with %s'
   expect(fs.readdirSync(join(clone, 'data'))).toEqual(['quorum.db']);
 });
 
+it.for(METHODS)('leaves the database in place when the backup’s folder is wrong, with %s', (method) => {
+  fs.mkdirSync(join(clone, 'data'));
+  fs.writeFileSync(join(clone, 'data/quorum.db'), '');
+  fs.symlinkSync(LAUNCHER, join(folder, 'quorum'));
+  const steps = readScript('Restore', method).replace(/.* tar .*\n/, '');
+  expect(runShell(`export QUORUM_HOME=$PWD\n${STAND_INS}\n${steps}`).stderr).toContain(
+    'no valid backup.json',
+  );
+  expect(fs.readdirSync(join(clone, 'data'))).toEqual(['quorum.db']);
+});
+
 it('installs a unit that systemd accepts', ({ skip }) => {
   skip(!canRun('systemd-analyze --version'), 'This test needs systemd-analyze.');
   const unit = '~/.config/systemd/user/quorum.service';

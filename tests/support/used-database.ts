@@ -108,7 +108,7 @@ export async function createEmptyDatabase(engine: string) {
   onTestFinished(() => postgres?.drop());
   const file = join(folder, 'quorum.db');
   const url = postgres?.url ?? `file:${file}`;
-  return { url, folder, file, storage: { ...createDeploymentStorage(url, { PATH }), dataFolder: folder } };
+  return { url, folder, file, storage: createDeploymentStorage(url, { PATH }) };
 }
 
 export async function createUsedDatabase(engine: string, fixture?: Fixture) {

@@ -17,10 +17,6 @@ const ROW_CONVERSIONS: RowConversions = {};
 export const migrateDatabase = (database: Database): Promise<void> =>
   applyPendingMigrations(database, ROW_CONVERSIONS, backUpSqliteFile);
 
-/** Migrates a database that has just been restored, and so needs no other backup. */
-export const migrateRestoredDatabase = (database: Database): Promise<void> =>
-  applyPendingMigrations(database, ROW_CONVERSIONS);
-
 /** The transaction holds the write lock, so the copy has exactly the rows that are about to be migrated. */
 async function backUpSqliteFile(tx: Transaction, isUpgrade: boolean): Promise<void> {
   if (tx.dialect !== 'sqlite') return;

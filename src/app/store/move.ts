@@ -14,6 +14,7 @@ import { getErrorCode } from '../../infra/db/sql/errors.ts';
 import { type Database, fetchFirstRowOrThrow, type Transaction } from '../../infra/db/sql/index.ts';
 import {
   assertNotMoved,
+  assertUpgradable,
   COPY_IN_PROGRESS_MARKER_TABLE,
   listTableNames,
   MIGRATIONS_TABLE,
@@ -47,7 +48,6 @@ type ProgressCallback = (table: string, copiedRows: number) => unknown;
  * Copies every table, verifies the copy and marks the source as moved.
  *
  * @param onProgress Is awaited after each page, with the number of the table's rows that this run has copied.
- * @param prepareSource Makes any last changes to the source, once it is up to date and nothing else uses it.
  * @returns The row count and checksum of each table, which are now the same in both databases.
  * @throws DatabaseOpenError if the move is refused, or StoreCopyIncompleteError if it is interrupted or cannot be verified.
  */
@@ -55,7 +55,6 @@ export async function copyStoreToDatabase(
   sourceUrl: string,
   targetUrl: string,
   onProgress: ProgressCallback = () => {},
-  prepareSource?: (source: Database) => Promise<unknown>,
 ): Promise<TableChecksumSummary[]> {
   const locate = (url: string) => (isPostgresUrl(url) ? url : toSqlitePath(url));
   const [sourceLocation, targetLocation] = [locate(sourceUrl), locate(targetUrl)];
@@ -86,8 +85,10 @@ export async function copyStoreToDatabase(
       if (!names.includes(COPY_IN_PROGRESS_MARKER_TABLE)) await migrateIdleDatabase(database, targetUrl);
     });
     await requireExclusiveUse(target, targetUrl);
-    if ((await source.read(readMoveTarget)) === undefined) await prepareSource?.(source);
-    else if (listDifferences(await summarizeAll(source), await summarizeAll(target)))
+    if (
+      (await source.read(readMoveTarget)) !== undefined &&
+      listDifferences(await summarizeAll(source), await summarizeAll(target))
+    )
       await source.read(assertNotMoved);
     const summaries = await copyAndVerify(source, target, onProgress);
     await switchToTarget(source, target, targetName);
@@ -171,7 +172,7 @@ export async function removeMovedMarker(url: string): Promise<string | undefined
   const reader = await openDatabaseForReading(url);
   const target = await reader.read(readMoveTarget).finally(() => reader.close());
   if (target === undefined) return undefined;
-  const database = await openDatabase(url, async () => {});
+  const database = await openDatabase(url, (opened) => opened.read(assertUpgradable));
   await database.write((db) => db.execute(sql`drop table ${movedTable}`)).finally(() => database.close());
   return target;
 }

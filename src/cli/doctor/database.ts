@@ -32,7 +32,7 @@ export async function* diagnoseDatabase(database: Database, onSchemaCurrent: () 
     yield createHealthOkResult('The file passed SQLite’s quick check.');
   else
     return yield createHealthProblemResult(
-      'The file is corrupt or is not a SQLite database. If DATABASE_URL is correct, stop the bot, move the file elsewhere, and restore a backup with `quorum restore`.',
+      'The file is corrupt or is not a SQLite database. If DATABASE_URL is correct, stop the bot and restore a backup with `quorum restore`.',
     );
   const { length } = await database.read(listPendingMigrations);
   if (length > 0)

@@ -111,7 +111,7 @@ export async function runDiagnostics(
     if (!opened.store) return;
     const issuer = openCertificateKeyStore(opened.store.certificateKeys, getSecretKeys(config));
     yield* reportInstallationProblem(createCertificateKeyCheck(issuer, opened.store.certificates));
-    yield* diagnoseCertificateKeys(issuer, getDataFolder(url));
+    yield* diagnoseCertificateKeys(issuer);
   });
   if (opened.database?.dialect === 'sqlite')
     await runSection('backups', () => diagnoseBackups(toSqlitePath(url), now()));

@@ -8,21 +8,16 @@ import {
 } from '../../chat/diagnostics.ts';
 import type { CertificateKeyStore } from '../../features/exam/cli.ts';
 import { AutomaticBackups } from '../../infra/backup/automatic.ts';
-import { KEY_FOLDER, listKeyFiles } from '../../infra/backup/key-files.ts';
 import { formatQuorumCommand } from '../../infra/installation.ts';
 
 /** @throws ConfigError with the message that would stop the next start, if `SECRET_KEY` is wrong. */
-export async function* diagnoseCertificateKeys(issuer: CertificateKeyStore, dataFolder: string): HealthCheck {
+export async function* diagnoseCertificateKeys(issuer: CertificateKeyStore): HealthCheck {
   await issuer.assertSecretFits();
   const keys = await issuer.listKeys();
   const lostCount = keys.filter(({ privateKey }) => !privateKey).length;
   yield createHealthOkResult(
     `Certificate signing keys: ${keys.length || 'none yet (one will be created at the next start)'}${lostCount > 0 ? `, of which ${lostCount} can only verify` : ''}.`,
   );
-  if (listKeyFiles(dataFolder).length > 0)
-    yield createHealthWarningResult(
-      `${KEY_FOLDER}/ in ${dataFolder} still has unencrypted key files. The next start moves them into the database, or logs why it can't.`,
-    );
 }
 
 export async function* diagnoseBackups(databaseFile: string, now: number): HealthCheck {

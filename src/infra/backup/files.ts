@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, createWriteStream } from 'node:fs';
-import { link, mkdir, open, rm } from 'node:fs/promises';
+import { mkdir, open } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 
@@ -23,17 +23,5 @@ export async function syncToDisk(path: string): Promise<void> {
 export async function copyFileAsOwnerOnly(from: string, to: string): Promise<void> {
   await mkdir(dirname(to), { recursive: true, mode: 0o700 });
   await pipeline(createReadStream(from), createWriteStream(to, { flags: 'wx', mode: 0o600, flush: true }));
-  await syncToDisk(dirname(to));
-}
-
-/** Works like `copyFileAsOwnerOnly`, but never leaves a partial file at the destination. */
-export async function copyFileAtomically(from: string, to: string): Promise<void> {
-  const temporaryPath = `${to}.${crypto.randomUUID()}`;
-  try {
-    await copyFileAsOwnerOnly(from, temporaryPath);
-    await link(temporaryPath, to);
-  } finally {
-    await rm(temporaryPath, { force: true });
-  }
   await syncToDisk(dirname(to));
 }

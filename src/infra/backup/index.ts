@@ -1,24 +1,22 @@
 /**
  * A backup is a folder with a database snapshot and a `backup.json` manifest of checksums. The manifest is written
- * last, so a folder without one is an incomplete backup. A 2.0 database comes with its certificate key files.
+ * last, so a folder without one is an incomplete backup.
  */
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import * as z from 'zod';
 import { deriveKeyFromSecret } from '../../chat/keys.ts';
-import { getDataFolder } from '../../lib/config.ts';
 import { isPostgresUrl } from '../db/index.ts';
 import { toSqlitePath } from '../db/open.ts';
+import { classifySchema, describeUpgradeSteps } from '../db/sql/migrations.ts';
+import { quoteForShell } from '../installation.ts';
 import { BackupError, type DatabaseBackupDriver } from './copier.ts';
-import { computeFileChecksum, copyFileAsOwnerOnly, copyFileAtomically, syncToDisk } from './files.ts';
-import { KEY_FILE_PATTERN, listKeyFiles } from './key-files.ts';
+import { computeFileChecksum, syncToDisk } from './files.ts';
 import { createPostgresBackupDriver } from './postgres.ts';
 import { createSqliteBackupDriver } from './sqlite.ts';
 
 const MANIFEST_FILE = 'backup.json';
-/** Version 2.0 also backed up these files if it found them, so its manifests may list them. */
-const OBSOLETE_FILES = ['page.db', 'page-secret'] as const;
 
 const manifestSchema = z.object({
   made: z.iso.datetime(),
@@ -26,19 +24,14 @@ const manifestSchema = z.object({
   automatic: z.enum(['nightly', 'before-upgrade']).optional(),
   /** A short fingerprint that detects a changed `SECRET_KEY` without revealing it. */
   secretKey: z.string().optional(),
-  /** Maps file names to SHA-256 checksums. The allowed names cannot escape the backup folder. */
-  files: z.record(
-    z.union([z.string().regex(KEY_FILE_PATTERN), z.enum(['quorum.db', 'quorum.dump', ...OBSOLETE_FILES])]),
-    z.string(),
-  ),
+  /** Maps paths that cannot escape the folder to SHA-256 checksums. Version 4.0 could list more than the database. */
+  files: z.record(z.string().regex(/^([\w-]+\/)?\w[\w.-]*$/), z.string()),
 });
 
 type Manifest = z.infer<typeof manifestSchema>;
 
 export interface DeploymentStorage {
   readonly backupDriver: DatabaseBackupDriver;
-  /** The data folder, where version 2.0 kept the certificate keys. */
-  readonly dataFolder: string;
   readonly secretKey: string | undefined;
 }
 
@@ -47,46 +40,36 @@ export const createDeploymentStorage = (url: string, env: NodeJS.ProcessEnv): De
   backupDriver: isPostgresUrl(url)
     ? createPostgresBackupDriver(url, env)
     : createSqliteBackupDriver(toSqlitePath(url)),
-  dataFolder: getDataFolder(url),
   secretKey: env.SECRET_KEY ? deriveKeyFromSecret(env.SECRET_KEY, 'backup').toString('hex', 0, 4) : undefined,
 });
 
 /**
- * Backs up the database and any key files that have not been imported into it yet.
+ * Backs up the database.
  *
  * @param folder A folder that does not exist yet. It is removed again if the backup fails.
  * @param now The current time in epoch milliseconds.
- * @returns The number of key files in the backup.
  * @throws BackupError if the folder exists or the database cannot be copied.
  */
 export async function createBackup(
-  { backupDriver, dataFolder, secretKey }: DeploymentStorage,
+  { backupDriver, secretKey }: DeploymentStorage,
   folder: string,
   now: number,
   automatic?: Manifest['automatic'],
-): Promise<number> {
+): Promise<void> {
   await mkdir(dirname(folder), { recursive: true, mode: 0o700 });
   if (existsSync(folder))
     throw new BackupError(`${folder} already exists. Choose a new folder for the backup.`);
   await mkdir(folder, { mode: 0o700 });
   try {
-    await backupDriver.save(join(folder, backupDriver.fileName));
-    // Keys are only ever added, so copying them after the database ensures that every certificate's key is
-    // included.
-    const names = listKeyFiles(dataFolder);
-    for (const name of names) await copyFileAsOwnerOnly(join(dataFolder, name), join(folder, name));
-    const files: Record<string, string> = {};
-    for (const name of [backupDriver.fileName, ...names]) {
-      const file = join(folder, name);
-      await chmod(file, 0o600);
-      await syncToDisk(file);
-      files[name] = await computeFileChecksum(file);
-    }
+    const file = join(folder, backupDriver.fileName);
+    await backupDriver.save(file);
+    await chmod(file, 0o600);
+    await syncToDisk(file);
+    const files = { [backupDriver.fileName]: await computeFileChecksum(file) };
     const text = JSON.stringify({ made: new Date(now).toISOString(), automatic, secretKey, files }, null, 2);
     await writeFile(join(folder, MANIFEST_FILE), `${text}\n`, { mode: 0o600, flush: true });
     await syncToDisk(folder);
     await syncToDisk(dirname(folder));
-    return names.length;
   } catch (error) {
     await rm(folder, { recursive: true, force: true });
     throw error;
@@ -97,31 +80,33 @@ export async function createBackup(
  * Restores a backup. Everything is checked before anything is written, and an interrupted restore can be
  * repeated.
  *
- * @returns When the backup was made, and whether it used a different `SECRET_KEY`.
- * @throws BackupError if the backup is damaged, is for another database engine or would overwrite existing
- *   data.
+ * @returns When the backup was made, whether it used a different `SECRET_KEY`, and the folder to which an existing
+ *   SQLite database was moved.
+ * @throws BackupError if the backup is damaged, too old, too new or for another engine, if the SQLite file is in use,
+ *   or if the Postgres database has tables.
  */
-export async function restoreBackup(
-  { backupDriver, dataFolder, secretKey }: DeploymentStorage,
-  folder: string,
-) {
+export async function restoreBackup({ backupDriver, secretKey }: DeploymentStorage, folder: string) {
   const { made, files, secretKey: originalSecretKey } = await readVerifiedManifest(folder);
   if (!files[backupDriver.fileName])
     throw new BackupError(
       `This is a ${files['quorum.db'] ? 'SQLite' : 'Postgres'} backup. Restore it to the same engine, then use \`quorum migrate-store\` to switch engines.`,
     );
-  await backupDriver.assertEmpty();
-  const names = Object.keys(files).filter((name) => name !== backupDriver.fileName);
-  const existingFiles = names.filter((name) => existsSync(join(dataFolder, name)));
-  for (const name of existingFiles)
-    if (files[name] !== (await computeFileChecksum(join(dataFolder, name))))
-      throw new BackupError(
-        `${join(dataFolder, name)} differs from the file in the backup and will not be overwritten. Move it elsewhere or, if it is a key, rename it to a higher number.`,
-      );
-  for (const name of names)
-    if (!existingFiles.includes(name)) await copyFileAtomically(join(folder, name), join(dataFolder, name));
-  await backupDriver.load(join(folder, backupDriver.fileName));
-  return { made, hasDifferentSecretKey: originalSecretKey !== undefined && originalSecretKey !== secretKey };
+  const copy = join(folder, backupDriver.fileName);
+  const schemaTime = await backupDriver.readSchemaTime(copy);
+  if (schemaTime === 0) throw new BackupError(`${copy} is not a Quorum database. Use a different backup.`);
+  const schema = classifySchema(backupDriver.dialect, schemaTime);
+  if (schema === 'too-new')
+    throw new BackupError('This backup is from a newer version of Quorum. Restore it with that version.');
+  if (schema === 'too-old')
+    throw new BackupError(
+      `This backup is older than Quorum 4.0, which must restore and upgrade it. Nothing was changed. Move any current database out of the way first. ${describeUpgradeSteps(`npm run quorum -- restore ${quoteForShell(folder)}`)}`,
+    );
+  const replacedFolder = await backupDriver.load(copy);
+  return {
+    made,
+    replacedFolder,
+    hasDifferentSecretKey: originalSecretKey !== undefined && originalSecretKey !== secretKey,
+  };
 }
 
 /** @throws BackupError if the folder has no valid manifest. */
@@ -131,7 +116,7 @@ export function readManifest(folder: string): Promise<Manifest> {
     .catch((error) => {
       if (error.code === 'EACCES') throw error;
       throw new BackupError(
-        `${folder} has no valid ${MANIFEST_FILE}. Choose a folder that contains a complete backup from \`quorum backup\`.`,
+        `${folder} has no valid ${MANIFEST_FILE}. Give the path of a complete backup, such as data/backups/NAME or a folder from \`quorum backup\`.`,
       );
     });
 }

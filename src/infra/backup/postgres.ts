@@ -3,7 +3,7 @@ import { unescape as unescapeUrl } from 'node:querystring';
 import { promisify } from 'node:util';
 import { redactDatabaseUrl } from '../db/index.ts';
 import { openDatabaseForReading } from '../db/inspect.ts';
-import { listTableNames } from '../db/sql/migrations.ts';
+import { listTableNames, MIGRATIONS_TABLE } from '../db/sql/migrations.ts';
 import { BackupError, type DatabaseBackupDriver } from './copier.ts';
 
 /**
@@ -19,10 +19,11 @@ export function createPostgresBackupDriver(url: string, env: NodeJS.ProcessEnv):
     return database.read(listTableNames).finally(() => database.close());
   };
   const runClientProgram = async (program: string, ...args: string[]) => {
-    const { address, password } = toLibpqConnection(url);
-    await promisify(execFile)(
+    // A malformed URL is explained when the database is opened.
+    const password = URL.canParse(url) && toLibpqConnection(url).password;
+    const { stdout } = await promisify(execFile)(
       program,
-      ['--no-password', '--no-owner', '--no-acl', `--dbname=${address}`, ...args],
+      ['--no-password', '--no-owner', '--no-acl', ...args],
       {
         env: { ...env, ...(password && { PGPASSWORD: password }) },
       },
@@ -34,8 +35,11 @@ export function createPostgresBackupDriver(url: string, env: NodeJS.ProcessEnv):
       // Report only the first line, because later lines may quote user data.
       throw new BackupError(stderr?.split('\n')[0] || `${program} was terminated.`);
     });
+    return stdout;
   };
+  const formatDatabaseOption = () => `--dbname=${toLibpqConnection(url).address}`;
   return {
+    dialect: 'postgres',
     fileName: 'quorum.dump',
     async save(to) {
       if ((await listTables()).length === 0)
@@ -44,18 +48,31 @@ export function createPostgresBackupDriver(url: string, env: NodeJS.ProcessEnv):
         );
       await runClientProgram(
         'pg_dump',
+        formatDatabaseOption(),
         '--format=custom',
         `--file=${to}`,
         ...TRANSIENT_SCHEMAS.map((name) => `--exclude-schema=${name}`),
       );
     },
-    async assertEmpty() {
+    async readSchemaTime(copy) {
+      const script = await runClientProgram(
+        'pg_restore',
+        '--data-only',
+        `--table=${MIGRATIONS_TABLE}`,
+        '--file=-',
+        copy,
+      );
+      // Each row is a line of tab-separated values that ends with the timestamp.
+      return Math.max(0, ...(script.match(/(?<=\t)\d+$/gm) ?? []).map(Number));
+    },
+    async load(from) {
       if ((await listTables()).length > 0)
         throw new BackupError(
           `${redactDatabaseUrl(url)} already has tables and will not be overwritten. Point DATABASE_URL at a new database (createdb), and restore before starting the bot.`,
         );
+      await runClientProgram('pg_restore', formatDatabaseOption(), '--single-transaction', from);
+      return undefined;
     },
-    load: (from) => runClientProgram('pg_restore', '--single-transaction', from),
   };
 }
 

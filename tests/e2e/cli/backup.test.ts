@@ -1,8 +1,8 @@
 // @module-tag slow
 
+import { hash } from 'node:crypto';
 import {
   appendFileSync,
-  existsSync,
   globSync,
   mkdirSync,
   mkdtempSync,
@@ -14,12 +14,12 @@ import {
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import Database from 'better-sqlite3';
 import { afterAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { openCertificateKeyStore } from '../../../src/features/exam/certificate/keys.ts';
 import { createBackup, createDeploymentStorage, restoreBackup } from '../../../src/infra/backup/index.ts';
 import { redactDatabaseUrl } from '../../../src/infra/db/index.ts';
-import { writeKeyFile } from '../../support/key-files.ts';
 import {
   createTestDatabase,
   isPrivatePostgresUnavailable,
@@ -57,7 +57,6 @@ it.for(['SQLite', 'Postgres'])(
     const [source, target] = [await createEmptyMachine(engine), await createEmptyMachine(engine)];
     const store = await openStore(source.url);
     const { did } = await openCertificateKeyStore(store.certificateKeys).rotateKey();
-    writeKeyFile(source.data, 1);
     const { id } = await store.learners.getOrCreate(createChatUser('Ana'), TEST_NOON_MS);
     let written = 0;
     const writeAnswer = (destination = store) =>
@@ -78,7 +77,7 @@ it.for(['SQLite', 'Postgres'])(
       status: 0,
       stderr: '',
       stdout: expect.stringContaining(
-        `${engine} database ${redactDatabaseUrl(source.url).replace('file:', '')} and 1 certificate key file`,
+        `${engine} database ${redactDatabaseUrl(source.url).replace('file:', '')} to `,
       ),
     });
 
@@ -89,9 +88,8 @@ it.for(['SQLite', 'Postgres'])(
       stderr: expect.stringContaining('SECRET_KEY differs'),
     });
     expect([source.backup, target.data].flatMap(listExposedFiles)).toEqual([]);
-    expect(existsSync(join(target.data, 'certificate-keys'))).toBe(false);
     const restoredStore = await openStore(target.url);
-    expect(await restoredStore.certificateKeys.list()).toMatchObject([{ did }, {}]);
+    expect(await restoredStore.certificateKeys.list()).toMatchObject([{ did }]);
     const cards = (await restoredStore.cards.listByLearner(id)).map(({ question }) =>
       Number(question.slice(1)),
     );
@@ -102,7 +100,8 @@ it.for(['SQLite', 'Postgres'])(
     ]);
     expect(await restoredStore.answers.rebuildActivity()).toBe(cards.length);
     expect(await writeAnswer(restoredStore)).toMatchObject({ isNew: true });
-    await expect(restoreBackup(target, source.backup)).rejects.toThrow('will not be overwritten');
+    if (engine === 'Postgres')
+      await expect(restoreBackup(target, source.backup)).rejects.toThrow('will not be overwritten');
     expect(await restoredStore.cards.listByLearner(id)).toHaveLength(cards.length + 1);
     await restoredStore.close();
 
@@ -121,31 +120,51 @@ it('never overwrites data, rejects damaged backups and leaves no partial results
   await expect(createBackup(source, source.backup, TEST_NOON_MS)).rejects.toThrow('there is no database');
   expect(globSync(`${source.home}/*`)).toEqual([]);
   await (await openStore(source.url)).close();
-  writeKeyFile(source.data, 1);
   await createBackup(source, source.backup, TEST_NOON_MS);
   const third = await createEmptyMachine();
   await restoreBackup(third, source.backup);
   expect(globSync('**', { cwd: third.data }).sort()).toEqual(globSync('**', { cwd: source.data }).sort());
   await expect(createBackup(source, source.backup, TEST_NOON_MS)).rejects.toThrow('Choose a new folder');
-  const expectRestoreError = (message: string) =>
-    expect(restoreBackup(target, source.backup)).rejects.toThrow(message);
 
   mkdirSync(target.data);
-  writeFileSync(join(target.data, 'quorum.db-wal'), '');
-  await expectRestoreError('quorum.db-wal elsewhere');
-  rmSync(target.data, { recursive: true });
-  const pem = writeKeyFile(target.data, 1);
-  await expectRestoreError('1.pem differs');
-  appendFileSync(join(source.backup, 'quorum.db'), 'x');
-  await expectRestoreError('quorum.db is missing or has changed');
-  const manifest = join(source.backup, 'backup.json');
-  writeFileSync(
-    manifest,
-    readFileSync(manifest, 'utf8').replace('certificate-keys/', '../data/certificate-keys/'),
-  );
-  await expectRestoreError('no valid backup.json');
-  expect([
-    readFileSync(join(target.data, 'certificate-keys/1.pem'), 'utf8'),
-    existsSync(join(target.data, 'quorum.db')),
-  ]).toEqual([pem, false]);
+  for (const name of ['quorum.db', 'quorum.db-wal']) writeFileSync(join(target.data, name), name);
+  const bot = new Database(join(target.data, 'quorum.db.lock')).exec('begin; select * from sqlite_schema');
+  const readFiles = (pattern: string) =>
+    globSync(`${target.data}/${pattern}`)
+      .sort()
+      .map((file) => readFileSync(file, 'utf8'));
+  const before = readFiles('*');
+  const expectRefusal = async (
+    message: string,
+    folder = source.backup,
+    storage = createDeploymentStorage(target.url, {}),
+  ) => {
+    await expect(restoreBackup(storage, folder)).rejects.toThrow(message);
+    expect(readFiles('*')).toEqual(before);
+  };
+  await expectRefusal('is in use');
+  bot.close();
+  await expectRefusal('data/backups/', join(target.home, 'quorum-nightly'));
+  await expectRefusal('is not a file', source.backup, createDeploymentStorage(`file:${target.data}`, {}));
+  await createBackup(source, third.backup, TEST_NOON_MS);
+  appendFileSync(join(third.backup, 'quorum.db'), 'x');
+  await expectRefusal('quorum.db is missing or has changed', third.backup);
+  const manifestFile = join(source.backup, 'backup.json');
+  const manifest = JSON.parse(readFileSync(manifestFile, 'utf8'));
+  const addToManifest = (name: string) =>
+    writeFileSync(
+      manifestFile,
+      JSON.stringify({ ...manifest, files: { ...manifest.files, [name]: hash('sha256', '') } }),
+    );
+  addToManifest('../data/quorum.db');
+  await expectRefusal('no valid backup.json');
+
+  // Version 4.0 also backed up the key files that it had left in the data folder.
+  mkdirSync(join(source.backup, 'certificate-keys'));
+  writeFileSync(join(source.backup, 'certificate-keys/1.pem'), '');
+  addToManifest('certificate-keys/1.pem');
+  const { stdout } = await runCliAsync('restore', [source.backup], { DATABASE_URL: target.url }, target.home);
+  expect(stdout).toContain(join(target.data, 'replaced.'));
+  expect(readFiles('replaced.*/*')).toEqual(['quorum.db', 'quorum.db-wal']);
+  expect(readFiles('quorum.db{,-*}')).toEqual([readFileSync(join(source.backup, 'quorum.db'), 'utf8')]);
 });

@@ -36,8 +36,6 @@ export interface CertificateKeyStore {
   /** Returns the key used for signing, and creates one if there is none or its secret has been declared lost. */
   getCurrentKey(): Promise<SigningKey>;
   rotateKey(): Promise<SigningKey>;
-  /** Adds keys, oldest first. One that is already stored keeps its place. */
-  importKeys(privateKeys: readonly KeyObject[]): Promise<void>;
   /** Encrypts the keys that are in plain text or under the fallback with `SECRET_KEY`. Returns whether there were any. */
   encryptKeys(): Promise<boolean>;
   saveStatusLists(did: string, lists: SavedStatusLists): Promise<void>;
@@ -124,7 +122,6 @@ export function openCertificateKeyStore(
       await saveKeys(() => [key]);
       return key;
     },
-    importKeys: (privateKeys) => saveKeys(() => privateKeys.map(toSigningKey)),
     async encryptKeys() {
       if (listKeysToEncrypt(await repository.list()).length === 0) return false;
       await saveKeys(listKeysToEncrypt);

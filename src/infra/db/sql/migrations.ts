@@ -83,7 +83,7 @@ export async function assertNotMoved(db: DatabaseConnection): Promise<void> {
 }
 
 /** Returns the timestamp of the newest migration that has been applied, or 0 if none has. */
-async function readLastAppliedTime(db: DatabaseConnection): Promise<number> {
+export async function readLastAppliedTime(db: DatabaseConnection): Promise<number> {
   if (!(await listTableNames(db)).includes(MIGRATIONS_TABLE)) return 0;
   const { lastApplied } = await fetchFirstRowOrThrow(
     db.select({ lastApplied: sql`coalesce(max(created_at), 0)`.mapWith(Number) }).from(sql`${journal}`),
@@ -91,12 +91,27 @@ async function readLastAppliedTime(db: DatabaseConnection): Promise<number> {
   return lastApplied;
 }
 
+/** Says whether this version can use data whose newest migration has this timestamp. An empty database has 0. */
+export function classifySchema(
+  dialect: SqlDialect,
+  lastApplied: number,
+): 'too-old' | 'supported' | 'too-new' {
+  const times = readMigrations(dialect).map(({ folderMillis }) => folderMillis);
+  if (lastApplied > 0 && lastApplied < Math.min(...times)) return 'too-old';
+  return lastApplied > Math.max(...times) ? 'too-new' : 'supported';
+}
+
+/** Explains in one line how to bring older data up to the baseline. `preparation` runs before version 4.0 starts. */
+export function describeUpgradeSteps(...preparation: string[]): string {
+  const commands = ['git checkout 52b8efd11', 'npm ci', ...preparation, 'npm start'].join(' && ');
+  return `In your clone, run \`${commands}\`. Once Quorum is running, stop it and run \`git checkout - && npm ci\`. For Docker, the package and what the upgrade deletes, see "From before 4.0" in docs/operations/hosting.md.`;
+}
+
 /** @throws DatabaseOpenError if the database is older than the baseline migration. */
 export async function assertUpgradable(db: DatabaseConnection): Promise<void> {
-  const lastApplied = await readLastAppliedTime(db);
-  if (lastApplied > 0 && readMigrations(db.dialect).every(({ folderMillis }) => folderMillis > lastApplied))
+  if (classifySchema(db.dialect, await readLastAppliedTime(db)) === 'too-old')
     throw new DatabaseOpenError(
-      'this database is older than Quorum 4.0; start commit 52b8efd11 on it first, and then this version',
+      `this database is older than Quorum 4.0, which must upgrade it first. Nothing was changed. ${describeUpgradeSteps()}`,
     );
 }
 
@@ -106,7 +121,7 @@ export async function listPendingMigrations(db: DatabaseConnection): Promise<Mig
   await assertNotMoved(db);
   await assertUpgradable(db);
   const lastApplied = await readLastAppliedTime(db);
-  if (migrations.every(({ folderMillis }) => folderMillis < lastApplied))
+  if (classifySchema(db.dialect, lastApplied) === 'too-new')
     throw new DatabaseOpenError(
       'this database was written by a newer version of Quorum; start that version or use another database',
     );

@@ -1,13 +1,9 @@
-import { globSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import { loadCookieSecret } from '../../../../adapters/web/cookie-secret.ts';
-import { importKeyFiles } from '../../../../src/app/store/key-import.ts';
 import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
 import { openStore } from '../../../support/engine.ts';
-import { writeKeyFile } from '../../../support/key-files.ts';
-import { silentLog } from '../../../support/log.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
@@ -67,38 +63,5 @@ describe.each(['SQLite', 'Postgres'])('certificate keys on %s', (engine) => {
     ]);
     await open('c', 'b').encryptKeys();
     expect((await open('c').listKeys())[0]!.privateKey).toBeDefined();
-  });
-
-  it('leaves key files in place when a new database is started beside them', async () => {
-    const { folder, store, open } = await createInstallation();
-    writeKeyFile(folder, 1);
-    for (let start = 0; start < 2; start++) {
-      expect(`${await importKeyFiles(`file:${folder}/q.db`, store, open(), {})}`).toContain(
-        'may belong to another',
-      );
-      await loadCookieSecret({ store: store.webChat, log: silentLog });
-    }
-    expect(readdirSync(join(folder, 'certificate-keys'))).toEqual(['1.pem']);
-  });
-
-  it('imports key files once and in order, and deletes only those that are safely stored', async () => {
-    const { folder, store, open } = await createInstallation();
-    await loadCookieSecret({ store: store.webChat, log: silentLog, secretKey: 'a' });
-    const pems = [2, 10].map((number) => writeKeyFile(folder, number));
-    const runImport = (secretKey = 'a') =>
-      importKeyFiles(`file:${folder}/q.db`, store, open(secretKey), { secretKey });
-    await expect(runImport('typo')).rejects.toThrow(/^SECRET_KEY is not the key/);
-    expect(await store.certificateKeys.list()).toEqual([]);
-
-    writeFileSync(join(folder, 'quorum.db'), '');
-    expect(`${await Promise.all([runImport(), runImport()])}`).toContain('unless you still use');
-    expect(readdirSync(join(folder, 'certificate-keys'))).toHaveLength(2);
-    rmSync(join(folder, 'quorum.db'));
-    pems.push(writeKeyFile(folder, 11));
-    writeFileSync(join(folder, 'certificate-keys/1.pem'), 'damaged');
-    expect(await runImport()).toEqual([expect.stringContaining('1.pem cannot be read')]);
-    expect(readdirSync(join(folder, 'certificate-keys'))).toEqual(['1.pem']);
-    const keys = await open('a').listKeys();
-    expect(keys.map(({ privateKey }) => privateKey!.export({ type: 'pkcs8', format: 'pem' }))).toEqual(pems);
   });
 });

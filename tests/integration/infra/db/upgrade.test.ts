@@ -156,16 +156,28 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
       await createEmptyDatabase(engine),
     ];
     await query(url, `update ${MIGRATIONS_TABLE} set created_at = created_at - 1`);
+    const env = { PATH, DATABASE_URL: url };
     const readContent = async () => (engine === 'SQLite' ? readFileSync(file, 'base64') : readTables(url));
     const before = await readContent();
     await expect(openStore(url)).rejects.toThrow(TOO_OLD);
     await expect(copyStoreToDatabase(url, target.url)).rejects.toThrow(TOO_OLD);
-    expect((await runCliAsync('doctor', [], { DATABASE_URL: url }, folder)).stdout).toContain(TOO_OLD);
+    expect((await runCliAsync('doctor', [], env, folder)).stdout).toContain(TOO_OLD);
     const backup = join(folder, 'backup');
+    expect((await runCliAsync('backup', [backup], env, folder)).stderr).toContain(TOO_OLD);
     await createBackup(storage, backup, 0);
     expect(
       await runCliAsync('restore', [backup], { PATH, DATABASE_URL: target.url }, target.folder),
     ).toMatchObject({ status: 2, stderr: expect.stringContaining(TOO_OLD) });
+    await expect(restoreBackup(storage, backup)).rejects.toThrow(TOO_OLD);
     expect(await readContent()).toEqual(before);
+    expect(await readTables(target.url)).toEqual({});
+  });
+
+  it('is not replaced by a backup from a newer version', async () => {
+    const [source, target] = [await createUsedDatabase(engine), await createUsedDatabase(engine)];
+    await query(source.url, `update ${MIGRATIONS_TABLE} set created_at = 2 * created_at`);
+    const backup = join(source.folder, 'backup');
+    await createBackup(source.storage, backup, 0);
+    await expect(restoreBackup(target.storage, backup)).rejects.toThrow('newer version');
   });
 });
