@@ -11,7 +11,7 @@ import type { DesignServices } from '../features/design/index.ts';
 import type { CertificateKeyStore, ExamServices } from '../features/exam/index.ts';
 import type { ExerciseServices } from '../features/exercises/index.ts';
 import type { HelpServices } from '../features/help/index.ts';
-import type { InterviewServices } from '../features/interview/index.ts';
+import type { InterviewServices, InterviewUnitSource } from '../features/interview/index.ts';
 import type { LeaderboardServices } from '../features/leaderboard/index.ts';
 import type { PlanServices } from '../features/plan/index.ts';
 import type {
@@ -58,7 +58,7 @@ export interface AppServices {
   readonly grading: GradingService;
   readonly learning: LearningService;
   readonly questionGuide: QuestionGuide;
-  readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource;
+  readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;
   /** The same model, with the time and tools to write down a design that a learner describes. */

@@ -68,7 +68,7 @@ export const crossFeatureActions = {
     /** `solo` and `behavioral` work like `/mock start`. The channel can read the result, so a button's label must say so. */
     solo: z.object({ problemId: z.string().optional(), level: integerArg.optional() }),
     behavioral: z.object({ level: integerArg.optional() }),
-    /** Works like `/mock start round=amazon`. `isCompletedAmazonRound` tells whether it was completed. */
+    /** Works like `/mock start round=amazon`. */
     amazon: z.object({ problemId: z.string().optional(), level: integerArg.optional() }),
     /**
      * Shows a model answer, by default its summary. `index` is from `getAnswerSectionIndex`, and 0 is the requirements.

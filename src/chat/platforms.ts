@@ -14,6 +14,8 @@ interface PlatformTraits {
   readonly isBotGuest?: true;
   /** True if any thread may be hidden from members of its channel. Only the platform knows who can read it. */
   readonly hasMembersOnlyThreads?: true;
+  /** True if practice in private counts for the member's group. Slack's direct messages already belong to a workspace. */
+  readonly creditsMembersGroup?: true;
   /** True if there are no threads, so that what would open one continues in the same conversation. */
   readonly lacksThreads?: true;
   /** True if users can click a command that appears in message text. */
@@ -48,6 +50,7 @@ interface PlatformTraits {
 export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   page: {
     name: 'the web app',
+    creditsMembersGroup: true,
     maxFieldLength: 100_000,
     hasClickableCommands: true,
     formatCommand: (command) => command,
@@ -56,6 +59,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   },
   discord: {
     name: 'Discord',
+    creditsMembersGroup: true,
     maxFieldLength: 4000,
     maxMessageLength: 4000,
     truncatesLongFields: true,

@@ -6,6 +6,7 @@ export const unusedServices = {
   questionGuide: { findSectionLink: async () => undefined, describeFixVerdict: async () => '' },
   planAdvisor: {
     describeQuizOutcome: () => undefined,
+    chooseInterviewUnit: async () => undefined,
     listOpenTasks: async () => undefined,
   },
   grading: createGradingService(),

@@ -23,6 +23,7 @@ import { createCertificateRepository } from '../../features/exam/store/certifica
 import { createExamRepository } from '../../features/exam/store/exams.ts';
 import { createBugHuntSolutionRepository } from '../../features/exercises/store/bug-hunt-solutions.ts';
 import { createExerciseAttemptRepository } from '../../features/exercises/store/exercise-attempts.ts';
+import { createAttendanceRepository } from '../../features/interview/store/attendance.ts';
 import { createBehavioralRoundRepository } from '../../features/interview/store/behavioral-rounds.ts';
 import { createInterviewRepository } from '../../features/interview/store/interviews.ts';
 import { createLobbyRepository } from '../../features/interview/store/lobbies.ts';
@@ -89,6 +90,7 @@ export function createStore(opened: Database) {
     practiceSessions: createPracticeSessionRepository(database),
     installations: createSlackInstallationStore(database),
     interviews: createInterviewRepository(database),
+    attendance: createAttendanceRepository(database),
     lobbies: createLobbyRepository(database),
     sketches: createSketchRepository(database),
     behavioralRounds: createBehavioralRoundRepository(database),

@@ -11,7 +11,9 @@ import {
 import { isSqliteFileInUse } from '../../infra/db/sqlite/process-lock.ts';
 import { retry } from '../../lib/retry.ts';
 
-const ROW_CONVERSIONS: RowConversions = {};
+const ROW_CONVERSIONS: RowConversions = {
+  2: async (tx) => (await import('./upgrade-attendance.ts')).storeAttendance(tx),
+};
 
 /** Brings a database's schema and rows up to date, after backing up an SQLite file. See `applyPendingMigrations`. */
 export const migrateDatabase = (database: Database): Promise<void> =>

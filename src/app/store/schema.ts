@@ -15,6 +15,7 @@ import { examTables } from '../../features/exam/store/exams.ts';
 import { examNoticeTables } from '../../features/exam/store/notices.ts';
 import { bugHuntSolutionTables } from '../../features/exercises/store/bug-hunt-solutions.ts';
 import { exerciseAttemptTables } from '../../features/exercises/store/exercise-attempts.ts';
+import { attendanceTables } from '../../features/interview/store/attendance.ts';
 import { behavioralTables } from '../../features/interview/store/behavioral-rounds.ts';
 import { interviewTables } from '../../features/interview/store/interviews.ts';
 import { lobbyTables } from '../../features/interview/store/lobbies.ts';
@@ -45,6 +46,7 @@ const TABLE_GROUPS: readonly TableGroup[] = [
   reviewTables,
   cardTables,
   activityTables,
+  attendanceTables,
   behavioralTables,
   lobbyTables,
   sketchTables,

@@ -17,7 +17,7 @@ import type { LessonPageView } from './store/page-views.ts';
 const PASS_MARK = { count: 4, share: 0.8 };
 const QUIZ_MODES = ['quiz', 'plan'];
 
-type QuizContent = CourseContent & { readonly learning: LearningService };
+type QuizContent = CourseContent & { readonly learning: Pick<LearningService, 'generators'> };
 
 function createLessonFinder(content: QuizContent): (questionId: string) => Lesson | undefined {
   const [lessons, curriculum] = [getQuestionLessons(content), getCurriculum(content)];
@@ -30,7 +30,7 @@ function createLessonFinder(content: QuizContent): (questionId: string) => Lesso
  */
 export function startQuizOnLesson(
   lesson: Lesson,
-  context: QuizContent & Pick<CourseContext, 'learner' | 'now' | 'random'>,
+  context: QuizContent & Pick<CourseContext, 'learning' | 'learner' | 'now' | 'random'>,
 ) {
   const { learning, learner, now, random } = context;
   const findLesson = createLessonFinder(context);

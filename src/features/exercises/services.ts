@@ -25,7 +25,7 @@ export interface ExerciseStore extends TransactionalStore, RunViewStore, Exposur
   readonly bugHuntSolutions: BugHuntSolutionRepository;
   readonly learners: LearnerRepository;
   readonly ratings: RatingRepository;
-  readonly answers: Pick<AnswerRepository, 'record'>;
+  readonly answers: Pick<AnswerRepository, 'findCreditedWorkspace' | 'record'>;
   readonly cards: CardRepository;
 }
 

@@ -17,7 +17,7 @@
  * 8. `behavioral/` is the Leadership Principles round, which has its own state machine. Start with `round.ts`.
  *    `amazon/` joins one to an interview.
  * 9. `sketch.ts` is how a problem is studied without an interview: a sketch, and then the model answer.
- *    `finished.ts` lists the interviews that count toward a member's progress.
+ * 10. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
  */
 
 export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './agenda.ts';
@@ -27,10 +27,13 @@ export {
   AMAZON_ROUND,
   type BehavioralRoundState,
   choosePrinciples,
+  endRound,
+  isRoundOver,
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
-export { hasWholeStory, listFinishedInterviews } from './finished.ts';
-export { isCompletedAmazonRound } from './interview.ts';
+export { getElapsedMs, wasAbandoned } from './clock.ts';
+export { hasWholeStory, isDesignCompleted } from './credit/rules.ts';
+export { type InterviewState, isTeamInterview } from './interview.ts';
 export { DEFAULT_LEVEL, getTargetLevel } from './level.ts';
-export type { InterviewServices } from './services.ts';
+export type { InterviewServices, InterviewUnitSource } from './services.ts';

@@ -5,7 +5,7 @@
 
 import type { InterviewLevel } from '../../content/problems/index.ts';
 import type { TranslationReview } from '../design/index.ts';
-import { type InterviewMinutes, listTopicIds } from './agenda.ts';
+import type { InterviewMinutes } from './agenda.ts';
 import type { PushbackDismissal } from './api.ts';
 import type { CardPosts } from './card/posts.ts';
 import { type Clock, createClock } from './clock.ts';
@@ -50,8 +50,6 @@ export interface InterviewState {
   readonly stories?: { readonly roundId: number; readonly areAllTold: boolean };
   /** How far the wait for a team's feedback has come. See `feedback/follow-up.ts`. */
   readonly feedbackStage?: 'reminded' | 'closed';
-  /** Overrides `isCompletedInterview`. A migration sets it, so that new rules don't undo a plan's completed tasks. */
-  readonly countsAsCompleted?: boolean;
 }
 
 export type Interviewer =
@@ -240,23 +238,3 @@ export function wasDiscussed(interview: InterviewState, topic: string): boolean 
   const isTicked = topic in interview.discussions && made.length + missed.length > 0;
   return isTicked || getDiscussion(interview, topic).answer !== '';
 }
-
-/** Checks whether an interview is over, and discussed its central question and at least half of its agenda. */
-export function isCompletedInterview({ state }: { readonly state: InterviewState }): boolean {
-  const { clock, deepDives } = state;
-  if (clock.status !== 'over') return false;
-  if (state.countsAsCompleted !== undefined) return state.countsAsCompleted;
-  // People may have talked on a call without ticking anything.
-  if (clock.endReason === 'done' && isTeamInterview(state)) return true;
-  const ids = listTopicIds(state).filter((id) => id !== 'hardest');
-  const discussed = ids.filter((id) => wasDiscussed(state, id));
-  const [central = ''] = deepDives;
-  return (
-    (wasDiscussed(state, central) || getDiscussion(state, central).assessment !== undefined) &&
-    2 * discussed.length >= ids.length
-  );
-}
-
-/** Checks whether an interview is the completed design of an Amazon round in which both stories were told. */
-export const isCompletedAmazonRound = (record: { readonly state: InterviewState }): boolean =>
-  record.state.stories?.areAllTold === true && isCompletedInterview(record);

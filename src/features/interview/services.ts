@@ -7,6 +7,7 @@ import type { Platform } from '../../chat/index.ts';
 import type {
   DeliveryRepository,
   DraftRepository,
+  Learner,
   LearnerRepository,
   RatingRepository,
   ThreadBindingRepository,
@@ -19,6 +20,7 @@ import type { DesignRepository, DesignServices, DesignSubmissionRepository } fro
 import type { LearningService } from '../practice/index.ts';
 import type { RunViewStore } from '../run-view/index.ts';
 import type { ExposureStore } from '../season/index.ts';
+import type { Attendance, AttendanceRepository } from './store/attendance.ts';
 import type { BehavioralRoundRepository } from './store/behavioral-rounds.ts';
 import type { InterviewRepository } from './store/interviews.ts';
 import type { LobbyRepository } from './store/lobbies.ts';
@@ -33,6 +35,7 @@ interface InterviewStore
   readonly deliveries: DeliveryRepository;
   readonly interviews: InterviewRepository;
   readonly behavioralRounds: BehavioralRoundRepository;
+  readonly attendance: AttendanceRepository;
   readonly lobbies: LobbyRepository;
   readonly sketches: SketchRepository;
   readonly learners: LearnerRepository;
@@ -43,12 +46,19 @@ interface InterviewStore
   readonly designSubmissions: DesignSubmissionRepository;
 }
 
+/** The marks belong to a feature that builds on this one. */
+export interface InterviewUnitSource {
+  /** Returns the ID of the unit whose Interview mark a round fills, unless every unit has one. */
+  chooseInterviewUnit(learner: Learner, round: Attendance): Promise<string | undefined>;
+}
+
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface InterviewServices {
   readonly store: InterviewStore;
   readonly scenarios: ScenarioRegistry;
   readonly workers: WorkerPool;
   readonly learning: LearningService;
+  readonly planAdvisor: InterviewUnitSource;
   /** The optional local model, which matches messages by meaning. */
   readonly embeddings?: EmbeddingModel;
   /** Transcribes spoken answers. It is absent unless the operator has installed the speech model. */

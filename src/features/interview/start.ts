@@ -29,6 +29,7 @@ import { chooseDeepDives, getTopic, type InterviewMinutes, LEVEL_NAMES } from '.
 import { buildTeamStatusBlocks } from './card/details.ts';
 import { buildTeamOpening, createInterviewCardSource } from './card/interview-card.ts';
 import { buildInvitationReply } from './card/invitation.ts';
+import { recordStart } from './credit/actions.ts';
 import { sayQuestion } from './cues.ts';
 import { buildGeneralNotices } from './general-problems.ts';
 import { createInterviewState, type Interviewer, type InterviewState, isTeamInterview } from './interview.ts';
@@ -135,11 +136,12 @@ export async function createInterview(
         },
       ],
     );
+    if (!record) return undefined;
     // The next request in this thread can be handled before `onOpened` is called. An assistant relays messages itself.
-    if (record && !options.isLedByAssistant) await claimThread(record, context);
-    if (record)
-      for (const interviewer of options.interviewers ?? [])
-        await store.interviews.addParticipant(record.id, interviewer, 'interviewer', MAX_INTERVIEWERS, now);
+    if (!options.isLedByAssistant) await claimThread(record, context);
+    for (const interviewer of options.interviewers ?? [])
+      await store.interviews.addParticipant(record.id, interviewer, 'interviewer', MAX_INTERVIEWERS, now);
+    await recordStart(record, context);
     return record;
   });
 }

@@ -10,9 +10,9 @@ import { getSectionId } from './agenda.ts';
 import { createInterviewCardSource } from './card/interview-card.ts';
 import { syncCard } from './card/live-card.ts';
 import { addTime, tickClock } from './clock.ts';
+import { applyUpdateAndConclude } from './credit/conclude.ts';
 import { say } from './effects.ts';
 import { isInterviewOver, isTeamInterview } from './interview.ts';
-import { applyUpdateAndCredit } from './points.ts';
 import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
 import { type InterviewRecord, toReplyLines } from './store/interviews.ts';
@@ -38,7 +38,7 @@ async function tickInterview(
 ): Promise<void> {
   const { store, outbox, now } = services;
   const at = now();
-  const updated = await applyUpdateAndCredit(services, id, `minute ${at}`, ({ state }) => {
+  const updated = await applyUpdateAndConclude(services, id, `minute ${at}`, ({ state }) => {
     // A model's time is given back when its turn ends, so it must not set off a time limit before then.
     const waitedMs = Math.min(at - (state.pending?.at ?? at), DEFAULT_TURN_TIMEOUT_MS);
     const { clock, announcement = '' } = tickClock(addTime(state.clock, waitedMs), getSectionId(state), at);

@@ -7,12 +7,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../bot/command.ts';
 import { createInterviewNotFoundError, loadInterview, requireInterviewProblem } from './access.ts';
 import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
+import { recordAction, recordAnswer, recordFeedback } from './credit/actions.ts';
+import { applyUpdateAndConclude, concludeIfOver } from './credit/conclude.ts';
 import { saveEnteredDesign } from './design/draft.ts';
 import { type DesignEntry, findDesignInMessage, prepareDesign } from './design/task.ts';
 import type { InterviewEffect, Transition } from './effects.ts';
 import { type InterviewState, isTeamInterview } from './interview.ts';
 import { computeReply } from './interviewer/reply.ts';
-import { applyUpdateAndCredit, creditInterviewMove } from './points.ts';
 import { readCandidateMessage } from './reading/index.ts';
 import type { InterviewContext } from './services.ts';
 import { applyInterviewMove, type InterviewMove } from './state-machine.ts';
@@ -33,6 +34,12 @@ export interface TurnResult {
 
 /** The limit for an answer or message, on platforms that allow this much. */
 export const MAX_INTERVIEW_ANSWER_LENGTH = 10_000;
+const ANSWER_MOVES: readonly InterviewMove['type'][] = [
+  'message',
+  'interviewer-message',
+  'figures',
+  'enter-design',
+];
 
 /**
  * Applies a move and saves it.
@@ -64,7 +71,10 @@ export async function saveMove(
       return { state: interview, lines: [...spoken, ...toReplyLines(effects, now)] };
     });
     if (!saved) throw createInterviewNotFoundError();
-    await creditInterviewMove(saved.record, move, context);
+    if (ANSWER_MOVES.includes(move.type)) await recordAnswer(before, context);
+    // An interviewer's ticks are feedback, which still counts after the end.
+    await (move.type === 'tick' ? recordFeedback : recordAction)(before, context);
+    await concludeIfOver(saved.record, context);
     return saved;
   });
   return { record, effects: listReplyEffects(lines) };
@@ -145,7 +155,7 @@ export async function saveSlowUpdate(
   const transition = savedLines.length > 0 ? undefined : await compute(before);
   if (!transition) return { record: before, effects: listReplyEffects(savedLines) };
   let isStale = false;
-  const saved = await applyUpdateAndCredit(context, id, event, ({ state: stored }) => {
+  const saved = await applyUpdateAndConclude(context, id, event, ({ state: stored }) => {
     const state = rebase(transition.interview, before.state, stored);
     isStale = state === undefined;
     return state

@@ -9,9 +9,12 @@ import type { Award, Credit, EarlierCredit, PointRule, Work } from './types.ts';
 const POINTS = { rightPost: 20, triedPost: 5, interview: 30, answer: 2, task: 10 };
 const WEEKLY_LIMITS = { interview: POINTS.interview, practice: 40 };
 
+/** A team's interview counts once this many unpaused minutes separate Start from its last action. */
+export const TEAM_INTERVIEW_MINUTES = 10;
+
 export const POINT_RULES: readonly string[] = [
   `The season’s post earns ${POINTS.rightPost} points while it is open if your first try is right, and otherwise ${POINTS.triedPost}. Without a season, your first daily question or puzzle of each day counts instead.`,
-  `An interview with another member earns ${POINTS.interview} each, once a week, if it reaches its deep dives or a whole story.`,
+  `An interview with another member earns ${POINTS.interview} each, once a week, if you both take part and it lasts ${TEAM_INTERVIEW_MINUTES} minutes.`,
   `Other practice earns ${POINTS.answer} for a right answer that is new or due, and ${POINTS.task} for first finishing a problem, puzzle, solo interview or exercise stage, up to ${WEEKLY_LIMITS.practice} a week.`,
 ];
 

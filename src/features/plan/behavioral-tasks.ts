@@ -4,7 +4,6 @@ import {
   type BehavioralRoundState,
   choosePrinciples,
   EXPECTED_SCOPE,
-  hasWholeStory,
   listToldStories,
   RETELLING_DAYS,
 } from '../interview/index.ts';
@@ -88,12 +87,8 @@ const FOCUS_NOTE = 'Do that first, and draw on it in the round, which asks its u
 const MIN_INVENTORY_DAYS = 3;
 const EXTRA_MINUTES = { subject: 5, focus: 15 };
 
-/** Lists the rounds in which the learner told a story, in writing or on a call, oldest first. */
-export const trackBehavioralRounds = ({ behavioralRounds }: StudyHistory): StudyTask[] =>
-  behavioralRounds
-    .filter(({ state }) => listToldStories(state).length > 0 || hasWholeStory(state))
-    .sort((a, b) => a.at - b.at)
-    .map(({ at }) => ({ ...BEHAVIORAL_ROUND, completedAt: at }));
+export const trackBehavioralRounds = ({ storyRounds }: StudyHistory): StudyTask[] =>
+  storyRounds.map(({ at }) => ({ ...BEHAVIORAL_ROUND, completedAt: at }));
 
 /** Returns a function that gives the round to take some days before the interview, given the same for the rounds before it. */
 export function createBehavioralRounds(level: InterviewLevel, pastRounds: readonly BehavioralRoundState[]) {

@@ -73,26 +73,31 @@ function createTaskButton({ actionId, id }: StudyTask, label: string, { channelR
   return { action: actionId, label: isPublic ? 'Interview in this channel' : fitButtonLabel(label) };
 }
 
-/** Names a task and gives its button. */
-export function buildNextTaskBlocks(task: StudyTask | undefined, context: PlanContext): MessageBlock[] {
+/** Names a task and gives its button, followed by any others that lead elsewhere. */
+export function buildNextTaskBlocks(
+  task: StudyTask | undefined,
+  context: PlanContext,
+  ...others: Button[]
+): MessageBlock[] {
   if (!task) return [text('**You’ve done everything for now.** Use `/review` to keep it fresh.')];
   return [
     text(
       `**Next: ${task.title}.** ${task.note ?? `It takes about ${formatCountWithNoun(task.durationMinutes, 'minute')}.`}`,
     ),
-    buttons({
-      ...createTaskButton(task, fitButtonLabel(task.title, 'Start the next task'), context),
-      style: 'primary',
-    }),
+    buttons(
+      {
+        ...createTaskButton(task, fitButtonLabel(task.title, 'Start the next task'), context),
+        style: 'primary',
+      },
+      ...others.filter(({ action }) => action !== task.actionId),
+    ),
   ];
 }
 
-/** @param taskAbove A task whose button the message already has. The card then has no primary button of its own. */
 export function buildCardBlocks(
   state: StudyState,
   unitId: string | undefined,
   context: PlanContext,
-  taskAbove?: StudyTask,
 ): MessageBlock[] {
   const { unit, extras, seasonNote, next } = buildCard(state, unitId);
   const markButtons = unit.marks.flatMap(({ kind, label, task, isWaiting }) =>
@@ -101,14 +106,10 @@ export function buildCardBlocks(
   const extraButtons = extras.map((task) =>
     createTaskButton(task, `${isCompleted(task) ? '✓ ' : ''}${task.title}`, context),
   );
-  const isNext = ({ action }: Button) => !taskAbove && action === next?.actionId;
-  if (!taskAbove && ![...markButtons, ...extraButtons].some(isNext))
-    extraButtons.push(createContinueButton());
+  const isNext = ({ action }: Button) => action === next?.actionId;
+  if (![...markButtons, ...extraButtons].some(isNext)) extraButtons.push(createContinueButton());
   const buildRows = (row: readonly Button[]) =>
-    chunk(
-      row.filter(({ action }) => action !== taskAbove?.actionId),
-      BUTTONS_PER_ROW,
-    ).map((part) =>
+    chunk(row, BUTTONS_PER_ROW).map((part) =>
       buttons(...part.map((button): Button => (isNext(button) ? { ...button, style: 'primary' } : button))),
     );
   const lines = unit.marks.map(

@@ -98,14 +98,13 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
   }
 
   // An interview on any other problem completes the one that the plan had next.
-  for (const { at, problemId, isAmazonRound, isCandidate } of history.interviews) {
+  for (const { at, problem, isAmazonRound } of history.interviews) {
     const day = toDay(at);
-    if (!problemId || day < startedOn) continue;
+    if (!problem || day < startedOn) continue;
     const isLate =
       day >= addDays(interviewDate, -FINAL_ROUND_DAYS) ||
       base.every(({ completedAt = Infinity }) => completedAt <= at);
-    if (isAmazonRound && isCandidate && isLate && !isCompleted(finalRound))
-      finalRound = { ...finalRound, completedAt: at };
+    if (isAmazonRound && isLate && !isCompleted(finalRound)) finalRound = { ...finalRound, completedAt: at };
     else if (!base.some(({ kind, completedAt }) => kind === 'mock' && completedAt === at)) {
       const next = sortByUnit(cut(day).tasks).find((task) => task.kind === 'mock' && !isCompleted(task));
       if (next) base[base.indexOf(next)] = { ...next, completedAt: at };

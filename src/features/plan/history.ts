@@ -2,10 +2,11 @@
 
 import { memoize } from 'es-toolkit/function';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
-import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../infra/db/index.ts';
+import type { ChannelRef } from '../../chat/index.ts';
+import { getWorkspaceScope, type Learner } from '../../infra/db/index.ts';
 import { listReadPages } from '../course/index.ts';
 import { hasPassedKnowledgeExam } from '../exam/index.ts';
-import { getTargetLevel, listFinishedInterviews } from '../interview/index.ts';
+import { getTargetLevel } from '../interview/index.ts';
 import { loadExposure } from '../season/index.ts';
 import type { PlanSources } from './services.ts';
 
@@ -15,7 +16,7 @@ const MAX_REJECTED_DESIGNS = 100;
 /** A reminder has no channel, and so uses the season of any workspace that the learner belongs to. */
 export interface StudyRequest extends PlanSources {
   readonly learner: Learner;
-  readonly channelRef?: WorkspaceIdentity;
+  readonly channelRef?: ChannelRef;
   now(): number;
 }
 
@@ -23,6 +24,7 @@ export async function loadStudyHistory(request: StudyRequest) {
   const { store, learning, scenarios, learner, channelRef } = request;
   const { id } = learner;
   const now = request.now();
+  const workspace = channelRef && (await store.answers.findCreditedWorkspace(id, channelRef));
   const [
     exposure,
     pageViews,
@@ -33,14 +35,14 @@ export async function loadStudyHistory(request: StudyRequest) {
     unacceptedDesigns,
     viewedAnswerIds,
     exerciseAttempts,
-    interviews,
+    attendance,
     behavioralRounds,
     puzzlePlays,
     sketches,
     simulationViews,
     exams,
   ] = await Promise.all([
-    loadExposure({ learner, scope: channelRef && getWorkspaceScope(channelRef) }, request, now),
+    loadExposure({ learner, scope: workspace && getWorkspaceScope(workspace) }, request, now),
     store.pageViews.listByLearner(id),
     store.answers.listSummaries(id),
     store.questionReports.listSetAside(id),
@@ -49,7 +51,7 @@ export async function loadStudyHistory(request: StudyRequest) {
     store.designSubmissions.listUnaccepted(id, 0, MAX_REJECTED_DESIGNS),
     store.designSubmissions.listViewedProblems(id),
     store.exerciseAttempts.listByLearner(id),
-    listFinishedInterviews(id, store),
+    store.attendance.listByLearner(id),
     store.behavioralRounds.listByLearner(id, MAX_BEHAVIORAL_ROUNDS),
     store.puzzlePlays.list(id),
     store.sketches.listByLearner(id),
@@ -63,16 +65,15 @@ export async function loadStudyHistory(request: StudyRequest) {
     acceptedDesigns,
     unacceptedDesigns,
     exerciseAttempts,
-    interviews,
+    interviews: attendance.filter(({ countedAs }) => countedAs),
+    storyRounds: attendance.filter(({ hasStories }) => hasStories),
     behavioralRounds,
     finishedPuzzles,
     sketches,
     simulationViews,
   };
-  const firstReadings = indexEarliest(
-    listReadPages(pageViews, answers, request),
-    ({ lesson, page }) => `${lesson}#${page}`,
-  );
+  const readPages = listReadPages(pageViews, answers, request);
+  const firstReadings = indexEarliest(readPages, ({ lesson, page }) => `${lesson}#${page}`);
   const firstAnswers = indexEarliest(answers, ({ question }) => question);
   const toDay = memoize((at: number) => getLearnerStudyDate(learner, at));
   return {
@@ -95,6 +96,7 @@ export async function loadStudyHistory(request: StudyRequest) {
       firstAnswers.values(),
       ({ question }) => learning.generators.get(question)?.scenarioId,
     ),
+    readPages,
     findReadingTime: (lessonId: string, pageId: string) => firstReadings.get(`${lessonId}#${pageId}`)?.at,
     hiddenQuestionIds,
     viewedAnswerIds,

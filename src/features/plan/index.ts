@@ -5,7 +5,7 @@
  *
  * Reading order:
  * 1. `history.ts` reads the records. The `*-tasks.ts` files and `unit-questions.ts` say how far each task has come.
- * 2. `marks.ts` gives each unit its five marks, and `card.ts` shows them.
+ * 2. `marks.ts` gives each unit its five marks, and `card.ts` shows them. `interview-unit.ts` places an interview.
  * 3. `list.ts` turns the syllabus's priorities into tasks, and `skip.ts` takes one off the list.
  * 4. `goal.ts` has the date, level and hours, which `calendar.ts` divides among the days. `cut.ts` keeps the tasks that
  *    fit, and `schedule.ts` deals them out.
@@ -15,5 +15,6 @@
  */
 
 export { parseInterviewDate, saveStudyGoal } from './goal.ts';
+export { chooseInterviewUnit } from './interview-unit.ts';
 export type { PlanServices } from './services.ts';
 export { createStudyPlanAdvisor } from './views.ts';

@@ -97,8 +97,8 @@ export async function buildStudyList(
     ...notation,
     ...history.sketches.map(({ problem, at }) => ({ ...trackProblem(problem, history), completedAt: at })),
     ...designs.map(({ problem, followUp }) => trackDesign(problem, followUp > 0, history)),
-    ...history.interviews.flatMap(({ problemId, at }) =>
-      problemId ? { ...createMock(problemId, history.level), completedAt: at } : [],
+    ...history.interviews.flatMap(({ problem, at }) =>
+      problem ? { ...createMock(problem, history.level), completedAt: at } : [],
     ),
     ...trackLaterPuzzles(history),
     ...trackExercises(history),
@@ -170,7 +170,7 @@ function trackInterview(
       path: `/units/${id}`,
     }),
     key: `problem_${secondProblem}`,
-    completedAt: interviews.find(({ problemId }) => problemId === secondProblem)?.at,
+    completedAt: interviews.find(({ problem }) => problem === secondProblem)?.at,
   };
 }
 

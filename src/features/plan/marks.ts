@@ -1,6 +1,5 @@
 /** Derives each unit's five marks from the learner's records, so a mark is earned wherever the work was done. */
 import { capitalize } from '@quorum/util';
-import { maxBy } from 'es-toolkit/array';
 import { sumBy } from 'es-toolkit/math';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { listUnits, type Unit } from '../../content/syllabus.ts';
@@ -26,10 +25,7 @@ export interface MarkedUnit extends Unit {
   readonly marks: readonly Mark[];
 }
 
-type Interview = StudyHistory['interviews'][number];
-
 export function markUnits(history: StudyHistory): MarkedUnit[] {
-  const interviews = assignInterviews(history);
   return listUnits().map((unit, index) => {
     const [first, second] = [unit.simulation, unit.secondSimulation ?? unit.simulation];
     const simulation = trackSimulation(first, unit, history);
@@ -44,7 +40,7 @@ export function markUnits(history: StudyHistory): MarkedUnit[] {
       ),
       markQuestions(unit, history),
       createMark('problem', trackProblem(unit.problem, history), getProblemTitle(unit.problem)),
-      markInterview(unit, interviews.get(unit), history),
+      markInterview(unit, history),
     ];
     return {
       ...unit,
@@ -96,10 +92,10 @@ function markQuestions(unit: Unit, history: StudyHistory): Mark {
 }
 
 function markInterview(
-  { secondProblem }: Unit,
-  finished: Interview | undefined,
-  { exposure, seenProblems, level }: StudyHistory,
+  { id, secondProblem }: Unit,
+  { exposure, seenProblems, level, interviews }: StudyHistory,
 ): Mark {
+  const finished = interviews.find(({ unitId }) => unitId === id);
   const isForLater =
     exposure.reservedProblemIds.has(secondProblem) && !exposure.currentProblemIds.has(secondProblem);
   const problemId = isForLater || seenProblems.has(secondProblem) ? undefined : secondProblem;
@@ -113,45 +109,11 @@ function markInterview(
     return createMark(
       'interview',
       task,
-      finished.problemId ? getProblemTitle(finished.problemId) : 'Behavioral round',
+      finished.problem ? getProblemTitle(finished.problem) : 'Behavioral round',
     );
   return createMark(
     'interview',
     task,
     `${problemId ? getProblemTitle(problemId) : 'Any problem'}, alone or in either role`,
   );
-}
-
-/**
- * An interview on a unit's second problem fills that unit. Each of the others fills the unfilled unit that the learner
- * last worked on before it, or else the first.
- */
-function assignInterviews(history: StudyHistory): Map<Unit, Interview> {
-  const assigned = new Map<Unit, Interview>();
-  const others: Interview[] = [];
-  for (const interview of history.interviews) {
-    const unit = listUnits().find(({ secondProblem }) => secondProblem === interview.problemId);
-    if (unit && !assigned.has(unit)) assigned.set(unit, interview);
-    else others.push(interview);
-  }
-  for (const interview of others) {
-    const unit = maxBy(
-      listUnits().filter((one) => !assigned.has(one)),
-      (one) => findLastWorkTime(one, interview.at, history),
-    );
-    if (unit) assigned.set(unit, interview);
-  }
-  return assigned;
-}
-
-function findLastWorkTime(unit: Unit, until: number, history: StudyHistory): number {
-  const times = [
-    ...[unit.simulation, unit.secondSimulation].map(
-      (one) => one && trackSimulation(one, unit, history).completedAt,
-    ),
-    ...unit.sections.map(({ lessonId, pageId }) => history.findReadingTime(lessonId, pageId)),
-    ...unit.questions.map(({ id }) => history.firstAnswers.get(id)?.at),
-    trackProblem(unit.problem, history).completedAt,
-  ];
-  return Math.max(...times.map((at = 0) => (at <= until ? at : 0)));
 }

@@ -44,18 +44,18 @@ export function listSuggestions(state: StudyState, unitId?: string): StudyTask[]
       latest?.kind === 'design' && latest.id === problem && !history.viewedAnswerIds.includes(problem),
   );
   return [
+    ...listPlannedTasks(state),
     ...justDesigned
       .filter(({ id }) => id === (unitId ?? id))
       .map(({ id, problem }) => ({ ...createAnswerTask(problem), unitId: id })),
     ...listOpenMarkTasks(units.find(({ id }) => id === unitId)),
-    ...listPlannedTasks(state),
     ...list.remedies,
     ...[findCurrentUnit(state), ...units].flatMap(listOpenMarkTasks),
     ...(history.hasPassedExam ? [] : [EXAM]),
   ];
 }
 
-/** Prefers a task of the given unit. It returns `undefined` only if nothing is left. */
+/** Returns the plan's next task or, without a plan, prefers the given unit's. It returns `undefined` only if nothing is left. */
 export function chooseNextTask(state: StudyState, unitId?: string): StudyTask | undefined {
   const { today, skippedKeys } = state.history;
   return listSuggestions(state, unitId).find(

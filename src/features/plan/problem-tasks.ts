@@ -136,7 +136,7 @@ export const trackProblem = (
     [
       sketches.find(({ problem }) => problem === id)?.at,
       acceptedDesigns.find(({ problem, followUp }) => problem === id && followUp === 0)?.at,
-      interviews.find(({ problemId, isCandidate }) => problemId === id && isCandidate)?.at,
+      interviews.find(({ problem, role }) => problem === id && role === 'candidate')?.at,
     ],
     1,
   ),

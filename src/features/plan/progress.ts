@@ -53,9 +53,10 @@ export function describeUnits(state: StudyState): UnitProgress[] {
 
 export async function loadProgress(context: PlanContext) {
   const { learning, learner, channelRef, now } = context;
+  const workspace = await context.store.answers.findCreditedWorkspace(learner.id, channelRef);
   const [state, memory] = await Promise.all([
     loadStudyState(context),
-    learning.getProgress(learner, getWorkspaceScope(channelRef), now()),
+    learning.getProgress(learner, getWorkspaceScope(workspace), now()),
   ]);
   const overview: ProgressOverview = {
     ...measureProgress(state),

@@ -14,11 +14,11 @@ import type { ExposureStore } from '../season/index.ts';
 /** What computing a plan reads. This feature has no tables, because the goal and the skips are part of the learner's settings. */
 export interface PlanSources {
   readonly store: TransactionalStore &
-    ExposureStore &
+    Omit<ExposureStore, 'attendance'> &
     LeaderboardStore &
     Omit<CourseServices['store'], 'exams'> &
     Pick<ExamServices['store'], 'exams'> &
-    Pick<InterviewServices['store'], 'interviews' | 'behavioralRounds' | 'lobbies' | 'sketches'> & {
+    Pick<InterviewServices['store'], 'attendance' | 'behavioralRounds' | 'lobbies' | 'sketches'> & {
       readonly designSubmissions: DesignSubmissionRepository;
       readonly questionReports: QuestionReportRepository;
       readonly puzzlePlays: PuzzlePlayRepository;

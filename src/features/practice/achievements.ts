@@ -23,12 +23,12 @@ interface Achievement extends Pick<NewAnswer, 'topic' | 'level' | 'eventKey' | '
   /** Tells apart the achievements that share an ID, such as the puzzles with one kind of bug. */
   readonly detail: string;
   readonly learner: Learner;
-  /** The channel whose leaderboard, and whose workspace's, gets the points. */
+  /** Where the work was done. See `findCreditedWorkspace` for whose leaderboard gets the points. */
   readonly channelRef: ChannelRef;
 }
 
 interface AchievementStore {
-  readonly answers: Pick<AnswerRepository, 'record'>;
+  readonly answers: Pick<AnswerRepository, 'record' | 'findCreditedWorkspace'>;
   readonly seasons: Pick<SeasonRepository, 'getGroup'>;
 }
 
@@ -56,7 +56,8 @@ export async function recordAchievement(
   result: AchievementResult | ((history: PriorAnswerState) => AchievementResult),
   store: AchievementStore,
 ): Promise<Award> {
-  const answer = toAnswer(achievement);
+  const workspace = await store.answers.findCreditedWorkspace(achievement.learner.id, achievement.channelRef);
+  const answer = { ...toAnswer(achievement), scope: getWorkspaceScope(workspace) };
   const group = await store.seasons.getGroup(answer.scope);
   let hasReachedLimit = false;
   const { review } = await store.answers.record(answer, (history, earlier) => {

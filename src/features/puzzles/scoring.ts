@@ -49,12 +49,13 @@ export async function creditAttempt(
   context: PuzzleContext,
 ): Promise<string | undefined> {
   const { store, learning, learner, channelRef } = context;
-  const posts = await store.dailyPosts.listPuzzlePosts(puzzle.id, learner.id, channelRef);
+  const workspace = await store.answers.findCreditedWorkspace(learner.id, channelRef);
+  const posts = await store.dailyPosts.listPuzzlePosts(puzzle.id, learner.id, workspace);
   const open = posts.filter((post) => post.at <= at && at < post.closesAt);
   // Finishing in a post's channel enters it too. Finishing elsewhere doesn't, because the result would name the player there.
   const entered = open.find((post) => post.isEntered || isRequestFromChannel(post.channelRef, context));
   if (entered && !entered.isEntered) await enterDailyPost(entered.id, at, context);
-  // A member has only one first try, so it counts for the season's post wherever in the workspace they made it.
+  // A member has only one first try, so it counts for the season's post wherever they made it.
   const played = open.find(({ isSeason }) => isSeason) ?? entered;
   const isRight = isPuzzleSolved(result);
   const post = played && !usedAssistant ? { at: played.at, isSeason: played.isSeason, isRight } : undefined;

@@ -31,8 +31,8 @@ export interface Exposure {
 export interface ExposureStore {
   readonly seasons: SeasonRepository;
   readonly cards: { listByLearner(learner: number): Promise<readonly { readonly question: string }[]> };
-  readonly interviews: {
-    listAttended(learner: number): Promise<readonly { state: { problem: string }; at: number }[]>;
+  readonly attendance: {
+    listByLearner(learner: number): Promise<readonly { seenProblem: string | null; at: number }[]>;
   };
   readonly designSubmissions: {
     listSeenProblems(learner: number): Promise<readonly { problem: string; at: number }[]>;
@@ -90,11 +90,11 @@ const canWaitFor = ({ endsOn }: UnitWeek, learner: Learner | undefined, now: num
 
 async function loadSeenProblems(learner: number, store: ExposureStore): Promise<Map<string, number>> {
   const [interviews, designs] = await Promise.all([
-    store.interviews.listAttended(learner),
+    store.attendance.listByLearner(learner),
     store.designSubmissions.listSeenProblems(learner),
   ]);
   return new Map(
-    [...interviews.map(({ state, at }) => ({ problem: state.problem, at })), ...designs]
+    [...interviews.flatMap(({ seenProblem: problem, at }) => (problem ? { problem, at } : [])), ...designs]
       .sort((a, b) => a.at - b.at)
       // An old record may name its problem by a former ID.
       .map(({ problem, at }) => [getProblemCatalog().find(problem)?.id ?? problem, at]),

@@ -16,6 +16,12 @@ export const getWorkspaceScope = ({
   workspaceId,
 }: Pick<ChannelRef, 'platform' | 'workspaceId'>): string => `${platform}:${workspaceId}`;
 
+/** Reverses `getWorkspaceScope`. */
+export function parseWorkspaceScope(scope: string): WorkspaceIdentity {
+  const [platform, ...rest] = scope.split(':');
+  return { platform: platform as ChannelRef['platform'], workspaceId: rest.join(':') };
+}
+
 /** Identifies a Discord server, a Slack workspace or the web app. */
 export type WorkspaceIdentity = Pick<ChannelRef, 'platform' | 'workspaceId'>;
 

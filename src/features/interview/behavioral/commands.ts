@@ -3,12 +3,7 @@
 import { getElementOrThrow } from '@quorum/util';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
-import {
-  type ActionInteraction,
-  getFormFieldValue,
-  type RemovedChannelPredicate,
-  UserError,
-} from '../../../bot/command.ts';
+import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
 import { getLearnerStudyDate } from '../../../bot/learner-days.ts';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
@@ -28,6 +23,8 @@ import { countDaysBetween } from '../../../lib/time/index.ts';
 import { buildInvitationReply, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
+import { recordFeedback, recordStart } from '../credit/actions.ts';
+import { concludeIfOver } from '../credit/conclude.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
@@ -55,13 +52,11 @@ import { type Principle, searchPrinciples, toPrincipleSlug } from './question-ba
 import {
   canPartnerJoin,
   createRound,
-  endRound,
   formatBehavioralRoomId,
   formatThreadSubject,
   isRoundOver,
   listToldStories,
   nameRound,
-  ROUND_EXPIRY_MS,
 } from './round.ts';
 import {
   buildFeedbackBlocks,
@@ -71,6 +66,7 @@ import {
   recordSelfAssessment,
 } from './self-assessment.ts';
 import { describeEnd, formatCurrentPrompt } from './state-machine.ts';
+import { closeRound } from './timekeeper.ts';
 import { askToEndRound, leaveRound, playRoundMove } from './turn.ts';
 import {
   buildAnswerForm,
@@ -135,6 +131,9 @@ export async function startBehavioralRound(
     );
     await claimThread(created, context, formatThreadSubject(created.id));
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
+    await recordStart(created, context);
+    for (const { id } of await store.behavioralRounds.listActive(learner.id))
+      if (id !== created.id) await closeRound(id, context);
     return created;
   });
   const previous = past.find((other) => other.id !== round.id);
@@ -226,17 +225,6 @@ export async function endBehavioralRound(context: InterviewContext): Promise<Rep
   return round && playRoundMove(round, { type: 'end' }, context);
 }
 
-export async function endBehavioralRoundsInRemovedChannels(
-  isRemoved: RemovedChannelPredicate,
-  { store, now }: InterviewServices,
-): Promise<void> {
-  for (const { id, channelRef } of await store.behavioralRounds.listActiveSince(now() - ROUND_EXPIRY_MS)) {
-    if (!isRemoved(channelRef)) continue;
-    await store.threads.release(channelRef);
-    await store.behavioralRounds.update(id, ({ state }) => ({ state: endRound(state) }));
-  }
-}
-
 async function joinRound({ id, state, partner }: BehavioralRound, context: InterviewContext): Promise<Reply> {
   const { store, learner, now } = context;
   if (isRoundOver(state, now())) throw new UserError('This round is over.');
@@ -290,11 +278,15 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
     isResultPublic: true,
     form: ({ args }) => buildFeedbackForm(args.roundId),
     async run(interaction, context) {
-      const { roundId } = interaction.args;
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
-      await context.store.behavioralRounds.saveFeedback(roundId, feedback);
+      await context.store.transaction(async () => {
+        const round = await loadRound(interaction, context);
+        await context.store.behavioralRounds.saveFeedback(round.id, feedback);
+        await recordFeedback(round, context);
+        await concludeIfOver(round, context);
+      });
       return reply(
         text(
           `**${formatRequesterName(context)}** left feedback. It is in the candidate’s private self-assessment.`,

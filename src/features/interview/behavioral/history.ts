@@ -2,7 +2,9 @@
 
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/index.ts';
+import { describeOutcome } from '../credit/outcome.ts';
 import type { InterviewContext } from '../services.ts';
+import type { Attendance } from '../store/attendance.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { behavioralActions } from './actions.ts';
 import { findQuestion, getPrinciples } from './question-bank.ts';
@@ -40,7 +42,8 @@ export function formatStoryCoverage(rounds: readonly BehavioralRound[]): string 
 export const isListedAlone = ({ state }: BehavioralRound): boolean => !state.amazon?.hasReachedDesign;
 
 /** Describes a round for a list of rounds. */
-export function summarizeRound({ id, at, state, partner }: BehavioralRound, now: number) {
+export function summarizeRound(round: BehavioralRound, records: readonly Attendance[], now: number) {
+  const { id, at, state, partner } = round;
   const stories = listToldStories(state);
   const principles = stories.flatMap(({ questionId }) => findQuestion(questionId)?.principle.name ?? []);
   // A partner may have heard stories that the bot didn't.
@@ -53,17 +56,20 @@ export function summarizeRound({ id, at, state, partner }: BehavioralRound, now:
     id,
     at,
     title: [...new Set(principles)].join(' · ') || nameRound(state).title,
-    status: isRoundOver(state, now) ? result : 'in progress',
+    status: isRoundOver(state, now) ? `${result}, ${describeOutcome(round, records)}` : 'in progress',
   };
 }
 
 /** Builds the behavioral section of `/mock history`, which is empty if there are no rounds to show. */
-export async function buildBehavioralHistoryBlocks(context: InterviewContext): Promise<MessageBlock[]> {
+export async function buildBehavioralHistoryBlocks(
+  records: readonly Attendance[],
+  context: InterviewContext,
+): Promise<MessageBlock[]> {
   const past = await listPastRounds(context);
   const rounds = past
     .filter(isListedAlone)
     .slice(0, MAX_HISTORY_ROUNDS)
-    .map((round) => summarizeRound(round, context.now()));
+    .map((round) => summarizeRound(round, records, context.now()));
   if (rounds.length === 0) return past.length > 0 ? [text(formatStoryCoverage(past))] : [];
   const lines = rounds
     .slice(0, MAX_HISTORY_LINES)

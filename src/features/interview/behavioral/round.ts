@@ -22,7 +22,7 @@ const TURNS = { first: [2.75, 2, 1.5, 0, 0], interval: [3, 1.5, 1, 1, 1] };
 /** This close to the interview, rounds keep to the core principles. */
 export const RETELLING_DAYS = 8;
 /** A round ends by itself after this long without activity. */
-export const ROUND_EXPIRY_MS = 24 * HOUR_MS;
+const ROUND_EXPIRY_MS = 24 * HOUR_MS;
 /** Someone else may take over the round's thread after this long without activity. */
 const THREAD_HOLD_MS = HOUR_MS;
 const THREAD_SUBJECT_PREFIX = 'behavioral ';
@@ -85,6 +85,8 @@ export interface BehavioralRoundState {
   /** Set once the candidate has chosen to continue without their partner. */
   readonly isSolo?: true;
   readonly isEnded?: true;
+  /** When it ended, if no move ended it. */
+  readonly closedAt?: number;
   /** Set once the candidate has been told that the bot can't read their messages. */
   readonly hasUnreadText?: true;
   /** The messages that show a round in a channel. The state machine never reads this. */

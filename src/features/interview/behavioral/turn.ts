@@ -17,8 +17,9 @@ import { buildMentionBlocks } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import { parseTypedControl } from '../conversation/typed-controls.ts';
+import { recordAction, recordAnswer } from '../credit/actions.ts';
+import { concludeIfOver } from '../credit/conclude.ts';
 import { loadDisplayNames } from '../display-names.ts';
-import { creditBehavioralMove } from '../points.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { isStillInChannel, postInInterviewThread, shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
@@ -52,13 +53,19 @@ export async function saveMove(id: number, move: BehavioralRoundInput, context: 
         hasPartner: round.partner !== undefined,
         hasModel: findModel(round, context) !== undefined,
       }),
-      otherInterviewers: round.state.otherInterviewers,
+      before: round,
     }));
     if (!updated) throw createRoundNotFoundError();
-    await creditBehavioralMove(updated.round, move, context);
-    const { replyText, otherInterviewers = [] } = updated.result;
+    const { replyText, before } = updated.result;
+    const isAnswer =
+      move.type === 'relay' ? Boolean(move.message) : ['answer', 'partial-answer'].includes(move.type);
+    if (isAnswer) await recordAnswer(before, context);
+    await recordAction(before, context);
+    const { otherInterviewers = [] } = before.state;
     const leaders = { otherInterviewers, isLedByAssistant: move.type === 'relay' };
-    return { round: await startDesignIfReached(updated.round, leaders, context), replyText };
+    const round = await startDesignIfReached(updated.round, leaders, context);
+    await concludeIfOver(round, context);
+    return { round, replyText };
   });
 }
 
@@ -173,6 +180,7 @@ export async function handleBehavioralThreadMessage(
       ...buildEndBlocks(round),
     );
   }
+  await recordAction(round, context);
   const response = message === '' ? EMPTY_REPLY : await handleText(round, message, context);
   // A partner reads what the bot can't, so only a candidate who is alone needs to know.
   if (!ignoredContent || round.partner) return response;

@@ -15,7 +15,7 @@ import {
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { loadDisplayNames } from '../display-names.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { buildMentionBlocks } from './invitation.ts';
 import { buildCardButtons, type CardSource } from './live-card.ts';
@@ -31,7 +31,10 @@ function describeProgress({ state, channelRef }: BehavioralRound): string {
   return state.isEnded ? 'It has ended.' : 'It is in progress.';
 }
 
-export const createRoundCardSource = (id: number, context: InterviewContext): CardSource => ({
+export const createRoundCardSource = (
+  id: number,
+  context: InterviewContext | InterviewServices,
+): CardSource => ({
   key: `round-${id}`,
   async load() {
     const round = await context.store.behavioralRounds.get(id);
@@ -51,10 +54,19 @@ export const createRoundCardSource = (id: number, context: InterviewContext): Ca
     const status = partner && !state.isEnded ? roles : text(describeProgress(round));
     const isFirstStory =
       partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
-    const mentions = await buildMentionBlocks(isFirstStory ? people : [], channelRef, context);
+    // A partner who wasn't there at the end has to be called back for their feedback.
+    const isFeedbackOwed = state.closedAt !== undefined && partner?.feedback === null;
+    const address = isFeedbackOwed
+      ? [
+          ...(await buildMentionBlocks(people.slice(1), channelRef, context)),
+          text(`Please leave feedback for ${candidate}.`),
+        ]
+      : state.isEnded
+        ? []
+        : [...(await buildMentionBlocks(isFirstStory ? people : [], channelRef, context)), roles];
     return {
       channelRef,
-      card: buildCard(round, [...mentions, roles], context),
+      card: buildCard(round, address, context),
       invitation: [
         text(`${candidate} started ${nameRound(state).withArticle}.`),
         isOpen ? buttons(createJoinButton(id)) : status,
@@ -70,7 +82,7 @@ export const createRoundCardSource = (id: number, context: InterviewContext): Ca
 function buildCard(
   round: BehavioralRound,
   people: readonly MessageBlock[],
-  context: InterviewContext,
+  context: InterviewContext | InterviewServices,
 ): Card | undefined {
   const { id, state, partner } = round;
   if (!partner && !isUntouched(round)) return undefined;
@@ -80,7 +92,7 @@ function buildCard(
     return {
       section: 'over',
       summary: [text(`That’s the end of the ${nameRound(state).noun}.`)],
-      status: buildEndBlocks(round),
+      status: [...people, ...buildEndBlocks(round)],
     };
   const summary = [text(formatCurrentPrompt(state))];
   if (!partner)
@@ -89,7 +101,7 @@ function buildCard(
       summary,
       status: [
         ...buildRoundButtons(round),
-        ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(id)}`, context),
+        ...('user' in context ? buildBrowserBlocks(`interviews/${formatBehavioralRoomId(id)}`, context) : []),
       ],
     };
   return {

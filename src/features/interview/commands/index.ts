@@ -25,14 +25,9 @@ import {
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { announceEndOfStories } from '../amazon/timekeeper.ts';
-import {
-  behavioralHandlers,
-  completePrinciple,
-  endBehavioralRoundsInRemovedChannels,
-  showBehavioralStatus,
-} from '../behavioral/commands.ts';
-import { endInterviewsInRemovedChannels } from '../bot-removed.ts';
+import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
+import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
+import { endRoundsInRemovedChannels } from '../bot-removed.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
@@ -48,7 +43,7 @@ import { requireProblem } from '../start.ts';
 import type { InterviewControlAction } from '../state-machine.ts';
 import { tickActiveInterviews } from '../timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
-import { countAsActivity } from './activity.ts';
+import { recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
   exportInterviewTranscript,
@@ -207,16 +202,15 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   },
   onThreadMessage: handleThreadMessage,
   async onBotRemoved(isRemoved, services) {
-    await endInterviewsInRemovedChannels(isRemoved, services);
+    await endRoundsInRemovedChannels(isRemoved, services);
     await closeLobbiesInRemovedChannels(isRemoved, services);
-    await endBehavioralRoundsInRemovedChannels(isRemoved, services);
   },
   async onTick(services) {
     // A failure in one job must not prevent the others from running.
     const failure = (
       await Promise.allSettled([
         tickActiveInterviews(services),
-        announceEndOfStories(services),
+        tickBehavioralRounds(services),
         followUpOnFeedback(services),
         advanceLobbies(services),
       ])
@@ -257,9 +251,8 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       policy: interviewAnswerPolicy,
       ackMode: 'form',
       form: buildQuestionForm,
-      run: countAsActivity(async ({ args }, context) =>
+      run: async ({ args }, context) =>
         showInterviewStatus(await loadInterview(args.interviewId, context), context),
-      ),
     },
     figures: {
       policy: interviewAnswerPolicy,
@@ -320,15 +313,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         playMove(interviewId, { type: 'correct', prompt: CORRECTION_PROMPT, readbackId }, context),
     },
     readback: { policy: interviewCandidatePolicy, ackMode: 'private', run: showFullReadback },
-    brief: { policy: interviewRoomPolicy, ackMode: 'private', run: countAsActivity(showDesignBrief) },
+    brief: { policy: interviewRoomPolicy, ackMode: 'private', run: showDesignBrief },
     more: {
       policy: interviewRoomPolicy,
       ackMode: 'private',
-      run: countAsActivity(async ({ args }, context) =>
+      run: async ({ args }, context) =>
         showInterviewStatus(await loadInterview(args.interviewId, context), context),
-      ),
     },
-    verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: countAsActivity(showLatestVerdict) },
+    verdict: { policy: interviewRoomPolicy, ackMode: 'private', run: showLatestVerdict },
     hint: createMoveHandler('hint'),
     next: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: leaveQuestion },
     'go-to': {
@@ -364,7 +356,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
     reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
-    whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: countAsActivity(showWhiteboard) },
+    whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },
     'test-drawing': { policy: interviewCandidatePolicy, ackMode: 'private', run: testInterviewDrawing },
     'test-sketch': { policy: allowAll, ackMode: 'private', run: testSketchDrawing },
@@ -373,10 +365,10 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
     begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startTeamInterview },
     'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
-    sheet: { policy: interviewerKitPolicy, ackMode: 'private', run: countAsActivity(showInterviewSheet) },
-    points: { policy: interviewTickPolicy, ackMode: 'private', run: countAsActivity(showInterviewerGuide) },
-    kit: { policy: interviewerKitPolicy, ackMode: 'private', run: countAsActivity(showInterviewerGuide) },
-    guide: { policy: interviewerKitPolicy, ackMode: 'update', run: countAsActivity(showInterviewerGuide) },
+    sheet: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewSheet },
+    points: { policy: interviewTickPolicy, ackMode: 'private', run: showInterviewerGuide },
+    kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerGuide },
+    guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerGuide },
     tick: { policy: interviewTickPolicy, ackMode: 'update', run: tickPoint },
     cue: { policy: interviewCuePolicy, ackMode: 'update', run: postCueFromGuide },
     'guide-go-to': { policy: interviewCuePolicy, ackMode: 'private', run: goToTopicFromGuide },
@@ -443,7 +435,10 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   }),
 });
 
-export default mockCommand;
+export default {
+  ...mockCommand,
+  actions: recordPresses(mockCommand.actions),
+} satisfies Command<InterviewServices>;
 
 function createMoveHandler(move: InterviewControlAction): ActionHandler<InterviewServices, InterviewIdArgs> {
   return {

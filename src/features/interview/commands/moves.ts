@@ -28,6 +28,7 @@ import { endBehavioralRound } from '../behavioral/commands.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
+import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt } from '../feedback/form.ts';
@@ -262,6 +263,8 @@ export async function handleInterviewThreadMessage(
       `A message can have up to ${formatThousands(MAX_INTERVIEW_ANSWER_LENGTH)} characters, so I didn’t save that one. Please split it up.`,
     );
   const { ignoredContent } = message;
+  // A message that the bot can't read is no move, but its author is still taking part.
+  if (ignoredContent) await recordAction(record, context);
   const notice = ignoredContent !== 'edit' ? await receiveDrawing(record, message.text, context) : [];
   // People read each other's messages, so a team loses nothing when the bot can't.
   if (ignoredContent && !isTeam && notice.length === 0)

@@ -14,6 +14,7 @@ import {
 } from '../card/interview-card.ts';
 import { buildMentionBlocks, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
+import { recordJoin } from '../credit/actions.ts';
 import { getCardPosts, getFormat, isInterviewOver } from '../interview.ts';
 import { getTeamFormat } from '../participants.ts';
 import type { InterviewContext } from '../services.ts';
@@ -51,7 +52,7 @@ export async function handleJoinInterview(
     throw new UserError(
       `You already joined as an ${role === 'observer' ? 'interviewer' : 'observer'}. To change roles, press *More* and *Leave* first.`,
     );
-  await context.store.lobbies.confirm(record.learner, context.learner.id);
+  await recordJoin(record, context);
   return confirmJoin(createInterviewCardSource(record.id, context), record.channelRef, context);
 }
 
@@ -106,10 +107,10 @@ export async function leaveInterview(
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { store, learner, now } = context;
+  const { store, learner } = context;
   const record = await loadInterview(args.interviewId, context);
   if (isInterviewOver(record.state)) throw new UserError('This interview is over.');
-  const { id, problem, candidate, interviewers } = await loadTeamInterview(
+  const { id, candidate, interviewers } = await loadTeamInterview(
     record,
     requireInterviewProblem(record),
     context,
@@ -127,9 +128,6 @@ export async function leaveInterview(
     const dedupeKey = `left-${hash('sha256', context.eventKey).slice(0, 12)}`;
     await postInInterviewThread(record, { blocks, dedupeKey }, context);
   }
-  // Without their seat, nothing else would show that they have seen the problem.
-  if (!problem.general)
-    await store.designSubmissions.recordAnswerView(learner.id, { problem: problem.id, followUp: 0 }, now());
   await store.interviews.removeParticipant(id, learner.id);
   await syncCard(createInterviewCardSource(id, context), context);
   return privateReply(text('You have left the interview.'));

@@ -14,6 +14,7 @@ import type { InterviewContext } from '../services.ts';
 import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../sheet.ts';
 import { revealModelAnswer } from '../sketch.ts';
 import { MAX_REMEMBERED_INTERVIEWS } from '../start.ts';
+import { recordPress } from './activity.ts';
 
 /** @throws UserError if the reader is being interviewed on the same problem. */
 export async function loadInterviewSheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
@@ -24,7 +25,13 @@ export async function loadInterviewSheet(id: number, context: InterviewContext):
 }
 
 async function loadLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
-  const { setup, learner } = await loadLobby(id, context);
+  const { setup, learner, stage } = await loadLobby(id, context);
+  // An interviewer may lead the whole round from the sheet that they opened before it.
+  if (stage === 'started') {
+    const interview = await context.store.interviews.findActive(learner);
+    const [stories] = await context.store.behavioralRounds.listByLearner(learner, 1);
+    await recordPress({ interviewId: interview?.id, roundId: stories?.id }, context);
+  }
   const { round, level } = setup;
   if (round === 'behavioral') return [buildStoriesPage(level)];
   const problem = !setup.isUndecided && findInterviewProblem(setup);

@@ -1,16 +1,26 @@
 import { truncateAtWord } from '@quorum/util';
 import { buildBrowserBlocks, createStartInterviewButton } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
+import {
+  buttons,
+  formatTimeTag,
+  type MessageBlock,
+  privateReply,
+  type Reply,
+  text,
+} from '../../../chat/index.ts';
+import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
-import { describeOutcome, MAX_OPTION_LENGTH } from '../debrief/view.ts';
+import { describeOutcome } from '../credit/outcome.ts';
+import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { getInterviewTitle } from '../display-names.ts';
 import { isInterviewOver, isTeamInterview } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import { assertCanMove } from '../state-machine.ts';
+import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { formatPrompt } from '../transitions.ts';
 import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
@@ -33,11 +43,27 @@ export async function showInterviewStatus(
   );
 }
 
+function buildConductedBlocks(attendance: readonly Attendance[]): MessageBlock[] {
+  const lines = attendance
+    .filter(({ role, countedAs }) => role === 'interviewer' && countedAs)
+    .slice(-MAX_HISTORY_LINES)
+    .reverse()
+    .map(({ at, problem }) => {
+      const title = problem ? (findInterviewProblem({ problem })?.title ?? problem) : 'Behavioral round';
+      return `${formatTimeTag(at)} **${title}** completed`;
+    });
+  return lines.length > 0 ? [text(['**As an interviewer**', ...lines].join('\n'))] : [];
+}
+
 export async function showInterviewHistory(context: InterviewContext): Promise<Reply> {
   const { store, learner } = context;
-  const behavioralBlocks = await buildBehavioralHistoryBlocks(context);
+  const attendance = await store.attendance.listByLearner(learner.id);
+  const otherBlocks = [
+    ...(await buildBehavioralHistoryBlocks(attendance, context)),
+    ...buildConductedBlocks(attendance),
+  ];
   const records = await store.interviews.listByLearner(learner.id, MAX_SELECT_OPTIONS);
-  if (records.length === 0 && behavioralBlocks.length > 0) return privateReply(...behavioralBlocks);
+  if (records.length === 0 && otherBlocks.length > 0) return privateReply(...otherBlocks);
   if (records.length === 0)
     return privateReply(
       text('You haven’t taken a mock interview yet.'),
@@ -52,7 +78,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
         .slice(0, MAX_HISTORY_LINES)
         .map(
           (record) =>
-            `${formatTimeTag(record.at)} **${escapeDisplayName(getInterviewTitle(record))}** ${describeOutcome(record)}`,
+            `${formatTimeTag(record.at)} **${escapeDisplayName(getInterviewTitle(record))}** ${isInterviewOver(record.state) ? describeOutcome(record, attendance) : 'in progress'}`,
         )
         .join('\n'),
     ),
@@ -68,11 +94,11 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
             options: finished.map((record) => ({
               value: String(record.id),
               label: truncateAtWord(getInterviewTitle(record), MAX_OPTION_LENGTH),
-              description: describeOutcome(record),
+              description: describeOutcome(record, attendance),
             })),
           },
         ]
       : []),
-    ...behavioralBlocks,
+    ...otherBlocks,
   );
 }

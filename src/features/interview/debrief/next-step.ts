@@ -12,7 +12,7 @@ import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { getModelReview, isCompletedInterview } from '../interview.ts';
+import { getModelReview } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { hasDesignTask } from '../transitions.ts';
@@ -28,6 +28,7 @@ export async function chooseNextStep(
   record: InterviewRecord,
   problem: Problem,
   lastSubmission: DesignSubmission | undefined,
+  isCompleted: boolean,
   context: InterviewContext,
 ): Promise<NextStep> {
   const { id: interviewId, state } = record;
@@ -81,7 +82,6 @@ export async function chooseNextStep(
         pagePath: '/learn/estimation',
       },
     };
-  const isCompleted = isCompletedInterview(record);
   if (isCompleted && !lastSubmission && hasDesignTask(problem))
     return {
       advice: 'Write this design down, and see whether it survives the judge’s races, crashes and load.',

@@ -21,12 +21,14 @@ import { mockInterviewActions } from '../actions.ts';
 import { formatPoint, getTopicTitle, LEVEL_NAMES, listEstimates, OPENING_TOPIC_IDS } from '../agenda.ts';
 import { buildStoryDebrief } from '../amazon/debrief.ts';
 import { formatFactSubject } from '../conversation/facts.ts';
+import { isCompleted } from '../credit/outcome.ts';
+import { SOLO_RULE_TEXT, TEAM_RULE_TEXT } from '../credit/rules.ts';
 import { summarizeVerdict } from '../design/task.ts';
 import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
 import { isFeedbackClosed } from '../feedback/follow-up.ts';
 import { buildFeedbackBlocks } from '../feedback/view.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../general-problems.ts';
-import { getModelReview, type InterviewState, isCompletedInterview, isInterviewOver } from '../interview.ts';
+import { getModelReview, type InterviewState, isTeamInterview } from '../interview.ts';
 import { owesFeedback } from '../participants.ts';
 import type { InterviewContext } from '../services.ts';
 import { canSelfAssess } from '../state-machine.ts';
@@ -44,12 +46,6 @@ const MAX_EARLIER_BUGS = 2;
 /** Further missed points are only named, so that the debrief fits on one screen. */
 const MAX_EXPLAINED_GAPS = 2;
 const MAX_NAMED_POINTS = 8;
-
-/** Returns a few words for a list of interviews. */
-export function describeOutcome(record: InterviewRecord): string {
-  if (!isInterviewOver(record.state)) return 'in progress';
-  return isCompletedInterview(record) ? 'completed' : 'ended with topics left';
-}
 
 export async function buildDebriefBlocks(
   record: InterviewRecord,
@@ -97,7 +93,8 @@ export async function buildResultBlocks(
     ...describeEstimates(state, problem),
     ...describeVerdicts(submissions),
   ];
-  const nextStep = await chooseNextStep(record, problem, submissions.at(-1), context);
+  const hasCounted = isCompleted(record, await context.store.attendance.listByLearner(learner));
+  const nextStep = await chooseNextStep(record, problem, submissions.at(-1), hasCounted, context);
   const asked = listAskedTopics(state, problem).filter(({ answer, points }) => answer || points.length > 0);
   const results = rankPointResults(state, problem);
   const gap = findCostliestGap(state, problem);
@@ -112,8 +109,7 @@ export async function buildResultBlocks(
     !problem.general &&
       listQuestionResults(state, problem).some(({ isRecalled }) => !isRecalled) &&
       'The questions that you missed or needed help with will come back in your reviews.',
-    !isCompletedInterview(record) &&
-      'An interview counts as completed once you have discussed its central question and half of the agenda.',
+    !hasCounted && (isTeamInterview(state) ? TEAM_RULE_TEXT : SOLO_RULE_TEXT),
     state.stories?.areAllTold === false && 'It counts as an Amazon round only if you tell both stories.',
   ].filter(Boolean);
   const hasVerdict = submissions.some(({ verdict }) => verdict.verdict !== 'not-judged');

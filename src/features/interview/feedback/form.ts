@@ -18,10 +18,11 @@ import { findOwnParticipant, loadInterview } from '../access.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
+import { recordFeedback } from '../credit/actions.ts';
+import { concludeIfOver } from '../credit/conclude.ts';
 import { describeBar } from '../debrief/gaps.ts';
 import type { InterviewState } from '../interview.ts';
 import { buildTickTopicSelect } from '../kit.ts';
-import { creditIfOver } from '../points.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { listPointResults } from '../ticks.ts';
@@ -138,8 +139,8 @@ export async function sendFeedback(
   if (!isFeedbackClosed(record.state, now()))
     await store.transaction(async () => {
       await store.interviews.saveFeedback(record.id, learner.id, { hire, worked, change, at: now() });
-      await store.lobbies.confirm(record.learner, learner.id);
-      await creditIfOver(record, store);
+      await recordFeedback(record, context);
+      await concludeIfOver(record, context);
     });
   const saved = (await findOwnParticipant(record.id, context))?.feedback;
   if (!saved) throw new UserError(CLOSED_TEXT);

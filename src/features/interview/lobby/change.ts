@@ -60,7 +60,6 @@ export const changeLobby = (
   lockOpenLobby(id, context, async (before) => {
     const { lobbies } = context.store;
     await lobbies.update(id, { ...(await decide(before)), activeAt: context.now() });
-    await lobbies.confirm(before.learner, context.learner.id);
     await adoptPressedCard(before, context);
     const unposted = await syncCard(createLobbyCardSource(id, context), context);
     // The next tick sends whatever fails now.
@@ -110,7 +109,7 @@ export const joinLobby = (id: number, context: InterviewContext): Promise<Reply>
     async (lobby) => {
       const { store, learner, now } = context;
       if (lobby.interviewers.includes(learner.id)) {
-        if (!(await store.lobbies.listUnconfirmed(lobby.learner)).includes(learner.id)) return {};
+        if (await store.lobbies.hasJoined(id, learner.id)) return {};
       } else if (lobby.interviewers.length >= countSeats(lobby.setup.round))
         throw new UserError('This interview is full. You can watch in its thread once it starts.');
       if (await isInterviewedOn(lobby.setup, context))

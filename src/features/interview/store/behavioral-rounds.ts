@@ -1,4 +1,4 @@
-import { and, desc, eq, gte, inArray, isNotNull, ne, type SQL } from 'drizzle-orm';
+import { and, desc, eq, gte, inArray, type SQL } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
 import {
   defineLearnerForeignKey,
@@ -13,7 +13,7 @@ import {
   fetchFirstRowOrThrow,
   lockRows,
 } from '../../../infra/db/sql/index.ts';
-import { type BehavioralRoundState, endRound } from '../behavioral/round.ts';
+import type { BehavioralRoundState } from '../behavioral/round.ts';
 
 export interface BehavioralRound {
   readonly id: number;
@@ -105,20 +105,14 @@ export function createBehavioralRoundRepository(database: Database) {
 
   return {
     /**
-     * Creates a round and ends the candidate's earlier ones. If the latest was started by the event with this key, it
-     * is returned instead, even if it has ended since.
+     * Creates a round. If the candidate's latest was started by the event with this key, it is returned instead, even if
+     * it has ended since.
      */
     create: (round: Omit<BehavioralRound, 'id' | 'partner'>, eventKey: string): Promise<BehavioralRound> =>
       database.transaction(async (tx) => {
         await lockLearners(tx, [round.learner]);
         const latest = await fetchFirstRow(selectRounds(tx, eq(rounds.learner, round.learner), 1));
         if (latest?.state.handledEvents.some(({ key }) => key === eventKey)) return latest;
-        const isUnfinished = and(eq(rounds.learner, round.learner), isNotNull(rounds.activeAt));
-        const earlierIds = (await selectRounds(tx, isUnfinished)).map(({ id }) => id);
-        // The rounds are read again under their locks, so that a message saved in the meantime is not overwritten.
-        if (earlierIds.length > 0) await lockRows(tx, rounds.id, earlierIds);
-        const earlier = await selectRounds(tx, isUnfinished);
-        for (const { id, state } of earlier) await saveState(tx, id, endRound(state));
         const { id } = await fetchFirstRowOrThrow(
           tx
             .insert(rounds)
@@ -157,15 +151,14 @@ export function createBehavioralRoundRepository(database: Database) {
     /** Lists a candidate's rounds, newest first. */
     listByLearner: (learner: number, limit: number): Promise<BehavioralRound[]> =>
       database.read((db) => selectRounds(db, eq(rounds.learner, learner), limit)),
-    /** Lists the rounds in which the learner was the candidate, and then those in which they were someone's partner. */
-    listAttended: (learner: number): Promise<BehavioralRound[]> =>
-      database.read(async (db) => [
-        ...(await selectRounds(db, eq(rounds.learner, learner))),
-        ...(await selectRounds(db, and(eq(partners.learner, learner), ne(rounds.learner, learner)))),
-      ]),
-    /** Lists the rounds that have not been ended and were last active at or after this time. */
-    listActiveSince: (at: number): Promise<BehavioralRound[]> =>
-      database.read((db) => selectRounds(db, gte(rounds.activeAt, at))),
+    /** Lists the rounds that have not been ended, or only one candidate's. */
+    listActive: (learner?: number): Promise<BehavioralRound[]> =>
+      database.read((db) =>
+        selectRounds(
+          db,
+          and(gte(rounds.activeAt, 0), learner === undefined ? undefined : eq(rounds.learner, learner)),
+        ),
+      ),
     /** Does nothing if the round already has a partner. */
     async addPartner(round: number, learner: number, at: number): Promise<void> {
       await database.write((db) => db.insert(partners).values({ round, learner, at }).onConflictDoNothing());

@@ -1,6 +1,6 @@
 /** Storage for mock interviews, including their state and transcript. */
 
-import { and, desc, eq, inArray, isNull, lte, max, ne, sql } from 'drizzle-orm';
+import { and, desc, eq, getTableColumns, inArray, isNull, lte, max, ne, sql } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { selectDraftVersions } from '../../../infra/db/repositories/drafts.ts';
@@ -368,27 +368,16 @@ export function createInterviewRepository(database: Database) {
     /** Returns the learner's interviews, newest first. */
     listByLearner: (learner: number, limit: number): Promise<readonly InterviewRecord[]> =>
       readInterviews((db) => selectHistory(db, { learner, limit })),
-    /** Returns every interview that the learner took part in, with their role, in no particular order. */
-    async listAttended(
-      learner: number,
-    ): Promise<(InterviewRecord & { role: ParticipantRole | 'candidate' })[]> {
-      const [own, joined] = await database.read(
-        async (db) =>
-          [
-            await db.select().from(interviews).where(eq(interviews.learner, learner)),
-            await db
-              .select({ row: interviews, role: seats.role })
-              .from(seats)
-              .innerJoin(interviews, eq(interviews.id, seats.interview))
-              // Linking two accounts can make a candidate their own interviewer.
-              .where(and(eq(seats.learner, learner), ne(interviews.learner, learner))),
-          ] as const,
-      );
-      return [
-        ...own.map((row) => ({ ...toInterview(row), role: 'candidate' as const })),
-        ...joined.map(({ row, role }) => ({ ...toInterview(row), role })),
-      ];
-    },
+    /** Returns other people's interviews in which the learner has a seat, in no particular order. */
+    listJoined: (learner: number): Promise<InterviewRecord[]> =>
+      readInterviews((db) =>
+        db
+          .select(getTableColumns(interviews))
+          .from(seats)
+          .innerJoin(interviews, eq(interviews.id, seats.interview))
+          // Linking two accounts can make a candidate their own interviewer.
+          .where(and(eq(seats.learner, learner), ne(interviews.learner, learner))),
+      ),
     async getDrawingRecord(id: number): Promise<DrawingRecord> {
       const [row] = await database.read((db) => db.select().from(drawings).where(eq(drawings.interview, id)));
       return row ? omitNulls(row) : {};

@@ -50,7 +50,7 @@ export type LobbyNewsKind = 'joined' | 'left' | 'proposed' | 'unseated' | 'chang
 type NoticeKind = 'agreed' | 'reminder' | 'opened' | 'canceled' | 'missed' | 'matching-ended';
 
 export const lobbyTables = defineTables((schema) => {
-  const { table, permanentId, integer, text, json, primaryKey, index } = schema;
+  const { table, permanentId, integer, text, json, flag, primaryKey, index } = schema;
 
   const lobbies = table(
     'lobbies',
@@ -98,8 +98,8 @@ export const lobbyTables = defineTables((schema) => {
         .notNull()
         .references(() => lobbies.id, { onDelete: 'cascade' }),
       learner: defineLearnerForeignKey(schema).notNull(),
-      /** Someone who was seated when the lobby opened has the lobby's own time, until they join or act. */
       at: integer().notNull(),
+      hasJoined: flag(),
     },
     (t) => [primaryKey(t.lobby, t.learner), index('lobby_interviewers_learner').on(t.learner)],
   );
@@ -178,25 +178,17 @@ export function createLobbyRepository(database: Database) {
       return found;
     });
 
-  const isUnconfirmed = (candidate: number) =>
-    sql`(${seats.lobby}, ${seats.at}) in (select id, at from ${lobbies} where learner = ${candidate})`;
-
   return {
-    /** Lists those who were named as a candidate's interviewers, and have neither joined nor acted since. */
-    listUnconfirmed: (candidate: number): Promise<number[]> =>
-      database.read(async (db) =>
-        (await db.select().from(seats).where(isUnconfirmed(candidate))).map(({ learner }) => learner),
+    /** Checks whether an interviewer has pressed Join, and wasn't only named. */
+    hasJoined: (id: number, learner: number): Promise<boolean> =>
+      database.read((db) =>
+        hasRows(
+          db
+            .select()
+            .from(seats)
+            .where(and(eq(seats.lobby, id), eq(seats.learner, learner), eq(seats.hasJoined, true))),
+        ),
       ),
-    /** Records that a member has joined or acted in a candidate's round. */
-    async confirm(candidate: number, learner: number): Promise<void> {
-      if (learner === candidate) return;
-      await database.write((db) =>
-        db
-          .update(seats)
-          .set({ at: sql`${seats.at} + 1` })
-          .where(and(eq(seats.learner, learner), isUnconfirmed(candidate))),
-      );
-    },
     /** Creates a lobby, or returns the one that already has its `dedupeKey`. A closed one gives way to a new event. */
     open: ({ interviewers, ...lobby }: NewLobby): Promise<Lobby> =>
       database.transaction(async (tx) => {
@@ -233,7 +225,7 @@ export function createLobbyRepository(database: Database) {
         if (Object.keys(columns).length > 0) await tx.update(lobbies).set(columns).where(eq(lobbies.id, id));
         for (const learner of joining ? [...leaving, joining.learner] : leaving)
           await tx.delete(seats).where(and(eq(seats.lobby, id), eq(seats.learner, learner)));
-        if (joining) await tx.insert(seats).values({ lobby: id, ...joining });
+        if (joining) await tx.insert(seats).values({ lobby: id, ...joining, hasJoined: true });
         for (const notice of notices)
           await tx.insert(lobbyNotices).values({ ...notice, lobby: id, leaseExpiresAt: 0 });
       }),

@@ -1,7 +1,10 @@
 /** Records, reads, regrades and undoes answers. Times are epoch milliseconds. */
 
-import { and, count, desc, eq, getTableColumns, isNull, ne, sql } from 'drizzle-orm';
-import { lockLearners } from '../../../infra/db/repositories/learners.ts';
+import { and, count, desc, eq, getTableColumns, isNull, ne, type SQL, sql } from 'drizzle-orm';
+import type { ChannelRef } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { learnerTables, lockLearners } from '../../../infra/db/repositories/learners.ts';
+import { parseWorkspaceScope, type WorkspaceIdentity } from '../../../infra/db/scope.ts';
 import type { GroupCommit } from '../../../infra/db/sql/index.ts';
 import {
   type Database,
@@ -49,6 +52,7 @@ export function createAnswerRepository(
   crossFeature: CrossFeatureQueries,
 ) {
   const { reviews } = reviewTables(database);
+  const { learners } = learnerTables(database);
   const { activity } = activityTables(database);
   const { learner: _learner, ...activityColumns } = getTableColumns(activity);
 
@@ -97,6 +101,19 @@ export function createAnswerRepository(
     return db.selectDistinct({ hour }).from(reviews).where(equalsPlaceholder(reviews.learner)).orderBy(hour);
   });
 
+  // A workspace that has expired keeps no channels in the log, and one of Discord's group chats is its own channel.
+  const selectGroupScope = prepareQuery((db) => {
+    const selectLatest = (condition: SQL) => sql`(select scope from reviews
+      where learner = learners.id and channel <> '' and scope <> 'discord:' || channel and ${condition}
+      order by at desc, id desc limit 1)`;
+    return db
+      .select({
+        scope: sql<string | null>`coalesce(${selectLatest(sql`mode = 'daily'`)}, ${selectLatest(sql`true`)})`,
+      })
+      .from(learners)
+      .where(equalsPlaceholder(learners.id));
+  });
+
   const readReviews = async (query: (db: DatabaseConnection) => Promise<ReviewRow[]>) =>
     (await database.read(query)).map(rowToReview);
 
@@ -117,6 +134,17 @@ export function createAnswerRepository(
      */
     record: (answer: NewAnswer, decide: AnswerSubmission[1]): Promise<RecordAnswerResult> =>
       answerQueue.add([answer, decide]),
+    /**
+     * Returns the workspace for which practice in a conversation counts. In Discord's direct messages and on the browser's
+     * pages, that is the member's group: where they last answered a channel's daily post, or else last practiced in a
+     * channel. Anywhere else, or without a group, it is the conversation's own.
+     */
+    async findCreditedWorkspace(learner: number, channelRef: ChannelRef): Promise<WorkspaceIdentity> {
+      if (!channelRef.isDirect || !PLATFORM_TRAITS[channelRef.platform].creditsMembersGroup)
+        return channelRef;
+      const [row] = await database.read((db) => selectGroupScope(db, { id: learner }));
+      return row?.scope ? parseWorkspaceScope(row.scope) : channelRef;
+    },
     /** Returns the local date and the time of each answer to a daily question that has not been graded yet. */
     listUngraded: (learner: number) => database.read((db) => crossFeature.selectUngraded(db, learner)),
     listGroupDaysOff: (learner: number, now: number) =>

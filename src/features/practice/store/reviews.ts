@@ -107,6 +107,8 @@ export const reviewTables = defineTables((schema) => {
       uniqueIndex('reviews_session_item').on(t.session, t.position).where(sql`session is not null`),
       index('reviews_card').on(t.learner, t.question),
       index('reviews_at').on(t.learner, t.at),
+      // This finds a member's group without reading what they did alone.
+      index('reviews_in_channel').on(t.learner, t.at).where(sql`channel <> ''`),
       // A leaderboard is summed from this index alone.
       index('reviews_board')
         .on(t.scope, t.creditedAt, t.learner, t.channel, t.points)

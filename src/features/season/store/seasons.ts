@@ -3,6 +3,7 @@
 import { and, desc, eq, getTableColumns, type SQL, sql } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
+import { parseWorkspaceScope } from '../../../infra/db/scope.ts';
 import {
   type Database,
   type DatabaseConnection,
@@ -107,8 +108,7 @@ const selectGroupSchedule = prepareQuery((db) =>
 
 /** The time zone is the season's, or else the oldest channel schedule's, with running ones first, or else UTC. */
 export async function selectGroup(db: DatabaseConnection, scope: string): Promise<Group> {
-  const [platform, ...rest] = scope.split(':');
-  const row = await fetchFirstRow(selectGroupSchedule(db, { platform, workspaceId: rest.join(':') }));
+  const row = await fetchFirstRow(selectGroupSchedule(db, parseWorkspaceScope(scope)));
   return { timezone: row?.timezone ?? 'UTC', ...(row?.scope && { season: toSeason(row) }) };
 }
 

@@ -25,6 +25,7 @@ import { buildInterviewerKit } from '../../kit.ts';
 import type { InterviewServices } from '../../services.ts';
 import { describeSketchTask, finishSketch } from '../../sketch.ts';
 import { requireProblem } from '../../start.ts';
+import { recordPress } from '../activity.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
 import { loadInterviewSheet } from '../sheet.ts';
 import { offerDebrief, roomCandidatePolicy } from './debrief.ts';
@@ -140,7 +141,10 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/sheet': {
     input: interviewInput,
     policy: reuseButtonPolicy(interviewerKitPolicy),
-    run: async ({ interviewId }, context) => ({ pages: await loadInterviewSheet(interviewId, context) }),
+    async run({ interviewId }, context) {
+      await recordPress({ interviewId }, context);
+      return { pages: await loadInterviewSheet(interviewId, context) };
+    },
   },
   'mock/kit': {
     input: interviewInput.extend({ topic: z.string().max(40).optional() }),

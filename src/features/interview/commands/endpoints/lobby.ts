@@ -10,7 +10,7 @@ import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../
 import { isListedAlone, summarizeRound } from '../../behavioral/history.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../behavioral/round.ts';
 import { getTimeLeft } from '../../clock.ts';
-import { describeOutcome } from '../../debrief/view.ts';
+import { describeOutcome } from '../../credit/outcome.ts';
 import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '../../display-names.ts';
 import { getFormat, isInterviewOver, isTeamInterview } from '../../interview.ts';
 import { getTargetLevel } from '../../level.ts';
@@ -18,6 +18,7 @@ import { formatLobbyTitle } from '../../lobby/card.ts';
 import { drawProblem } from '../../lobby/choose-problem.ts';
 import { isLobbyOpen, lacksChannel, listPeople } from '../../lobby/lifecycle.ts';
 import type { InterviewContext } from '../../services.ts';
+import type { Attendance } from '../../store/attendance.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 
@@ -29,9 +30,10 @@ export async function listInterviews(
   const { store, learner, now } = context;
   const interviews = await store.interviews.listByLearner(learner.id, MAX_LISTED_INTERVIEWS);
   const rounds = await store.behavioralRounds.listByLearner(learner.id, MAX_LISTED_INTERVIEWS);
+  const attendance = await store.attendance.listByLearner(learner.id);
   const own = [
-    ...interviews.map((record) => summarizeInterview(record, now())),
-    ...rounds.filter(isListedAlone).map((round) => summarizeBehavioralRound(round, now())),
+    ...interviews.map((record) => summarizeInterview(record, now(), attendance)),
+    ...rounds.filter(isListedAlone).map((round) => summarizeBehavioralRound(round, now(), attendance)),
   ];
   return {
     ownInterviews: own.sort((a, b) => b.startedAt - a.startedAt),
@@ -42,8 +44,8 @@ export async function listInterviews(
 
 /** This is apart from `listInterviews`, which is polled, because it may ask a platform about each channel. */
 export async function listAttendedInterviews(context: InterviewContext) {
-  const latest = (await context.store.interviews.listAttended(context.learner.id))
-    .filter(({ role, state }) => role !== 'candidate' && isInterviewOver(state))
+  const latest = (await context.store.interviews.listJoined(context.learner.id))
+    .filter(({ state }) => isInterviewOver(state))
     .sort((a, b) => b.at - a.at)
     .slice(0, MAX_LISTED_INTERVIEWS);
   const interviews = [];
@@ -92,7 +94,11 @@ export async function chooseOwnProblem(
   return { problem };
 }
 
-function summarizeInterview(record: InterviewRecord, now: number): InterviewSummary {
+function summarizeInterview(
+  record: InterviewRecord,
+  now: number,
+  attendance: readonly Attendance[] = [],
+): InterviewSummary {
   const { id, state, at } = record;
   return {
     roomId: String(id),
@@ -100,13 +106,19 @@ function summarizeInterview(record: InterviewRecord, now: number): InterviewSumm
     format: getFormat(state),
     status: state.clock.status,
     startedAt: at,
-    progress: isInterviewOver(state) ? describeOutcome(record) : SECTIONS[getSectionId(state)].title,
+    progress: isInterviewOver(state)
+      ? describeOutcome(record, attendance)
+      : SECTIONS[getSectionId(state)].title,
     timeLeftMs: getTimeLeft(state.clock, now).totalMs,
   };
 }
 
-function summarizeBehavioralRound(round: BehavioralRound, now: number): InterviewSummary {
-  const { title, status } = summarizeRound(round, now);
+function summarizeBehavioralRound(
+  round: BehavioralRound,
+  now: number,
+  attendance: readonly Attendance[],
+): InterviewSummary {
+  const { title, status } = summarizeRound(round, attendance, now);
   return {
     roomId: formatBehavioralRoomId(round.id),
     title,

@@ -1,7 +1,7 @@
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../../bot/action-handlers.ts';
 import { allowAll, type Command, defineCommandGroup, defineSubcommand } from '../../../../bot/command.ts';
-import { buildBrowserBlocks } from '../../../../bot/links.ts';
+import { buildBrowserBlocks, createUnitButton } from '../../../../bot/links.ts';
 import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
 import { movePersonalScheduleToZone } from '../../../daily/index.ts';
@@ -181,12 +181,8 @@ const showCard = async (unitId: string | undefined, context: PlanContext): Promi
   privateReply(...buildCardBlocks(await loadStudyState(context), unitId, context));
 
 async function showNextTask(unitId: string | undefined, context: PlanContext): Promise<Reply> {
-  const state = await loadStudyState(context);
-  const task = chooseNextTask(state, unitId);
-  return privateReply(
-    ...buildNextTaskBlocks(task, context),
-    ...(task?.unitId ? buildCardBlocks(state, task.unitId, context, task) : []),
-  );
+  const task = chooseNextTask(await loadStudyState(context), unitId);
+  return privateReply(...buildNextTaskBlocks(task, context, createUnitButton(task?.unitId)));
 }
 
 async function showWeek(index: number, context: PlanContext): Promise<Reply> {

@@ -126,7 +126,7 @@ export async function submitAnswerAndShowResult(
   );
 }
 
-export const submitQuizResponse = (
+export const submitQuizResponse = async (
   item: PresentedQuestion,
   response: LearnerResponse,
   context: PracticeContext,
@@ -134,7 +134,9 @@ export const submitQuizResponse = (
 ): Promise<AnsweredQuizItem> =>
   context.learning.submitAnswer(item, response, {
     learner: context.learner,
-    scope: getWorkspaceScope(context.channelRef),
+    scope: getWorkspaceScope(
+      await context.store.answers.findCreditedWorkspace(context.learner.id, context.channelRef),
+    ),
     ...(context.channelRef.isDirect !== true && { channel: context.channelRef.channel }),
     eventKey: context.eventKey,
     now: context.now(),

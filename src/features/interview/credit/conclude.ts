@@ -1,0 +1,95 @@
+/** Every kind of round ends here, whether by a press, by the timer or by the bot's removal. */
+
+import type { Learner } from '../../../infra/db/index.ts';
+import { recordAchievement, recordPractice } from '../../practice/index.ts';
+import { recordDeepDiveResults } from '../debrief/results.ts';
+import type { InterviewServices } from '../services.ts';
+import type { Attendance } from '../store/attendance.ts';
+import type { InterviewRepository } from '../store/interviews.ts';
+import { getRoundKey, loadWholeRound, type Round, type RoundPart } from './round.ts';
+import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from './rules.ts';
+
+/**
+ * Decides for whom a finished round counts, and stores that with its unit and its points. Call it in the transaction of
+ * every change that may end a round, and of any later feedback or tick. It only ever adds credit.
+ */
+export async function concludeIfOver(part: RoundPart, services: InterviewServices): Promise<void> {
+  const round = await loadWholeRound(part, services);
+  if (!round.isOver) return;
+  const { store, planAdvisor } = services;
+  const { first, last, stories, design } = round;
+  const people = await store.attendance.listByRound(getRoundKey(part));
+  const isTeam = isTeamRoundCompleted(first.learner, people);
+  const hasStories = stories !== undefined && (isTeam || hasWholeStory(stories.state));
+  // Alone, an Amazon round whose design was left unfinished still counts as a behavioral round.
+  const problem = design && (isTeam || isDesignCompleted(design.state)) ? design.state.problem : null;
+  const at = Math.max(round.endedAt, ...people.map((one) => one.at));
+  for (const before of people) {
+    const isCandidate = before.learner === first.learner;
+    const counts = isTeam || (isCandidate && (problem !== null || hasStories));
+    const countedAs = isTeam ? 'team' : (before.countedAs ?? 'solo');
+    const isNew = countedAs !== before.countedAs || (problem !== null && before.problem === null);
+    const learner = counts && isNew && (await store.learners.get(before.learner));
+    if (!learner) continue;
+    if (before.role === 'observer' && !isCandidate) {
+      await recordPractice({ learner, channelRef: last.channelRef, store }, at);
+      continue;
+    }
+    const credit = {
+      countedAs,
+      unitId:
+        before.unitId ?? (await planAdvisor.chooseInterviewUnit(learner, { ...before, problem, at })) ?? null,
+      problem,
+      at,
+      hasStories: isCandidate && hasStories,
+      isAmazonRound: isCandidate && problem !== null && design?.state.stories?.areAllTold === true,
+    } as const;
+    if (!before.usedAssistant) await awardPoints(round, learner, credit, store);
+    await store.attendance.update(before, credit);
+  }
+  if (design) await recordDeepDiveResults(design, services);
+}
+
+async function awardPoints(
+  { first, last }: Round,
+  learner: Learner,
+  { countedAs, problem, at }: Pick<Attendance, 'countedAs' | 'problem' | 'at'>,
+  store: InterviewServices['store'],
+): Promise<void> {
+  const detail = problem ?? 'behavioral';
+  const row = { mode: 'interview', topic: 'mock-interview', level: first.state.level, score: 1, detail };
+  const work = { ...row, learner, channelRef: last.channelRef, at };
+  const id = `interview:${getRoundKey(first)}:${first.at}` as const;
+  const soloKey = `${id}:solo`;
+  if (countedAs === 'solo') {
+    const isRepeat = (await store.attendance.listByLearner(learner.id)).some(
+      (other) => other.countedAs === 'solo' && other.problem === problem && !other.usedAssistant,
+    );
+    if (isRepeat) return;
+    await recordAchievement(
+      { ...work, id: `interview:solo:${detail}`, eventKey: soloKey },
+      ({ isFirstAttempt, wasUndone }) => (isFirstAttempt || wasUndone ? { kind: 'task' } : {}),
+      store,
+    );
+    return;
+  }
+  const eventKey = `${id}:${learner.id}`;
+  const { points } = await recordAchievement({ ...work, id, eventKey }, { kind: 'interview' }, store);
+  if (points === 0 || learner.id !== first.learner) return;
+  // Feedback can turn a solo interview into a team's. Nothing earns under two rules, so the larger award replaces the other.
+  for (const subject of new Set([detail, 'behavioral'])) {
+    const solo = await store.answers.findLatest(learner.id, `interview:solo:${subject}`);
+    if (solo?.eventKey === soloKey) await store.answers.undo(solo.id, at);
+  }
+}
+
+/** Applies an update that no member made, and concludes the interview in the same transaction if that ended it. */
+export const applyUpdateAndConclude = (
+  services: InterviewServices,
+  ...update: Parameters<InterviewRepository['applyUpdate']>
+) =>
+  services.store.transaction(async () => {
+    const result = await services.store.interviews.applyUpdate(...update);
+    if (result) await concludeIfOver(result.record, services);
+    return result;
+  });

@@ -1,0 +1,19 @@
+/** Tells a member, from their records, whether their rounds counted. */
+
+import type { Attendance } from '../store/attendance.ts';
+import { getRoundKey, isDesign, type RoundPart } from './round.ts';
+
+/** The design of an Amazon round isn't completed if only its stories counted. */
+export function isCompleted(part: RoundPart, records: readonly Attendance[]): boolean {
+  const own = findRecord(part, records);
+  return Boolean(own?.countedAs && (own.problem || !isDesign(part)));
+}
+
+/** Returns a few words about a finished round, for a list. */
+export function describeOutcome(part: RoundPart, records: readonly Attendance[]): string {
+  if (isCompleted(part, records)) return 'completed';
+  return findRecord(part, records)?.countedAs ? 'counted for its stories' : 'didn’t count';
+}
+
+const findRecord = (part: RoundPart, records: readonly Attendance[]) =>
+  records.find(({ round }) => round === getRoundKey(part));

@@ -1,0 +1,66 @@
+/** Presents a design interview, a behavioral round and the two halves of an Amazon round alike. */
+
+import { isRoundOver } from '../behavioral/round.ts';
+import { getElapsedMs, wasAbandoned } from '../clock.ts';
+import { isInterviewOver, isTeamInterview } from '../interview.ts';
+import type { InterviewServices } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+
+export type RoundPart = InterviewRecord | BehavioralRound;
+
+export interface Round {
+  readonly stories?: BehavioralRound;
+  readonly design?: InterviewRecord;
+  /** The half that came first, or the only one. */
+  readonly first: RoundPart;
+  readonly last: RoundPart;
+  /** It is false once the candidate continues alone. */
+  readonly isTeam: boolean;
+  readonly isOver: boolean;
+  /** The unpaused time from Start until now, or until the end. */
+  readonly elapsedMs: number;
+  /** When it ended, in epoch milliseconds. For an abandoned round, which can close days later, it is the last move. */
+  readonly endedAt: number;
+}
+
+export const isDesign = (part: RoundPart): part is InterviewRecord => 'clock' in part.state;
+
+/** Returns a key such as `12` or `behavioral:5`. An Amazon round is one interview, so its design has its stories' key. */
+export function getRoundKey(part: RoundPart): string {
+  const storiesId = isDesign(part) ? part.state.stories?.roundId : part.id;
+  return storiesId === undefined ? String(part.id) : `behavioral:${storiesId}`;
+}
+
+/** Describes the whole round that a part belongs to. */
+export async function loadWholeRound(part: RoundPart, services: InterviewServices): Promise<Round> {
+  const { store, now } = services;
+  if (isDesign(part)) {
+    const { state } = part;
+    const { clock } = state;
+    const stories = state.stories && (await store.behavioralRounds.get(state.stories.roundId));
+    const first = stories ?? part;
+    return {
+      stories,
+      design: part,
+      first,
+      last: part,
+      isTeam: isTeamInterview(state),
+      isOver: isInterviewOver(state),
+      elapsedMs: part.at - first.at + getElapsedMs(clock, now()),
+      endedAt: wasAbandoned(clock) ? (clock.lastActiveAt ?? part.at) : clock.since,
+    };
+  }
+  const { state, at, partner } = part;
+  const design = state.amazon?.interviewId && (await store.interviews.get(state.amazon.interviewId));
+  if (design) return loadWholeRound(design, services);
+  return {
+    stories: part,
+    first: part,
+    last: part,
+    isTeam: partner !== undefined,
+    isOver: isRoundOver(state, now()),
+    elapsedMs: (state.isEnded ? (state.closedAt ?? state.activeAt) : now()) - at,
+    endedAt: state.activeAt,
+  };
+}
