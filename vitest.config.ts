@@ -18,7 +18,7 @@ class SlowFirstSequencer extends BaseSequencer {
 function canRunOnPostgres(file: string): boolean {
   return (
     !/infra\/db|java/.test(file) &&
-    /support\/(engine|test-app|examinees)\.ts/.test(readFileSync(file, 'utf8'))
+    /support\/(engine|test-app|group\/index|examinees)\.ts/.test(readFileSync(file, 'utf8'))
   );
 }
 

@@ -8,20 +8,24 @@ import { routeEvent } from '../bot/route.ts';
 import { loadHomeChannels } from '../bot/visibility.ts';
 import { withWelcomeMessage } from '../bot/welcome.ts';
 import type { AppLogger, Bot } from '../chat/adapter.ts';
+import type { Platform } from '../chat/index.ts';
 import type { SecretKeys } from '../chat/keys.ts';
 import { getProblemCatalog } from '../content/problems/index.ts';
 import {
   createQuestionGeneratorRegistry,
   createWorkerQuestionGenerator,
   loadQuestionBank,
+  type QuestionBank,
+  type QuestionGeneratorRegistry,
 } from '../content/questions/index.ts';
 import { loadRecordingLibrary } from '../content/recordings/index.ts';
 import { createAssistantTokens, createGuestSessions } from '../features/account/index.ts';
+import { createDailyScheduler, type DailyScheduler } from '../features/daily/index.ts';
 import { subscribeToDesignCacheUpdates } from '../features/design/index.ts';
 import { type CertificateKeyStore, openCertificateKeyStore } from '../features/exam/index.ts';
 import { createStudyPlanAdvisor } from '../features/plan/index.ts';
 import { createLearningService } from '../features/practice/index.ts';
-import { CHAT_GRADING_LIMITS, createGradingService } from '../grader/index.ts';
+import { CHAT_GRADING_LIMITS, createGradingService, type GradingLimits } from '../grader/index.ts';
 import { type AppCluster, openAppCluster } from '../infra/cluster/index.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../infra/content-loader.ts';
 import { createLanguageModelClient } from '../infra/llm/index.ts';
@@ -41,6 +45,29 @@ export interface AppCore {
   readonly issuer: CertificateKeyStore;
   readonly services: AppServices;
   readonly commands: readonly Command<FeatureServices>[];
+  /** Creates the scheduler, which posts on the connected platforms and runs every command's `onTick`. */
+  createScheduler(getPlatforms: () => readonly Platform[]): DailyScheduler;
+}
+
+/** Parts that a test or a tool can supply. Each defaults to the real one. */
+interface ReplaceableParts extends Pick<AppServices, 'random' | 'workers' | 'store' | 'scenarios'> {
+  readonly bank: QuestionBank;
+  readonly generators: QuestionGeneratorRegistry;
+  readonly commands: AppCore['commands'];
+  readonly gradingLimits: Partial<GradingLimits>;
+  /** Resolves after this many milliseconds on the clock of `now`. */
+  sleep(ms: number): Promise<unknown>;
+}
+
+export interface AppCoreOptions
+  extends Pick<AppServices, 'now' | 'outbox' | 'embeddings' | 'speech'>,
+    Partial<ReplaceableParts> {
+  readonly secrets?: SecretKeys;
+  readonly publicUrl?: string;
+  readonly accessToken?: string;
+  /** The web app's address on this machine, if this process serves it. */
+  readonly localUrl?: string;
+  readonly allowedWorkspaces?: readonly string[];
 }
 
 /**
@@ -54,34 +81,19 @@ export interface AppCore {
 export async function createAppCore(
   databaseUrl: string,
   log: AppLogger,
-  {
-    now,
-    outbox,
-    secrets,
-    embeddings,
-    speech,
-    publicUrl,
-    accessToken,
-    localUrl,
-    allowedWorkspaces,
-  }: Pick<AppServices, 'now' | 'outbox' | 'embeddings' | 'speech'> & {
-    readonly secrets?: SecretKeys;
-    readonly publicUrl?: string;
-    readonly accessToken?: string;
-    /** The web app's address on this machine, if this process serves it. */
-    readonly localUrl?: string;
-    readonly allowedWorkspaces?: readonly string[];
-  },
+  options: AppCoreOptions,
   model?: LanguageModelSettings,
 ): Promise<AppCore> {
-  const workers = startWorkers();
+  const { now, outbox, secrets, embeddings, speech, publicUrl, accessToken, localUrl, allowedWorkspaces } =
+    options;
+  const { workers = startWorkers(), random = Math.random, gradingLimits = CHAT_GRADING_LIMITS } = options;
   // Loading modules blocks this thread. On a busy machine, a connection that was opened meanwhile would time out.
-  const store = await openStore(databaseUrl).catch(throwDatabaseConfigError);
+  const store = options.store ?? (await openStore(databaseUrl).catch(throwDatabaseConfigError));
   const [scenarios, commands] = await Promise.all([
-    loadScenarios(),
-    loadCommands<Command<FeatureServices>>(),
+    options.scenarios ?? loadScenarios(),
+    options.commands ?? loadCommands<Command<FeatureServices>>(),
   ]);
-  const bank = await loadQuestionBank(join(projectRoot, 'questions'));
+  const bank = options.bank ?? (await loadQuestionBank(join(projectRoot, 'questions')));
   for (const problem of bank.loadErrors) log.warn({ problem }, 'skipped an invalid question');
   for (const problem of getProblemCatalog().errors) log.warn({ problem }, 'skipped an invalid problem');
   for (const problem of loadRecordingLibrary().loadErrors)
@@ -91,7 +103,9 @@ export async function createAppCore(
   const learning = createLearningService({
     store,
     bank,
-    generators: createQuestionGeneratorRegistry(scenarios, createWorkerQuestionGenerator(workers)),
+    generators:
+      options.generators ??
+      createQuestionGeneratorRegistry(scenarios, createWorkerQuestionGenerator(workers)),
   });
   const issuer = openCertificateKeyStore(store.certificateKeys, { ...secrets, url: publicUrl });
   const allowlist =
@@ -120,7 +134,7 @@ export async function createAppCore(
     store,
     scenarios,
     workers,
-    grading: createGradingService(CHAT_GRADING_LIMITS, (view) => workers.run(timelineViewRenderJob, view)),
+    grading: createGradingService(gradingLimits, (view) => workers.run(timelineViewRenderJob, view)),
     learning,
     questionGuide,
     planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
@@ -136,7 +150,7 @@ export async function createAppCore(
       ),
     }),
     now,
-    random: Math.random,
+    random,
     outbox,
     issuer,
     embeddings,
@@ -144,11 +158,20 @@ export async function createAppCore(
   };
   await loadHomeChannels(services, log);
   return {
-    bot: withWelcomeMessage(createBot(commands, services, log), store),
+    bot: withWelcomeMessage(createBot(commands, services, log, options.sleep), store),
     services,
     commands,
     cluster,
     issuer,
+    createScheduler: (getPlatforms) =>
+      createDailyScheduler({
+        ...services,
+        log,
+        getPlatforms,
+        scheduledJobs: commands.flatMap((command) =>
+          command.onTick ? [async (outbox) => command.onTick?.({ ...services, outbox })] : [],
+        ),
+      }),
   };
 }
 

@@ -15,7 +15,7 @@ import { instrumentInbox } from '../bot/instrumentation.ts';
 import type { Outbox, PlatformAdapter } from '../chat/adapter.ts';
 import type { Platform } from '../chat/index.ts';
 import { getLessonSearch } from '../features/course/index.ts';
-import { createDailyScheduler, type DailyScheduler } from '../features/daily/index.ts';
+import type { DailyScheduler } from '../features/daily/index.ts';
 import { createCertificateHttpHandler } from '../features/exam/index.ts';
 import { startEmbeddingModel } from '../infra/embeddings/index.ts';
 import { openSpeechRecognizer } from '../infra/speech/index.ts';
@@ -99,7 +99,7 @@ export async function startApp(
     },
     getLanguageModelSettings(config),
   );
-  const [{ bot, services, commands, cluster, issuer }] = await Promise.all([
+  const [{ bot, services, commands, cluster, issuer, createScheduler }] = await Promise.all([
     loadingCore,
     checkImageRenderingOnce(),
   ]);
@@ -116,14 +116,7 @@ export async function startApp(
     outboxes.set(adapter.platform, restrictOutbox(adapter, services.allowlist));
     return adapter.resume();
   };
-  const scheduler = createDailyScheduler({
-    ...services,
-    log,
-    getPlatforms: () => [...outboxes.keys()],
-    scheduledJobs: commands.flatMap((command) =>
-      command.onTick ? [async (outbox) => command.onTick?.({ ...services, outbox })] : [],
-    ),
-  });
+  const scheduler = createScheduler(() => [...outboxes.keys()]);
   const keyCheck = createCertificateKeyCheck(issuer, store.certificates);
   const monitoring = startMonitoring(config, store, cluster, adapters, [accessCheck ?? [], keyCheck].flat());
   let stopBackups: (() => Promise<void>) | undefined;

@@ -1,0 +1,194 @@
+import type { Outbox, PostedMessage } from '../../../src/chat/adapter.ts';
+import {
+  type AckMode,
+  type ChannelRef,
+  type ChatEvent,
+  type ChatUser,
+  type MessageBlock,
+  type Platform,
+  type Reply,
+  type SelectOption,
+  text,
+} from '../../../src/chat/index.ts';
+
+export interface ChatMessage extends PostedMessage {
+  readonly at: number;
+  /** The name of the member who wrote it. It is absent from the bot's messages. */
+  readonly author?: string;
+  /** The ID of the only user who can see it, if it is a private reply in a channel. */
+  readonly onlyFor?: string;
+  /** The IDs of the users and roles whom its mentions notified. */
+  readonly notified: readonly string[];
+  /** What it shows now. */
+  blocks: readonly MessageBlock[];
+  dedupeKey?: string;
+  threadTitle?: string;
+  editCount: number;
+  /** The chat's revision when it was posted or last edited. */
+  revision: number;
+}
+
+/** A button, or a menu, whose label is its placeholder. */
+export interface Control {
+  readonly message: ChatMessage;
+  readonly action: string;
+  readonly label: string;
+  readonly options?: readonly SelectOption[];
+}
+
+export const listControls = (message: ChatMessage): Control[] =>
+  message.blocks.flatMap((block): Control[] => {
+    if (block.kind === 'select') return [{ ...block, label: block.placeholder, message }];
+    return block.kind === 'buttons'
+      ? block.buttons.flatMap((button) => (button.disabled ? [] : { ...button, message }))
+      : [];
+  });
+
+export const isSameChannel = (a: ChannelRef, b: ChannelRef): boolean =>
+  a.workspaceId === b.workspaceId && a.channel === b.channel;
+
+/** On Discord, a direct conversation is a workspace of its own. */
+export const getDirectChannel = ({ platform, workspaceId, id }: ChatUser): ChannelRef => ({
+  platform,
+  workspaceId: platform === 'discord' ? `@${id}` : workspaceId,
+  channel: `@${id}`,
+  isDirect: true,
+});
+
+/** One platform's messages, placed by the same rules as its adapter's. It outlives restarts of the bot. */
+export class TestChat implements Outbox {
+  readonly platform: Platform;
+  /** Oldest first. */
+  readonly messages: ChatMessage[] = [];
+  readonly users: ChatUser[] = [];
+  /** The reason that the bot can't post, by channel ID. */
+  readonly blockedChannels = new Map<string, string>();
+  readonly usersBlockingDms = new Set<string>();
+  /** The IDs of users who can't read any channel. */
+  readonly nonMembers = new Set<string>();
+  /** Counts every post and edit. */
+  revision = 0;
+  readonly #now: () => number;
+
+  constructor(now: () => number, platform: Platform = 'page') {
+    this.#now = now;
+    this.platform = platform;
+  }
+
+  async post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
+    if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Permissions');
+    return this.add(channelRef, reply);
+  }
+
+  async edit(posted: PostedMessage, reply: Reply): Promise<void> {
+    const message = this.#get(posted);
+    message.blocks = reply.blocks;
+    message.dedupeKey = reply.dedupeKey ?? message.dedupeKey;
+    message.editCount++;
+    message.revision = ++this.revision;
+    await this.#openThread(message, reply);
+  }
+
+  /** Deletes a message, as a moderator would. */
+  delete(posted: PostedMessage): void {
+    this.messages.splice(this.messages.indexOf(this.#get(posted)), 1);
+  }
+
+  async sendDirect(user: ChatUser, reply: Reply, isRetry = false): Promise<PostedMessage | undefined> {
+    if (this.usersBlockingDms.has(user.id)) return undefined;
+    const channelRef = getDirectChannel(user);
+    const sent = isRetry && reply.dedupeKey && (await this.findByDedupeKey(channelRef, reply.dedupeKey));
+    return sent || this.post(channelRef, reply);
+  }
+
+  async findByDedupeKey(channelRef: ChannelRef, key: string): Promise<PostedMessage | undefined> {
+    if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Access');
+    const found = this.messages.findLast(
+      ({ dedupeKey, onlyFor, channelRef: place }) =>
+        dedupeKey === key &&
+        !onlyFor &&
+        isSameChannel(place, channelRef) &&
+        place.thread === channelRef.thread,
+    );
+    return found && { channelRef, messageId: found.messageId };
+  }
+
+  checkCanPost: Outbox['checkCanPost'] = async ({ channel }) => this.blockedChannels.get(channel);
+  listActions: Outbox['listActions'] = async (posted) =>
+    listControls(this.#get(posted)).map(({ action }) => action);
+  getChannelAccess: Outbox['getChannelAccess'] = async ({ id }) =>
+    this.nonMembers.has(id) ? 'denied' : 'granted';
+  findMember: Outbox['findMember'] = async (id, { workspaceId }) => {
+    const found = this.users.find((user) => user.id === id && user.workspaceId === workspaceId);
+    return found && { id, name: found.name };
+  };
+
+  /** Shows the bot's reply to an event. `source` is the message whose control was used. */
+  async showReply(event: ChatEvent, ackMode: AckMode, reply: Reply, source?: ChatMessage): Promise<void> {
+    const { channelRef, user, kind } = event;
+    if (reply.blocks.length === 0) return;
+    const edited = ackMode.type === 'update' && !reply.private ? source : undefined;
+    const isPrivate = reply.private || edited?.onlyFor || (ackMode.type === 'reply' && ackMode.private);
+    const onlyFor = isPrivate && !channelRef.isDirect ? user.id : undefined;
+    // Discord can't answer a message privately in a channel, and Slack can't show a file privately there.
+    const needsDm =
+      this.platform === 'discord' ? kind === 'message' : this.platform === 'slack' && hasFiles(reply);
+    const isDiverted = onlyFor && needsDm && (await this.sendDirect(user, reply));
+    if (isDiverted && this.platform === 'discord') return;
+    const shown = isDiverted ? { blocks: [text('I sent you a direct message.')] } : reply;
+    // Discord's reply to an interaction arrives as an edit of its placeholder.
+    const isSilent = onlyFor || (this.platform === 'discord' && kind !== 'message');
+    if (edited) await this.edit(edited, shown);
+    else await this.add(channelRef, shown, { onlyFor, ...(isSilent && { notified: [] }) });
+    if (reply.privateFollowUp)
+      await this.add(channelRef, { blocks: reply.privateFollowUp }, { onlyFor: user.id });
+  }
+
+  async add(
+    channelRef: ChannelRef,
+    reply: Reply,
+    details: Partial<ChatMessage> = {},
+  ): Promise<PostedMessage> {
+    const { blocks, dedupeKey } = reply;
+    const notified = blocks.flatMap((block) =>
+      block.kind === 'mention' ? block.users.map(({ id }) => id).concat(block.group ?? []) : [],
+    );
+    const revision = ++this.revision;
+    const posted = { channelRef, messageId: `m${revision}` };
+    const message = {
+      ...posted,
+      at: this.#now(),
+      blocks,
+      dedupeKey,
+      notified,
+      revision,
+      editCount: 0,
+      ...details,
+    };
+    this.messages.push(message);
+    await this.#openThread(message, reply);
+    return posted;
+  }
+
+  async #openThread(message: ChatMessage, { thread }: Reply): Promise<void> {
+    if (!thread) return;
+    const { channelRef, messageId, onlyFor } = message;
+    const canOpen = !onlyFor && !channelRef.isBotAbsent;
+    // An existing thread or a direct conversation serves as the thread.
+    const isNew = canOpen && !channelRef.isDirect && !channelRef.thread;
+    const place = isNew ? { ...channelRef, thread: messageId } : channelRef;
+    if (isNew) message.threadTitle ??= thread.title;
+    if (canOpen) await thread.onOpened?.(place);
+    const blocks = (!canOpen && thread.firstMessageWithoutThread) || thread.firstMessage;
+    if (blocks.length > 0) await this.add(place, { blocks }, { onlyFor });
+  }
+
+  #get({ messageId }: PostedMessage): ChatMessage {
+    const message = this.messages.findLast((one) => one.messageId === messageId);
+    if (!message) throw new Error('Unknown Message');
+    return message;
+  }
+}
+
+const hasFiles = ({ blocks, thread }: Reply): boolean =>
+  [...blocks, ...(thread?.firstMessage ?? [])].some(({ kind }) => kind === 'image' || kind === 'file');

@@ -1,0 +1,165 @@
+/** A study group that plays against the whole bot. docs/contributing/testing.md shows how to use it. */
+import { createRandomStream } from '@quorum/sim';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
+import { onTestFinished } from 'vitest';
+import { type AppCore, type AppCoreOptions, createAppCore } from '../../../src/app/create-core.ts';
+import type { FeatureServices } from '../../../src/app/services.ts';
+import type { Store } from '../../../src/app/store/index.ts';
+import type { Command } from '../../../src/bot/command.ts';
+import { clearFormDrafts } from '../../../src/bot/form-drafts.ts';
+import type { ChannelRef, ChatUser, Platform } from '../../../src/chat/index.ts';
+import { loadQuestionBank } from '../../../src/content/questions/index.ts';
+import type { DailyScheduler } from '../../../src/features/daily/index.ts';
+import { loadCommands, loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
+import { toPlatformIdentity } from '../../../src/infra/db/index.ts';
+import { openStore } from '../engine.ts';
+import { createErrorCollectingLog } from '../log.ts';
+import { createErrorList } from '../unexpected-errors.ts';
+import { createFakeWorkers } from '../workers.ts';
+import { TestChat } from './chat.ts';
+import { Member } from './member.ts';
+import { formatTranscript } from './transcript.ts';
+
+export type { Member };
+
+export const [allCommands, allScenarios, fullBank] = await Promise.all([
+  loadCommands<Command<FeatureServices>>(),
+  loadScenarios(),
+  loadQuestionBank(`${projectRoot}/questions`),
+]);
+
+export interface GroupOptions extends Partial<Omit<AppCoreOptions, 'now'>> {
+  /** Where members are by default. It is Discord unless this says otherwise. */
+  readonly platform?: Platform;
+  /** An ISO 8601 time. The default is 08:00 UTC on Monday, March 1, 2027. */
+  readonly startsAt?: string;
+  /** The members' time zone, which every platform but Discord reports. The default is UTC. */
+  readonly timezone?: string;
+  readonly seed?: number;
+}
+
+const QUIET_TICK_INTERVAL_MS = 6 * HOUR_MS;
+const getNextMultiple = (time: number, step: number) => (Math.floor(time / step) + 1) * step;
+
+export class TestGroup {
+  /** In epoch milliseconds. Setting it skips the ticks in between, as an outage would. */
+  now: number;
+  readonly timezone: string;
+  readonly chats: Readonly<Record<Platform, TestChat>>;
+  /** The chat of the group's own platform. */
+  readonly chat: TestChat;
+  readonly store: Store;
+  readonly workers = createFakeWorkers(allScenarios);
+  /** The internal errors that were logged. Any that a test leaves here fails it. */
+  readonly errors = createErrorList();
+  bot!: AppCore['bot'];
+  services!: AppCore['services'];
+  #scheduler!: DailyScheduler;
+  #options: AppCoreOptions;
+  #eventCount = 0;
+
+  /** Starts the bot on an empty database, which is closed when the test finishes. */
+  static async open(options: GroupOptions = {}): Promise<TestGroup> {
+    const group = new TestGroup(options.store ?? (await openStore('file::memory:')), options);
+    onTestFinished(async () => {
+      // This cache belongs to the process, which the next test shares.
+      await clearFormDrafts(
+        Object.values(group.chats).flatMap(({ users }) => users.map(toPlatformIdentity)),
+        {},
+      );
+      await Promise.all([group.services.grading.close(), group.store.close()]);
+    });
+    await group.restart();
+    return group;
+  }
+
+  private constructor(store: Store, { platform, startsAt, timezone, seed, ...options }: GroupOptions) {
+    const now = () => this.now;
+    const open = (name: Platform) => new TestChat(now, name);
+    this.now = Date.parse(startsAt ?? '2027-03-01T08:00:00Z');
+    this.timezone = timezone ?? 'UTC';
+    this.store = store;
+    this.chats = { discord: open('discord'), slack: open('slack'), page: open('page'), mcp: open('mcp') };
+    this.chat = this.chats[platform ?? 'discord'];
+    this.#options = {
+      now,
+      store,
+      sleep: async (ms) => (this.now += ms),
+      random: createRandomStream(seed ?? 1, 'group'),
+      outbox: (name) => this.chats[name],
+      workers: this.workers,
+      commands: allCommands,
+      bank: fullBank,
+      publicUrl: 'https://quorum.example',
+      accessToken: 'the access token',
+      ...options,
+    };
+  }
+
+  /** Starts the bot again on the same database and chat, with any changes to its configuration. */
+  async restart(changes: Partial<AppCoreOptions> = {}): Promise<void> {
+    await this.services?.grading.close();
+    this.#options = { ...this.#options, ...changes };
+    const core = await createAppCore('file::memory:', createErrorCollectingLog(this.errors), this.#options);
+    this.bot = core.bot;
+    this.services = core.services;
+    this.#scheduler = core.createScheduler(() =>
+      Object.values(this.chats).flatMap(({ platform, users }) => (users.length > 0 ? platform : [])),
+    );
+  }
+
+  /** Adds a member, whose ID is their name, to #general in the workspace `T1`. An organizer has `isManager`. */
+  join(name: string, user: Partial<ChatUser> = {}, place: Partial<ChannelRef> = {}): Member {
+    const { platform = this.chat.platform, workspaceId = platform === 'page' ? 'page' : 'T1' } = place;
+    const workspace = { platform, workspaceId };
+    return new Member(
+      this,
+      { ...workspace, id: name, name, ...user },
+      { ...workspace, channel: 'general', ...place },
+    );
+  }
+
+  /**
+   * Lets time pass, and ticks at the start of every minute, as the server does. While no interview, round or exam is
+   * running, it ticks only in the first and last minute, when a schedule or a booking is due, and every six hours.
+   */
+  async advance({ minutes = 0, hours = 0, days = 0 }): Promise<void> {
+    const end = this.now + minutes * MINUTE_MS + hours * HOUR_MS + days * DAY_MS;
+    const lastTick = end - (end % MINUTE_MS);
+    for (
+      let next = getNextMultiple(this.now, MINUTE_MS);
+      this.now < lastTick;
+      next = await this.#findNextTick()
+    ) {
+      this.now = Math.min(next, lastTick);
+      await this.#scheduler.tick();
+    }
+    this.now = end;
+  }
+
+  formatAsSeenBy(member: Member): string {
+    return formatTranscript(member);
+  }
+
+  createEventId(): string {
+    return `e${++this.#eventCount}`;
+  }
+
+  async #findNextTick(): Promise<number> {
+    const { store, now } = this;
+    const isBusy =
+      (await store.interviews.listActive()).length > 0 ||
+      (await store.behavioralRounds.listActiveSince(now - HOUR_MS)).length > 0 ||
+      (await store.exams.listUnfinished()).length > 0;
+    if (isBusy) return now + MINUTE_MS;
+    const dueTimes = [
+      getNextMultiple(now, QUIET_TICK_INTERVAL_MS),
+      ...(await store.schedules.listActive()).map(({ nextDueAt }) => nextDueAt ?? 0),
+      // A booking has a reminder an hour ahead, and closes two hours late.
+      ...(await store.lobbies.listOpen()).flatMap(({ startsAt }) =>
+        [-1, 0, 2].map((hours) => (startsAt ?? 0) + hours * HOUR_MS),
+      ),
+    ];
+    return getNextMultiple(Math.min(...dueTimes.filter((time) => time > now)) - 1, MINUTE_MS);
+  }
+}
