@@ -149,7 +149,7 @@ export class TestGroup {
     const { store, now } = this;
     const isBusy =
       (await store.interviews.listActive()).length > 0 ||
-      (await store.behavioralRounds.listActiveSince(now - HOUR_MS)).length > 0 ||
+      (await store.behavioralRounds.listActive()).some(({ state }) => state.activeAt >= now - HOUR_MS) ||
       (await store.exams.listUnfinished()).length > 0;
     if (isBusy) return now + MINUTE_MS;
     const dueTimes = [

@@ -3,7 +3,6 @@ import { createBot } from '../../../../src/bot/index.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { isCompletedAmazonRound } from '../../../../src/features/interview/index.ts';
 import { FakePlatform } from '../../../support/daily.ts';
 import type { DiscordTestUser } from '../../../support/discord/users.ts';
 import {
@@ -441,8 +440,7 @@ describe('an Amazon round', () => {
     expect(await ana.runCommand('/mock history')).not.toContain('Behavioral rounds');
     const { state } = await loadOwnInterview(ana);
     expect(state).toMatchObject({ topic: 'clarify', messageCount: 1 });
-    expect(isCompletedAmazonRound({ state })).toBe(false);
-    expect(isCompletedAmazonRound({ state: { ...state, countsAsCompleted: true } })).toBe(true);
+    expect(ana.replyText).toContain('counted for its stories');
   });
 
   it('keeps its panel for the design', async () => {

@@ -9,7 +9,6 @@ import {
   createOwnQuestion,
   NO_VETTED_ANSWER_TEXT,
 } from '../../../../src/features/interview/general-problems.ts';
-import { isCompletedInterview } from '../../../../src/features/interview/interview.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
 import {
@@ -110,7 +109,9 @@ it.each([
   expect(shown.join('\n')).toMatch(expected);
   expect(shown.join('\n')).not.toMatch(/strong (answer|one)|common claims|Enter my figures|Write it down/);
   const record = await loadOwnInterview(ana);
-  expect(isCompletedInterview(record)).toBe(true);
+  expect(await ana.site().store.attendance.listByLearner(record.learner)).toMatchObject([
+    { countedAs: 'solo' },
+  ]);
   expect(record.state.discussions.estimate?.assessment?.made).toHaveLength(1);
   expect(await ana.press('My debrief')).toContain(NO_VETTED_ANSWER_TEXT);
   expect(ana.replyText).not.toMatch(/Model answer|quiz|Retry/);

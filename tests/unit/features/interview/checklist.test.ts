@@ -11,6 +11,7 @@ import {
 } from '../../../../src/features/interview/agenda.ts';
 import { listChecklist } from '../../../../src/features/interview/checklist.ts';
 import { getTimeLeft, tickClock } from '../../../../src/features/interview/clock.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/credit/rules.ts';
 import { listQuestionResults } from '../../../../src/features/interview/debrief/results.ts';
 import { formatReplyText } from '../../../../src/features/interview/effects.ts';
 import {
@@ -18,7 +19,6 @@ import {
   getPosition,
   type Interviewer,
   type InterviewState,
-  isCompletedInterview,
   isInterviewOver,
 } from '../../../../src/features/interview/interview.ts';
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
@@ -119,7 +119,7 @@ describe('going to a topic', () => {
         const rest = interview.finish();
         expect(rest).toEqual([...new Set(rest)]);
         expect([...jumps, ...rest]).toEqual(expect.arrayContaining([central.id, 'design-review']));
-        expect(isCompletedInterview(interview)).toBe(false);
+        expect(isDesignCompleted(interview.state)).toBe(false);
         expect(listQuestionResults(interview.state, problem)).toEqual([]);
       }),
     );

@@ -16,13 +16,13 @@ import {
 } from '../../../../src/features/interview/agenda.ts';
 import { getTimeLeft, tickClock } from '../../../../src/features/interview/clock.ts';
 import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/conversation/facts.ts';
+import { isDesignCompleted } from '../../../../src/features/interview/credit/rules.ts';
 import { formatReplyText, type Transition } from '../../../../src/features/interview/effects.ts';
 import {
   createInterviewState,
   getPosition,
   type Interviewer,
   type InterviewState,
-  isCompletedInterview,
   isInterviewOver,
 } from '../../../../src/features/interview/interview.ts';
 import { formatBrief } from '../../../../src/features/interview/interviewer/brief.ts';
@@ -108,7 +108,7 @@ describe('the agenda', () => {
       expect(subject.prompt + shown).not.toMatch(/out of scope|<!--|\bundefined\b/i);
       expect(await formatBrief(interview, subject)).not.toContain('<!--');
       expect(describeExpectations(subject, 5)).toContain('Principal');
-      expect(isCompletedInterview({ state: interview })).toBe(true);
+      expect(isDesignCompleted(interview)).toBe(true);
     },
   );
 
