@@ -158,7 +158,7 @@ describe('after the upgrade', () => {
 
   it('fails on no record of a removed feature, and exports and erases them', async () => {
     const user = signIn('storyteller');
-    expect(await sendAndRead(user, '/mock history')).toContain('ended with topics left');
+    expect(await sendAndRead(user, '/mock history')).toContain('didn’t count');
     await user.choose('mock:card', '2');
     await waitForReplies();
     await pressAndWait(user, 'mock:transcript:2');

@@ -76,7 +76,7 @@ it('runs an interview from the first question to a debrief and a transcript', as
 
   await ana.press('Download transcript');
   expect(ana.file('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
-  expect(await ana.runCommand('/mock history')).toContain('ended with topics left');
+  expect(await ana.runCommand('/mock history')).toContain('didn’t count');
   // The thread is now an ordinary thread again.
   expect(await writeInThread(ana, 'Who wants a coffee?')).toBe('');
 });

@@ -176,14 +176,17 @@ describe('a team’s design interview', () => {
 
   it('keeps a mark in the unit that it filled', async () => {
     const { group, ana, ben } = await openCard('problem=payments');
-    await ben.run('/season');
-    await ben.choose('Go to a unit', listUnits()[1]!.id);
-    await ben.press('Reading');
+    const openReading = async () => {
+      await ben.run('/season');
+      await ben.choose('Go to a unit', listUnits()[1]!.id);
+      await ben.press('Reading');
+    };
+    await openReading();
     await ana.press('Start');
     await leadToLastTopic(group, ben, 2);
     await ben.press('Finish');
     await group.advance({ minutes: 5 });
-    await ben.press('Reading');
+    await openReading();
     await ben.press('◀ Back');
     await expectCredit({ ...TEAM, units: [2] }, ben);
   });

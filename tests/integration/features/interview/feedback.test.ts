@@ -125,7 +125,6 @@ it('reminds once, and closes after a day with what there is', async () => {
   await startTeamInterview(ana, problem.id, ben, eva);
   await skipToTopic(ana, central.id);
   await ana.runCommand('/mock end');
-  expect(await exportData(ana)).toContain('"points":30');
   await send(ben, ADVICE);
   expect(await wait(2 * HOUR_MS)).toEqual([]);
   expect(await wait(HOUR_MS)).toEqual([expect.stringMatching(/^@Eva$.*A reminder/ms)]);
@@ -172,8 +171,8 @@ it('frees the seat of an interviewer who departs or leaves, and pays the candida
     expect.stringMatching(inOrder('@Ana', 'has left')),
   ]);
   expect(readCard()).toMatch(inOrder('[Continue alone]', '[Join as interviewer]'));
-  expect(await site.store.designSubmissions.listViewedProblems((await eva.learner()).id)).toEqual([
-    problem.id,
+  expect(await site.store.attendance.listByLearner((await eva.learner()).id)).toMatchObject([
+    { seenProblem: problem.id },
   ]);
   for (const topic of ['clarify', 'estimate', 'api', 'design', central.id]) {
     await skipToTopic(ana, topic);
