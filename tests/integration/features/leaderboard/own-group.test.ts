@@ -22,7 +22,8 @@ const readBoards = async (platform = 'discord') => ({
 async function playPost(member: Member) {
   const organizer = group.join('Mia', { isManager: true }, member.channelRef);
   await organizer.run('/daily post at=09:00 timezone=UTC content=season');
-  await group.advance({ days: 1 });
+  // Monday’s question has lettered options.
+  await group.advance({ hours: 2 });
   await member.press('A');
 }
 
@@ -64,6 +65,7 @@ it('prefers the last daily post to any later practice in a channel', async () =>
   const first = await readBoards();
   await sketchInBrowser(ana);
   expect(await readBoards()).toEqual({ T1: first.T1 + 10, T2: 10 });
+  await group.advance({ days: 6, hours: 22 });
   await playPost(elsewhere);
   const second = await readBoards();
   await sketchInBrowser(ana);
@@ -91,7 +93,7 @@ it.each([
   async (platform, points) => {
     const other = group.join('Ana', {}, { platform }).openDirectMessages();
     await sketchInChat(ana);
-    const [, code] = /link ([\w-]+)[`*]/.exec(await ana.run('/settings link'))!;
+    const [code] = /[A-Z\d]{4,}(-[A-Z\d]{4,})+/.exec(await ana.run('/settings link'))!;
     await other.run(`/settings link ${code}`);
     await other.press('Link accounts');
     await group.restart({ bank: sampleBank });
