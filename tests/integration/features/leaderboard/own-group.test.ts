@@ -68,7 +68,7 @@ it('prefers the last daily post to any later practice in a channel', async () =>
   await group.advance({ days: 6, hours: 22 });
   await playPost(elsewhere);
   const second = await readBoards();
-  await sketchInBrowser(ana);
+  await sketchInChat(ana.openDirectMessages());
   expect(await readBoards()).toEqual({ ...second, T2: second.T2 + 10 });
 });
 
