@@ -27,8 +27,6 @@ interface BuildStage {
   workdir: string;
   user: string;
   volume?: string;
-  /** A further volume, as `docker run -v SOURCE:TARGET` would mount it. */
-  mount?: { source: string; target: string };
   health?: string[];
   command?: string[];
 }
@@ -58,12 +56,11 @@ function recreateFolder(name: string): string {
  * exits.
  */
 function buildUnshareArgs(
-  { root, env, workdir, user, volume, mount }: BuildStage,
+  { root, env, workdir, user, volume }: BuildStage,
   command: readonly string[],
 ): string[] {
   const mounts = ['--bind "$0" "$0"', '-t proc proc "$0/proc"', '-t tmpfs tmp "$0/tmp"'];
   if (volume) mounts.push(`--bind "$0${volume}" "$0${volume}"`, '-o remount,bind,ro "$0"');
-  if (mount) mounts.push(`--bind "${mount.source}" "$0${mount.target}"`);
   const script = [...mounts.map((options) => `mount ${options}`), 'exec "$@"'].join(' && ');
   const home = `HOME=${user === '0:0' ? '/root' : '/home/node'}`;
   return [

@@ -34,7 +34,6 @@ import {
 } from './command.ts';
 import { buildSubcommandForm, COMMAND_BUTTON_PREFIX, SUBCOMMAND_ACTION_PATTERN } from './command-buttons.ts';
 import { type ConfirmationServices, runIfConfirmed } from './confirmation.ts';
-import { findEndedActionNotice, findEndedCommandNotice } from './ended-features.ts';
 import { formatUnknownCommandMessage, replyToSmallTalk, stripGreeting } from './fallback-reply.ts';
 import { unwrapCommandLine } from './pasted-formatting.ts';
 import { savedReplyCommand } from './saved-replies.ts';
@@ -139,7 +138,7 @@ function routeMessage(message: string, commands: CommandRegistry): RouteMatch {
   const firstToken = readFirstToken(line);
   const name = firstToken.replace(/^\//, '').toLowerCase();
   const isSentence = commands.has('ask') && SENTENCE_PATTERN.test(line);
-  if ((commands.has(name) && !isSentence) || firstToken.startsWith('/') || findEndedCommandNotice(line))
+  if ((commands.has(name) && !isSentence) || firstToken.startsWith('/'))
     return routeCommand(commands, name, undefined, line.slice(firstToken.length), undefined);
   const smallTalk = replyToSmallTalk(message);
   if (smallTalk !== undefined) return rejectWith(smallTalk);
@@ -233,9 +232,7 @@ function routeInteraction(event: InteractionEvent, commands: CommandRegistry): R
     id.command === savedReplyCommand.name ? (savedReplyCommand as Command) : commands.get(id.command);
   const action = command?.actions?.[id.name];
   if (!command || !action?.policy)
-    return rejectWith(
-      findEndedActionNotice(event.action) ?? 'This button has expired. Please run the command again.',
-    );
+    return rejectWith('This button has expired. Please run the command again.');
   const submitted = event.kind === 'submit';
   const { definition } = action;
   const args = (submitted ? definition : (definition.opener ?? definition)).parse(id.segments);
@@ -265,10 +262,6 @@ function routeCommand(
   options: Readonly<Record<string, string | number | boolean>> | undefined,
 ): RouteMatch {
   const command = commands.get(typedName.toLowerCase());
-  // Discord sends the argument of `/help round` as an option.
-  const argumentText = command && options ? Object.values(options).join(' ') : line;
-  const endedNotice = findEndedCommandNotice([typedName, command && subcommandName, argumentText].join(' '));
-  if (endedNotice) return rejectWith(endedNotice);
   // Treat `/quorum what is a quorum` as a question. Input with options is excluded, because it may be meant
   // for a private command.
   if (!command && commands.has('ask') && line?.trim().includes(' ') && !line.includes('='))

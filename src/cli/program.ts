@@ -1,24 +1,12 @@
 import { Command } from '@commander-js/extra-typings';
 import { readPackageManifest } from '../infra/installation.ts';
-import { throwOnUsageErrors, UsageError } from './command-line.ts';
+import { throwOnUsageErrors } from './command-line.ts';
 
 interface Subcommand {
   readonly name: string;
   readonly summary: string;
   /** Imports the module that adds the subcommand's arguments, options and action. */
   load(): Promise<{ configureCliCommand(command: Command, args: readonly string[]): void }>;
-}
-
-/** Returns what became of a command that an earlier version had. What follows `--` belongs to a graded program. */
-function findRemovalNotice(subcommand: string, args: readonly string[]): string | undefined {
-  if (subcommand === 'lab') return 'The lab has moved. Run `npm run task -- lab` in a clone of Quorum.';
-  const ownArgs = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  if (
-    subcommand === 'grade' &&
-    (args[1] === 'maelstrom' || ownArgs.some((arg) => /^maelstrom\/[-a-z]*$/.test(arg)))
-  )
-    return 'Support for Maelstrom programs has ended. Run them with Maelstrom itself: https://github.com/jepsen-io/maelstrom';
-  return undefined;
 }
 
 const SUBCOMMANDS_BY_GROUP: Readonly<Record<string, readonly Subcommand[]>> = {
@@ -105,12 +93,6 @@ export function createCliProgram(args: readonly string[]): Command {
     // Commander's `help <command>` skips the hook that loads the subcommand, so it would show no options.
     .helpCommand(false)
     .addHelpText('after', '\nRun `quorum <command> --help` for the options of a command.');
-  program.command('lab', { hidden: true });
-  // This runs before a subcommand's options are parsed, so a removed option can't hide the notice.
-  program.hook('preSubcommand', (_program, selected) => {
-    const notice = findRemovalNotice(selected.name(), args);
-    if (notice) throw new UsageError(notice);
-  });
   for (const [group, subcommands] of Object.entries(SUBCOMMANDS_BY_GROUP))
     for (const { name, summary, load } of subcommands) {
       const command = program.command(name).description(`${summary}.`).summary(summary).helpGroup(group);

@@ -150,17 +150,15 @@ export const judgeEndpoints: LocalEndpoints<
     recordAnswerView(target);
     return { designs: answers };
   },
-  async 'design/shared'({ text: sharedText, needsUpgrade, ...target }) {
+  async 'design/shared'({ text, ...target }) {
     const { followUpNames } = await readContent({ ...target, followUp: 0 });
     if (target.followUp > followUpNames.length) throw new Error('This problem has no such follow-up.');
-    const text = needsUpgrade ? await runInWorker('upgrade', { text: sharedText }) : sharedText;
-    if (text === undefined) throw new Error('The judge ran out of time. Ask for this design as a file.');
     const verdict = await judge(target, text);
     const refusal = explainSharedRefusal(verdict);
     if (refusal) throw new Error(refusal);
     recordAnswerView(target);
     writeSharedHashes(target, addSharedHashes(readSharedHashes(target), [hashDesign(text)]));
-    return { text, verdict, diagram: await drawCounterexample(verdict) };
+    return { verdict, diagram: await drawCounterexample(verdict) };
   },
   // Only the model answer shows these, and opening it has already counted as help.
   async 'design/listed'(input) {

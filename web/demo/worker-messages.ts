@@ -15,7 +15,6 @@ export interface WorkerJobs {
   judge: { input: DesignInput & Pick<ProblemContent, 'answers'>; output: Verdict };
   stress: { input: ProblemSource & StressRequest; output: StressResult };
   audit: { input: DesignInput; output: ProblemAudit };
-  upgrade: { input: { text: string }; output: string };
   attack: {
     input: DesignInput & { scenario: string; moves: readonly number[] };
     output: AttackView | undefined;

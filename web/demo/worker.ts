@@ -8,7 +8,6 @@ import {
   RaceCache,
   stressDesign,
 } from '@quorum/judge';
-import { upgradeDesign } from '@quorum/judge/notation';
 import type { Specification } from '@quorum/judge/problem';
 import { type Attack, openAttack, PuzzleGame } from '@quorum/judge/puzzle';
 import { NEW_PLAY } from '@quorum/judge/puzzle-play';
@@ -30,10 +29,6 @@ async function respond({ job, input }: WorkerRequest): Promise<WorkerResponse> {
   try {
     if (job === 'draw') return { output: await draw(input) };
     if (job === 'puzzle') return { output: playPuzzle(input) };
-    if (job === 'upgrade') {
-      reportLoaded();
-      return { output: upgradeDesign(input.text) };
-    }
     const specification = await loadSpecification(input);
     reportLoaded();
     if (job === 'judge') return { output: judge(specification, input) };

@@ -23,7 +23,6 @@ export function Clock({ clock: { status, elapsedMs, stageEndMs, totalMs }, recei
   const stageLeftMs = stageEndMs - currentMs;
   const totalLeftMs = totalMs - currentMs;
   const caption = {
-    waiting: 'Waiting for interviewers',
     running: `${formatTimeLeft(stageLeftMs)} in this section`,
     paused: 'Paused',
     over: 'Ended',

@@ -55,9 +55,7 @@ export default function InterviewListPage() {
               interview={invitation}
               detail={`${invitation.candidate} is the candidate · ${describeProgress(invitation)}`}
             >
-              <span className="button">
-                {invitation.hasJoined ? 'Return' : invitation.status === 'waiting' ? 'Join' : 'Watch'}
-              </span>
+              <span className="button">{invitation.hasJoined ? 'Return' : 'Watch'}</span>
             </Row>
           ))}
         </Section>
@@ -99,7 +97,6 @@ export default function InterviewListPage() {
 }
 
 function describeProgress({ status, progress }: InterviewSummary): string {
-  if (status === 'waiting') return 'Waiting for interviewers';
   return status === 'paused' ? `${progress}, paused` : progress;
 }
 

@@ -40,8 +40,7 @@ export function StartForm({ problems, ownInterviews }: StartFormProps) {
   const [params] = useSearchParams();
   const linkedName = params.get('problem') ?? '';
   const linkedProblem = problems.find(({ id, aliases }) => [id, ...aliases].includes(linkedName));
-  // Links from version 2.0 say `format`.
-  const [round, setRound] = useState(findRoundKind(params.get('round') ?? params.get('format')) ?? 'design');
+  const [round, setRound] = useState(findRoundKind(params.get('round')) ?? 'design');
   const [isOwnQuestion, setIsOwnQuestion] = useState(false);
   const [channel, setChannel] = useState('');
   const [request, setRequest] = useState<InterviewStartRequest>();

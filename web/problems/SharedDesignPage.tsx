@@ -72,7 +72,7 @@ function Warning({
     return (
       <Redirect
         href={`${path}${design.followUp > 0 ? '&' : '?'}tab=verdict`}
-        state={{ openedDesign: { title: 'Shared design', ...result } }}
+        state={{ openedDesign: { title: 'Shared design', text: design.text, ...result } }}
       />
     );
   return (

@@ -7,8 +7,6 @@ import type { SharedDesign } from '../../src/features/design/api.ts';
 const MAX_FRAGMENT_LENGTH = 8000;
 /** The version comes last, because a chat app may leave a final `-` or `_` out of a link. */
 const SUFFIX = '.v2';
-/** Version 2.0 made these links. They differ only in the notation of their text. */
-const OLD_SUFFIX = '.v1';
 
 const DAMAGED_MESSAGE =
   'This link is damaged or incomplete. Ask for the whole link again, or for the design as a file.';
@@ -36,21 +34,18 @@ export async function encodeDesignLink({
  */
 export async function decodeDesignLink(fragment: string): Promise<SharedDesign> {
   if (fragment.length > MAX_FRAGMENT_LENGTH) throw new Error(TOO_LARGE_MESSAGE);
+  if (fragment.endsWith('.v1'))
+    throw new Error('This link has expired, because the notation has changed. Ask for a new one.');
   const content = await unpack(fragment).catch(() => '');
   const [header, problem, followUp] = /^([a-z\d-]{1,100}) (\d)\n/.exec(content) ?? [];
   if (!header || !problem) throw new Error(DAMAGED_MESSAGE);
   const text = content.slice(header.length);
   if (text.length > MAX_DESIGN_LENGTH) throw new Error(TOO_LARGE_MESSAGE);
-  return {
-    problem,
-    followUp: Number(followUp),
-    text,
-    ...(fragment.endsWith(OLD_SUFFIX) && { needsUpgrade: true }),
-  };
+  return { problem, followUp: Number(followUp), text };
 }
 
 async function unpack(fragment: string): Promise<string> {
-  if (!fragment.endsWith(SUFFIX) && !fragment.endsWith(OLD_SUFFIX)) return '';
+  if (!fragment.endsWith(SUFFIX)) return '';
   const bytes = new Uint8Array(base64urlnopad.decode(fragment.slice(0, -SUFFIX.length)));
   return transform(bytes, new DecompressionStream('deflate')).text();
 }

@@ -4,7 +4,6 @@ import { Router } from 'wouter';
 import { Toasts } from '../components/Toasts.tsx';
 import { ignoreHeldEnter } from '../lib/keyboard.ts';
 import { applyThemePreference } from '../lib/theme.ts';
-import { upgradeStoredDesigns } from '../lib/upgrade-storage.ts';
 
 /** Renders the app, with its routes relative to the page's `<base>` element. */
 export function mountApp(app: ReactNode): void {
@@ -14,12 +13,10 @@ export function mountApp(app: ReactNode): void {
   document.querySelector('base')?.setAttribute('href', document.baseURI);
   applyThemePreference();
   ignoreHeldEnter();
-  void upgradeStoredDesigns().finally(() =>
-    createRoot(root).render(
-      <Router base={new URL(document.baseURI).pathname.replace(/\/$/, '')}>
-        {app}
-        <Toasts />
-      </Router>,
-    ),
+  createRoot(root).render(
+    <Router base={new URL(document.baseURI).pathname.replace(/\/$/, '')}>
+      {app}
+      <Toasts />
+    </Router>,
   );
 }

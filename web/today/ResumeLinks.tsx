@@ -46,14 +46,14 @@ interface ResumeRowProps {
   readonly Icon: LucideIcon;
   readonly title: string;
   readonly path: string;
-  readonly status: 'waiting' | 'running' | 'paused' | 'over';
+  readonly status: 'running' | 'paused' | 'over';
   readonly timeLeftMs?: number;
 }
 
 function ResumeRow({ Icon, title, path, status, timeLeftMs }: ResumeRowProps) {
   const leftMs = useCountdownMs(timeLeftMs ?? 0, status === 'running' && timeLeftMs !== undefined);
   const time = leftMs > 0 ? `${formatMinutesAndSeconds(leftMs)} left` : 'Time is up';
-  const clock = status === 'waiting' ? 'Not started' : status === 'paused' ? `Paused, ${time}` : time;
+  const clock = status === 'paused' ? `Paused, ${time}` : time;
   return (
     <li>
       <Link className="row" href={path}>

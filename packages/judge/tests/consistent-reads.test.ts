@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LineForm } from '../src/forms/form.ts';
 import { judgeDesign } from '../src/index.ts';
-import { createBrief, formatFlowDesign, readFlowDesign, upgradeDesign } from '../src/notation/index.ts';
+import { createBrief, readFlowDesign } from '../src/notation/index.ts';
 import { type Specification, succeeds } from '../src/problem/index.ts';
 import { listDecisions } from '../src/readback/index.ts';
 
@@ -141,37 +141,4 @@ on get:
     expect(describeStore('dynamodb')).toEqual([['Consistent read'], true]);
     expect(describeStore('postgres')).toEqual([['Replica read'], false]);
   });
-});
-
-// The upgrade adds what is in square brackets, and removes what is in braces.
-it.each([
-  [`${READ}[ consistent] ${EXIT} # Why.`, ''],
-  [`${READ}{ on replica} ${EXIT}\r\n  ${READ}[ consistent];`, ''],
-  [`IF EXISTS (SELECT 1 FROM t WHERE id = :id[ consistent]) THEN RETURN ok; END IF;`, ''],
-  ['select n from t where tag = :tag', ''],
-  ['UPDATE t SET n = 2\n  WHERE[ id is not null and] id = :id AND tag = :tag;', ''],
-  [`${READ}[ consistent] else update t set n = 2 where[ id is not null and] id = :id and tag = :tag`, ''],
-  [`update t set n = 2 where id = :id and tag = :tag ${EXIT}`, ''],
-  ['update t set n = 2 where id = :id and tag = :tag and n = 1', ''],
-  [`transaction:\n    ${READ} and tag = :tag`, ''],
-  ['select n from c where id = :id', `${CACHE}[, consistent]`],
-  ['run look', `steps look:\n  ${READ}[ consistent]`],
-  ['', `on change in t, for each row in t where id = :id[ consistent], batch 1 s:\n  return`],
-  [
-    '',
-    `on change in t:\n  for each row in (${READ}[ consistent]):\n    delete from t where id = :id and tag = :tag`,
-  ],
-  [`${READ}[ consistent]\n  select n from nowhere\n  selec`, ''],
-])('keeps the meaning of a design from 2.0: %s %s', (steps, rest) => {
-  const text = write(steps, rest);
-  const upgraded = upgradeDesign(text.replace(/\[.*?\]|[{}]/g, ''));
-  expect(upgraded).toBe(text.replace(/\{.*?\}|[[\]]/g, ''));
-  expect(formatFlowDesign(readFlowDesign(brief, upgraded).design).includes('consistent')).toBe(
-    text.includes('consistent]'),
-  );
-});
-
-it('leaves alone a draft that updates a cache without a table', () => {
-  const text = 'cache c of t in dynamodb, ttl 1 s\non get:\n  update c set n = 2 where id = :id\n';
-  expect(upgradeDesign(text)).toBe(text);
 });

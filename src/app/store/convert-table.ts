@@ -3,7 +3,7 @@ import { type SQL, sql } from 'drizzle-orm';
 import { DatabaseOpenError } from '../../infra/db/index.ts';
 import { joinSqlWithCommas, type Transaction } from '../../infra/db/sql/index.ts';
 
-export type Row = Readonly<Record<string, unknown>>;
+type Row = Readonly<Record<string, unknown>>;
 export type ColumnConverters = Readonly<Record<string, (stored: unknown, row: Row) => unknown>>;
 
 /** This bounds the memory. The largest rows, which are in the inbox, have a few megabytes. */
@@ -40,11 +40,7 @@ export async function convertTable(
 }
 
 /** @throws DatabaseOpenError that says where a damaged value is, but not what it holds, which may be personal. */
-export function convertOrExplain<Value>(
-  column: string,
-  key: readonly unknown[],
-  convert: () => Value,
-): Value {
+function convertOrExplain<Value>(column: string, key: readonly unknown[], convert: () => Value): Value {
   try {
     return convert();
   } catch {

@@ -24,8 +24,6 @@ export const dailyActions = {
     play: dailyPostArgs,
     solution: dailyPostArgs,
     remind: dailyPostArgs,
-    unit: dailyPostArgs,
-    standings: dailyPostArgs,
     /** Shows the menu that supplies the value of `next-unit`. */
     season: z.object({ scheduleId: integerArg }),
     'join-season': z.object({ scheduleId: integerArg }),

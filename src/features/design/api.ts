@@ -84,7 +84,7 @@ export type JudgeApi = {
    */
   'design/shared': {
     input: SharedDesign;
-    output: { text: string; verdict: Verdict; diagram?: SubmissionDetails['diagram'] };
+    output: { verdict: Verdict; diagram?: SubmissionDetails['diagram'] };
   };
   /** Saves one of the user's own submissions for the operator. The note has up to 1,000 characters, and may be empty. */
   'design/dispute': { input: { id: number; note: string }; output: { submission: DesignSubmission } };
@@ -158,8 +158,6 @@ export interface JudgingProgress {
 
 export type SharedDesign = JudgeTarget & {
   readonly text: string;
-  /** Present if version 2.0 made the link, so that the text has yet to go through `upgradeDesign`. */
-  readonly needsUpgrade?: true;
 };
 
 export type StressRequest = JudgeTarget & StressSettings & { readonly text: string };

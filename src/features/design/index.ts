@@ -21,10 +21,7 @@ export {
   saveDesign,
   subscribeToDesignCacheUpdates,
 } from './design-cache.ts';
-export {
-  reviewTranslationJob,
-  upgradeDesignJob,
-} from './jobs.ts';
+export { reviewTranslationJob } from './jobs.ts';
 export { buildImportReply } from './judge/drafts.ts';
 export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
 export {

@@ -41,12 +41,6 @@ export const readProblemJob: WorkerJobDescriptor<string, ProblemReading> = {
   skipsCache: true,
 };
 
-/** Runs `upgradeDesign`. */
-export const upgradeDesignJob: WorkerJobDescriptor<string, string> = {
-  name: 'design-upgrade',
-  skipsCache: true,
-};
-
 /** Runs `auditProblem`, which is partial if its time runs out. */
 export const auditJob: WorkerJobDescriptor<DesignJobInput, ProblemAudit> = {
   name: 'design-audit',

@@ -171,10 +171,7 @@ const denyNonParticipant = (role: ViewerRole) =>
     ? NOT_PARTICIPANT_MESSAGE
     : role === 'candidate' && 'Only interviewers and observers can see this during the interview.';
 
-const denyGuide = (role: ViewerRole, { state }: InterviewRecord) =>
-  denyNonParticipant(role) || (state.clock.status === 'waiting' && 'This opens when the interview starts.');
-
-export const interviewerKitPolicy = createRolePolicy('the interviewers and observers', denyGuide);
+export const interviewerKitPolicy = createRolePolicy('the interviewers and observers', denyNonParticipant);
 
 export const swapRolesPolicy = createRolePolicy(
   'the participants',
@@ -183,7 +180,7 @@ export const swapRolesPolicy = createRolePolicy(
 
 export const referenceAnswerPolicy = createRolePolicy(
   'the interviewers and observers, and everyone in the channel after the interview ends',
-  (role, interview) => !isInterviewOver(interview.state) && denyGuide(role, interview),
+  (role, interview) => !isInterviewOver(interview.state) && denyNonParticipant(role),
 );
 
 export const feedbackPolicy = createRolePolicy('the interviewers', (role, { state }) => {

@@ -102,7 +102,6 @@ const ownActions = defineActions('mock', {
   'test-sketch': z.object({ problemId: z.string() }),
   run: z.object({ scenarioId: z.string(), preset: z.string().optional() }),
   join: interviewArgs.extend({ role: z.enum(['interviewer', 'observer']).default('interviewer') }),
-  begin: interviewArgs,
   'swap-roles': interviewArgs,
   /** These show a page of the prep sheet, before and after the start. */
   'lobby-sheet': z.object({ lobbyId: integerArg, page: integerArg.default(0) }),

@@ -87,7 +87,7 @@ export interface InterviewInvitation extends InterviewSummary {
 
 /** All durations are in milliseconds of interview time, which excludes pauses. */
 export interface InterviewClock {
-  readonly status: 'waiting' | 'running' | 'paused' | 'over';
+  readonly status: 'running' | 'paused' | 'over';
   /** The elapsed time when the server responded. */
   readonly elapsedMs: number;
   /** The elapsed time at which the current stage runs out. */

@@ -6,9 +6,9 @@ import { getSectionMs, type InterviewMinutes, SECTIONS, type SectionId } from '.
 /** `left` means that everyone went away, and `removed` that the bot was removed from the channel. */
 export type EndReason = 'done' | 'ended' | 'left' | 'removed';
 
-/** Durations are in interview time, which excludes pauses. Only an invitation from version 2.0 can be `waiting`. */
+/** Durations are in interview time, which excludes pauses. */
 export type Clock = (
-  | { readonly status: 'waiting' | 'running' | 'paused' }
+  | { readonly status: 'running' | 'paused' }
   | { readonly status: 'over'; readonly endReason: EndReason }
 ) & {
   /** When the status last changed, and the time that had elapsed by then. */

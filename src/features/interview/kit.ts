@@ -72,7 +72,7 @@ export async function buildInterviewerKit(
   const { question, pushback, hints, trace, facts } = listCues(state, problem, topic);
   const hint = hints.find(({ isPosted }) => !isPosted);
   const role = (await findOwnParticipant(record.id, context))?.role;
-  const canTick = role !== 'observer' && state.clock.status !== 'waiting';
+  const canTick = role !== 'observer';
   const canLead = canTick && topic === state.topic && !isInterviewOver(state);
   const openTitles = listChecklist(state, problem, { isForInterviewer: true })
     .filter(({ id, status }) => status === 'open' && ids.includes(id))

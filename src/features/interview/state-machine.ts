@@ -6,7 +6,7 @@
 import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../content/problems/index.ts';
 import { findInterviewProblem, findTopic } from '../../content/problems/index.ts';
-import { getTopic, SECTIONS } from './agenda.ts';
+import { getTopic } from './agenda.ts';
 import { extendClock, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
 import { canEnterFigures, checkEstimates, hasFiguresToCheck } from './conversation/estimates.ts';
 import { answerQuestions } from './conversation/facts.ts';
@@ -93,15 +93,7 @@ export interface EnterDesignMove {
 }
 
 /** A move that a button triggers and that carries no text. */
-export type InterviewControlAction =
-  | 'begin'
-  | 'hint'
-  | 'next'
-  | 'pause'
-  | 'resume'
-  | 'extend'
-  | 'forgive'
-  | 'end';
+export type InterviewControlAction = 'hint' | 'next' | 'pause' | 'resume' | 'extend' | 'forgive' | 'end';
 
 /** A reply responds to at most this much, however many messages are waiting. The transcript has them all. */
 const MAX_BURST = { characters: 20_000, questions: 30 };
@@ -144,10 +136,6 @@ export function assertCanMove(interview: InterviewState, type: InterviewMove['ty
     throw new InvalidInputError(
       'This interview is over. Use `/mock history` to see its debrief or `/mock start` to start another.',
     );
-  if (interview.clock.status === 'waiting' && type !== 'begin' && type !== 'end')
-    throw new InvalidInputError(
-      'The interview hasn’t started yet. Press *Start interview* once the interviewers have joined.',
-    );
 }
 
 /** @throws InvalidInputError if no design can be entered now, or if `readbackId` isn't that of the open readback. */
@@ -176,9 +164,6 @@ function dispatchMove(
   // Taking part in a paused interview resumes it.
   const interview = { ...before, clock: setClockStatus(clock, 'running', now) };
   switch (move.type) {
-    case 'begin':
-      if (clock.status !== 'waiting') throw new InvalidInputError('This interview has already started.');
-      return { interview, effects: say(`**${SECTIONS.clarify.title}**`) };
     case 'message': {
       const heard = recordMessage(interview, move, now);
       if (heard.interviewer.kind === 'assistant') return addTestOffer(revealTrace(heard), problem);

@@ -19,8 +19,6 @@ export const planActions = {
     quiz: z.object({ lessonId: z.string() }),
     /** Starts a unit's quiz. */
     unit: z.object({ unitId: z.string() }),
-    /** Works like `card`. Only messages from version 3.0 have it. */
-    list: noArgs,
     /** A select supplies the task's key. */
     skip: noArgs,
     /** A select supplies the task's key as its value instead. */

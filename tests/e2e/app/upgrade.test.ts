@@ -150,10 +150,10 @@ describe('after the upgrade', () => {
     ).toEqual([1, 1]);
   });
 
-  it('says that the open round has ended', async () => {
+  it('says that the button of a removed feature has expired', async () => {
     const player = signIn('learner').inChannel('raft');
     await pressAndWait(player, 'round:reveal:1');
-    await expect.poll(() => readAll(player)).toContain('Live rounds have ended');
+    await expect.poll(() => readAll(player)).toContain('This button has expired');
   });
 
   it('fails on no record of a removed feature, and exports and erases them', async () => {

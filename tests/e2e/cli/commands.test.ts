@@ -41,8 +41,6 @@ describe('quorum', () => {
   it.each([
     ['lab etcd --runs 10', /has moved.*npm run task -- lab/],
     ['labs', /^Unknown command 'labs'\. Available commands: (?!.*\blab\b)/],
-    ['grade maelstrom --help', /has ended.*jepsen-io\/maelstrom/],
-    ['grade --nodes 5 maelstrom/broadcast -- ./node', /has ended.*jepsen-io\/maelstrom/],
     ['simulat', /Did you mean simulate\?.*Available commands: setup, start, /],
     ['certificate', /Specify one of these commands: verify, issuer, rotate, revoke/],
     ['design jugde payments', /Did you mean judge\?/],

@@ -15,7 +15,6 @@ import {
   ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
 } from '../../support/judged-designs.ts';
-import { OLD_DESIGN, UPGRADED_DESIGN } from '../../support/old-design.ts';
 import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
 import { createVersion1Solution } from '../../support/version-1-solutions.ts';
 import {
@@ -332,19 +331,6 @@ it('shows how a solution from an earlier judge fails, until another design passe
   await writeText(page, RIGHT_DESIGN);
   await click(page, /^Submit/);
   await page.getByText('See how it fails').waitFor({ state: 'detached' });
-  await page.context().close();
-});
-
-it('upgrades an unsaved draft from version 2.0 before it shows it', async () => {
-  const page = await openProblem('Olga');
-  const { me } = await (await page.request.get('/api/start')).json();
-  const draft = JSON.stringify({ text: OLD_DESIGN.trim(), version: 'unsaved-edit', replaces: [] });
-  await page.evaluate(`
-    localStorage.removeItem('notation-version');
-    localStorage.setItem('draft/${me.id}/synced/judge/payments', ${JSON.stringify(draft)});
-  `);
-  await page.reload();
-  await pollText(page).toBe(UPGRADED_DESIGN.trim());
   await page.context().close();
 });
 

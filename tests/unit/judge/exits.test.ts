@@ -1,10 +1,4 @@
-import {
-  createBrief,
-  formatFlowDesign,
-  listCompletions,
-  readFlowDesign,
-  upgradeDesign,
-} from '@quorum/judge/notation';
+import { createBrief, formatFlowDesign, listCompletions, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { judgeSampled } from '../../support/judge.ts';
@@ -33,26 +27,19 @@ on balance:
 
 describe('a return inside a transaction', () => {
   it.each([
-    ['postgres', [MARK, 'if found:', `  ${ADD}`, '  return ok'], 'if found:\n      rollback\n      update'],
-    ['postgres', [MARK, 'IF FOUND THEN', `  ${ADD};`, '  RETURN ok;', 'END IF;'], 'THEN\n      rollback\n'],
-    ['postgres', [MARK, `IF FOUND THEN ${ADD}; RETURN ok; END IF;`], 'THEN rollback; update'],
-    ['postgres', [ADD, MARK, 'if found: return ok'], 'if found: rollback; return ok'],
-    ['postgres', [`${READ} for update`, `if :balance > 0: ${READ}; return ok`, ADD], '0: rollback; select'],
-    [
-      'postgres',
-      [`insert into seen (:deposit_id) else on (deposit_id) ${ADD}; return ok`],
-      ') rollback; update',
-    ],
-    ['dynamodb', [`${MARK} else run add; return ok`], 'else rollback; run add'],
-    ['redis', [`${MARK} else ${LOG}; return ok`], 'else commit; insert into log'],
-  ])('must say how it ends in %s, which an upgrade does for it: %#', (store, lines, upgradedPart) => {
+    ['postgres', [MARK, 'if found:', `  ${ADD}`, '  return ok']],
+    ['postgres', [MARK, 'IF FOUND THEN', `  ${ADD};`, '  RETURN ok;', 'END IF;']],
+    ['postgres', [MARK, `IF FOUND THEN ${ADD}; RETURN ok; END IF;`]],
+    ['postgres', [ADD, MARK, 'if found: return ok']],
+    ['postgres', [`${READ} for update`, `if :balance > 0: ${READ}; return ok`, ADD]],
+    ['postgres', [`insert into seen (:deposit_id) else on (deposit_id) ${ADD}; return ok`]],
+    ['dynamodb', [`${MARK} else run add; return ok`]],
+    ['redis', [`${MARK} else ${LOG}; return ok`]],
+  ])('must say how it ends in %s: %#', (store, lines) => {
     const text = write(store, lines);
     expect(readFlowDesign(brief, text).errors).toMatchObject([
       { message: expect.stringMatching(/`commit`|`rollback`/) },
     ]);
-    const upgraded = upgradeDesign(text);
-    expect(upgraded).toContain(upgradedPart);
-    expect(readFlowDesign(brief, upgraded)).toMatchObject({ errors: [], usesSql: text.includes('THEN') });
   });
 
   it.each([
@@ -62,19 +49,14 @@ describe('a return inside a transaction', () => {
   ])('commits if it says so, and rolls back after a failure: %#', (lines) => {
     const text = write('postgres', lines);
     expect(judgeSampled(specification, text)).toMatchObject({ errors: [], verdict: 'accepted' });
-    expect(upgradeDesign(text)).toBe(text);
   });
 
-  it.each(['redis', 'local'])(
-    'ends a script in %s after its last statement, unless it is from version 2.0',
-    (store) => {
-      const text = write(store, [MARK, `if found: ${ADD}; return ok`]);
-      const format = (version: string) => formatFlowDesign(readFlowDesign(brief, version).design);
-      expect(format(text)).toContain(`if found: ${ADD}; commit; return ok`);
-      expect(format(format(text))).toBe(format(text));
-      expect(format(upgradeDesign(text))).toContain(`if found: commit; ${ADD}; return ok`);
-    },
-  );
+  it.each(['redis', 'local'])('ends a script in %s after its last statement', (store) => {
+    const text = write(store, [MARK, `if found: ${ADD}; return ok`]);
+    const format = (version: string) => formatFlowDesign(readFlowDesign(brief, version).design);
+    expect(format(text)).toContain(`if found: ${ADD}; commit; return ok`);
+    expect(format(format(text))).toBe(format(text));
+  });
 
   it('is offered both endings', () => {
     const text = write('postgres', [MARK, 'if found: ']);

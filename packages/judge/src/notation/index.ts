@@ -50,4 +50,3 @@ export {
   type Table,
   type TableStatement,
 } from './syntax.ts';
-export { upgradeDesign } from './upgrade.ts';

@@ -64,7 +64,7 @@ import { buildSplitBlocks } from '../split.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 
 /** Slack's Home tab counts as a direct message, and private replies with an image arrive there too. */
-export const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
+const canSeePostPolicy: AuthorizationPolicy<DailyServices, ActionInteraction<DailyPostArgs>> = {
   audienceDescription: 'current members of the channel, there or in a direct message',
   async check(interaction, context) {
     const { store, channelRef } = context;

@@ -3,21 +3,17 @@
 import { isWorkspaceAdmin } from '../../../bot/access.ts';
 import { type ActionHandler, PermissionError, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
-import { createUnitButton } from '../../../bot/links.ts';
 import {
   buttons,
   footnote,
   formatChannelTag,
-  heading,
   type MessageBlock,
   privateReply,
   type Reply,
   text,
 } from '../../../chat/index.ts';
-import { findUnit } from '../../../content/syllabus.ts';
-import { buildSeasonBoardBlocks } from '../../leaderboard/index.ts';
 import { listUnitsAhead, type Season, type SeasonChoice } from '../../season/index.ts';
-import { createRestartButton, type DailyPostArgs, dailyActions } from '../actions.ts';
+import { createRestartButton, dailyActions } from '../actions.ts';
 import { assertCanPost, postTodaysQuestionNow } from '../post-now.ts';
 import { moveSeason } from '../season/move.ts';
 import {
@@ -31,13 +27,8 @@ import type { DailyContext, DailyServices } from '../services.ts';
 import { buildScheduleReply } from '../setup/list.ts';
 import { requireScheduleById, scheduleManagerPolicy } from '../setup/resolve-schedule.ts';
 import { parseScheduleSettings, saveSchedule } from '../setup/settings.ts';
-import { canSeePostPolicy } from './answers.ts';
 
-type PostHandler = ActionHandler<DailyServices, DailyPostArgs>;
 type ScheduleHandler = ActionHandler<DailyServices, { scheduleId: number }>;
-
-/** The menus of version 3.0 have this among their units. */
-const OLD_RESTART_VALUE = '_restart';
 
 /** @throws UserError if the workspace has no season, or if `scheduleId` is given and the season isn't there. */
 async function requireSeason(context: DailyContext, scheduleId?: number): Promise<Season> {
@@ -68,23 +59,6 @@ const createManagerHandler = (run: ScheduleHandler['run']): ScheduleHandler => (
   ackMode: 'private',
   run,
 });
-
-/** Only the posts of version 3.0 have this button and the next. */
-const showUnit: PostHandler = {
-  policy: canSeePostPolicy,
-  ackMode: 'private',
-  async run({ args }, { store }) {
-    const unit = findUnit((await store.dailyPosts.get(args.postId))?.season?.unitId ?? '');
-    if (!unit) throw new UserError('That button has expired. Use `/season` to see the units.');
-    return privateReply(heading(unit.title), buttons(createUnitButton(unit.id)));
-  },
-};
-
-const showStandings: PostHandler = {
-  policy: canSeePostPolicy,
-  ackMode: 'private',
-  run: async (_interaction, context) => privateReply(...(await buildSeasonBoardBlocks(context))),
-};
 
 const listUnstartedUnits = (season: Season, { now }: DailyContext) =>
   listUnitsAhead(season, now())
@@ -118,7 +92,6 @@ async function saveChoice(
 const chooseNextUnit = createManagerHandler(
   async ({ args: { scheduleId }, selectedValues: [unitId] }, context) => {
     const season = await requireSeason(context, scheduleId);
-    if (unitId === OLD_RESTART_VALUE) return askToConfirmRestart(scheduleId, context);
     if (!listUnstartedUnits(season, context).some(({ id }) => id === unitId))
       throw new UserError('Choose a unit that the season hasn’t started yet.');
     return privateReply(...(await saveChoice(scheduleId, { unitId }, context)));
@@ -191,8 +164,6 @@ const joinSeason = createManagerHandler(async ({ args }, context) => {
 
 export const seasonHandlers = {
   'join-season': joinSeason,
-  unit: showUnit,
-  standings: showStandings,
   season: showChoices,
   'next-unit': chooseNextUnit,
   cancel: cancelChoice,

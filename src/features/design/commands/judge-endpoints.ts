@@ -8,7 +8,7 @@ import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
-import { stressJob, upgradeDesignJob } from '../jobs.ts';
+import { stressJob } from '../jobs.ts';
 import { revealListedDesign } from '../judge/listed-designs.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
 import { requireStressTarget } from '../judge/stress.ts';
@@ -104,16 +104,12 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
   'design/shared': {
     input: targetSchema.extend({
       text: z.string().max(MAX_DESIGN_LENGTH),
-      needsUpgrade: z.literal(true).optional(),
     }),
     policy: allowAll,
     async run(request, context) {
       const target = await requireUnlockedTarget(request, context);
-      const text = request.needsUpgrade
-        ? await context.workers.run(upgradeDesignJob, request.text)
-        : request.text;
-      const verdict = await revealSharedDesign(target, text, context);
-      return { text, verdict, diagram: await encodeCounterexample(verdict, context) };
+      const verdict = await revealSharedDesign(target, request.text, context);
+      return { verdict, diagram: await encodeCounterexample(verdict, context) };
     },
   },
   'design/dispute': {

@@ -6,7 +6,6 @@ import { assertSenderCan } from '../../../bot/assistant-policy.ts';
 import { UserError } from '../../../bot/command.ts';
 import { formatTimeTag } from '../../../chat/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { upgradeDesignJob } from '../../design/index.ts';
 import { recordPractice } from '../../practice/index.ts';
 import type { DesignExam } from '../api.ts';
 import { DESIGN_WAITING_PERIOD_MS, findCurrentDesignAttempt } from '../eligibility.ts';
@@ -42,7 +41,7 @@ const DESIGN_EXAM_CHANGED_NOTICE =
   'The design exam has changed: the judge now grades it, in the notation of the practice problems. Your work on the old task used up no attempt unless it was graded.';
 
 const UPGRADE_NOTICE =
-  'The judge was updated after you began, so check its speeds and prices again. Your design passes if it is right in either the old notation or the new one, and your first rejection doesn’t count.';
+  'The judge was updated after you began, so check its notation, speeds and prices again. Your first rejection doesn’t count.';
 
 /** Returns the learner's current attempt, or an introduction if they have none. It changes nothing. */
 export async function loadDesignExam(context: ExamContext): Promise<DesignExam> {
@@ -115,20 +114,12 @@ const isFreeToRetry = ({ verdict, test, passedTests }: Verdict): boolean =>
   test === 'Paths' || (verdict === 'not-judged' && !passedTests.includes('Races'));
 
 async function judgeInWorker(task: DesignTask, text: string, { workers }: ExamContext): Promise<Verdict> {
-  const { monthlyBudget, predatesUpgrade, ...variant } = task;
+  const { monthlyBudget, predatesUpgrade: _predatesUpgrade, ...variant } = task;
   // If prices have risen since the task was given, it must still be possible to pass.
   const budget = Math.max(monthlyBudget, await workers.run(examBudgetJob, variant));
-  // Tests aren't reported as they pass, because a candidate could then cancel a failing attempt.
-  const judge = (design: string) =>
-    workers.run(examJudgeJob, { task: { ...variant, monthlyBudget: budget }, text: design });
   try {
-    const verdict = await judge(text);
-    if (!predatesUpgrade || verdict.verdict === 'accepted') return verdict;
-    // The candidate may have written it elsewhere, in the notation that they began with.
-    const upgraded = await judge(await workers.run(upgradeDesignJob, text));
-    // A design that can pass only in the old notation must also be able to fail in it.
-    const isOnlyOld = isFreeToRetry(verdict) && !isFreeToRetry(upgraded);
-    return upgraded.verdict === 'accepted' || isOnlyOld ? upgraded : verdict;
+    // Tests aren't reported as they pass, because a candidate could then cancel a failing attempt.
+    return await workers.run(examJudgeJob, { task: { ...variant, monthlyBudget: budget }, text });
   } catch (error) {
     if (!(error instanceof JobTimeoutError)) throw error;
     return createUnjudgedVerdict(

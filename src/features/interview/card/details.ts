@@ -67,13 +67,9 @@ export async function buildTeamStatusBlocks(
     : [
         ...listJoinButtons(team),
         ...listTeamControls(team),
-        ...(state.clock.status === 'waiting'
-          ? []
-          : [
-              create('whiteboard', 'Whiteboard'),
-              create('alone', 'Continue alone'),
-              create('leave', 'Leave'),
-            ]),
+        create('whiteboard', 'Whiteboard'),
+        create('alone', 'Continue alone'),
+        create('leave', 'Leave'),
       ];
   const row = buttons(
     ...uniqBy(controls, ({ action }) => action).filter(({ action }) =>
@@ -81,7 +77,7 @@ export async function buildTeamStatusBlocks(
     ),
     ...createBrowserButtons(`interviews/${id}`, context),
   );
-  const canLead = role !== 'observer' && role !== 'onlooker' && state.clock.status !== 'waiting';
+  const canLead = role !== 'observer' && role !== 'onlooker';
   const agenda = canLead
     ? [buildAgendaSelect(record, team.problem, { isForInterviewer: role !== 'candidate' })]
     : [];

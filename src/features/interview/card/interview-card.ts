@@ -6,7 +6,6 @@ import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type Button,
-  buttons,
   footnote,
   formatTimeTag,
   heading,
@@ -79,7 +78,6 @@ export const createInterviewCardSource = (id: number, services: StoreServices): 
     if (!record || !problem) return undefined;
     const team = await loadTeamInterview(record, problem, services);
     const build = {
-      waiting: buildWaitingCard,
       running: buildSectionCard,
       paused: buildSectionCard,
       over: buildClosingCard,
@@ -146,7 +144,6 @@ function buildInvitation(team: TeamInterview): MessageBlock[] {
   const { state, problem, candidate, interviewers } = team;
   const joined = interviewers.length > 0 ? `${formatSubject(interviewers)} interviewing. ` : '';
   const status = {
-    waiting: `${joined}It ${interviewers.length > 0 ? 'is ready to start' : 'needs an interviewer'}.`,
     running: `${joined}It is in progress.`,
     paused: `${joined}It is paused.`,
     over: 'It has ended.',
@@ -154,7 +151,6 @@ function buildInvitation(team: TeamInterview): MessageBlock[] {
   return [
     text(`${formatNames(candidate)} started a mock interview: *${problem.title}*.`),
     text(isTeamInterview(state) ? status : 'They went on alone.'),
-    ...(state.clock.status === 'waiting' ? [buttons(...listJoinButtons(team))] : []),
   ];
 }
 
@@ -173,7 +169,6 @@ export function listTeamControls(team: TeamInterview): Button[] {
   const waysForward =
     interviewers.length === 0 ? [create('alone', 'Continue alone'), listJoinButtons(team)[0]] : [];
   const controls = {
-    waiting: [interviewers.length > 0 && create('begin', 'Start interview'), ...listJoinButtons(team), end],
     paused: [...waysForward, create('resume', 'Resume'), guide, end],
     running: [
       ...waysForward,
@@ -207,17 +202,8 @@ export function listTeamControls(team: TeamInterview): Button[] {
   );
 }
 
-const buildControls = (team: TeamInterview, usedCount?: number): MessageBlock =>
-  buildCardButtons(listTeamControls(team), mockInterviewActions.more.id({ interviewId: team.id }), usedCount);
-
-/** Shows an invitation from version 2.0. Newer interviews gather in `lobby/`, and are running from the start. */
-function buildWaitingCard(team: TeamInterview): Card {
-  return {
-    section: 'lobby',
-    summary: [],
-    status: [text(describePeople(team)), buildControls(team, listJoinButtons(team).length)],
-  };
-}
+const buildControls = (team: TeamInterview): MessageBlock =>
+  buildCardButtons(listTeamControls(team), mockInterviewActions.more.id({ interviewId: team.id }));
 
 function describeTime(state: InterviewState): string {
   const { clock } = state;

@@ -40,12 +40,8 @@ const LEASE_POLL_MS = 200;
 const MAX_LEASE_POLLS = 150;
 
 /** Builds a row of as many of the first controls as fit, followed by the button that shows them all. */
-export const buildCardButtons = (
-  controls: readonly Button[],
-  moreAction: string,
-  usedCount = 0,
-): MessageBlock =>
-  buttons(...controls.slice(0, MAX_BUTTONS - usedCount - 1), {
+export const buildCardButtons = (controls: readonly Button[], moreAction: string): MessageBlock =>
+  buttons(...controls.slice(0, MAX_BUTTONS - 1), {
     action: moreAction,
     label: 'More',
     role: 'more',

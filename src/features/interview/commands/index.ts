@@ -92,7 +92,7 @@ import {
   playQuestion,
   requestDesignTest,
 } from './moves.ts';
-import { continueAlone, handleJoinInterview, leaveInterview, startTeamInterview } from './participants.ts';
+import { continueAlone, handleJoinInterview, leaveInterview } from './participants.ts';
 import { showInterviewSheet, showLobbySheet } from './sheet.ts';
 import { buildNotesForm, saveNotes, showSketchPoints, showSketchTask, tickSketchPoints } from './sketch.ts';
 import { showInterviewHistory, showInterviewStatus } from './status.ts';
@@ -363,7 +363,6 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     transcript: { policy: transcriptAccessPolicy, ackMode: 'private', run: exportInterviewTranscript },
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
-    begin: { policy: interviewTimerControlPolicy, ackMode: 'reply', run: startTeamInterview },
     'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
     sheet: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewSheet },
     points: { policy: interviewTickPolicy, ackMode: 'private', run: showInterviewerGuide },

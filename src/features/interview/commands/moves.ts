@@ -119,7 +119,7 @@ export async function playMove(id: number, move: RequestedMove, context: Intervi
     return privateReply(text(STALE_BUTTON_TEXT), ...controls);
   }
   const response = await presentTurn(result, context, move.type === 'enter-design' && !move.shouldSubmit);
-  const changesGuide = ['begin', 'next', 'go-to', 'dismiss-pushback', 'end'].includes(move.type);
+  const changesGuide = ['next', 'go-to', 'dismiss-pushback', 'end'].includes(move.type);
   if (guide.length > 0 && changesGuide && response.blocks.length === 0) return privateReply(...guide);
   return shareResponse(record, response, context, guide);
 }
@@ -204,11 +204,10 @@ async function shareResponse(
   return isShared ? shareMoveInThread(record, response, context, guide) : response;
 }
 
-/** Ending can't be undone, so it takes a second press, unless the interview hasn't started. */
+/** Ending can't be undone, so it takes a second press. */
 export async function askBeforeEnding(id: number, context: InterviewContext): Promise<Reply> {
   const record = await loadInterview(id, context);
-  if (record.state.clock.status === 'waiting' || (await wasSavedBefore(record, context)))
-    return playMove(id, { type: 'end' }, context);
+  if (await wasSavedBefore(record, context)) return playMove(id, { type: 'end' }, context);
   assertCanMove(record.state, 'end');
   return (isTeamInterview(record.state) || context.chatEvent.private ? privateReply : reply)(
     ...buildEndQuestion('End the interview now?', mockInterviewActions.quit.id({ interviewId: id })),
@@ -249,7 +248,7 @@ export async function handleInterviewThreadMessage(
 ): Promise<Reply | undefined> {
   const { store, learner, chatEvent } = context;
   const record = await store.interviews.get(Number(message.threadSubject));
-  if (!record || record.state.clock.status === 'waiting') return undefined;
+  if (!record) return undefined;
   // After a crash, the message that ended the interview needs its reply again. Any later one is left to other handlers.
   if (isInterviewOver(record.state) && !(await wasSavedBefore(record, context))) {
     await store.threads.release(chatEvent.channelRef);

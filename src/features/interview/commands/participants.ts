@@ -15,8 +15,7 @@ import {
 import { buildMentionBlocks, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { recordJoin } from '../credit/actions.ts';
-import { getCardPosts, getFormat, isInterviewOver } from '../interview.ts';
-import { getTeamFormat } from '../participants.ts';
+import { getFormat, isInterviewOver } from '../interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { postInInterviewThread } from '../thread.ts';
@@ -54,31 +53,6 @@ export async function handleJoinInterview(
     );
   await recordJoin(record, context);
   return confirmJoin(createInterviewCardSource(record.id, context), record.channelRef, context);
-}
-
-/** Starts an invitation from version 2.0 with whoever has joined it. */
-export async function startTeamInterview(
-  interaction: ActionInteraction<InterviewIdArgs>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const record = await loadInterview(interaction.args.interviewId, context);
-  const { interviews } = context.store;
-  if (record.state.clock.status === 'waiting') {
-    const team = await loadTeamInterview(record, requireInterviewProblem(record), context);
-    const learners = team.interviewers.map(({ learner }) => learner);
-    if (learners.length === 0)
-      throw new UserError(
-        'Nobody has joined yet. To practice alone, end this interview and use `/mock start`.',
-      );
-    await interviews.applyUpdate(record.id, 'format', ({ state }) => ({
-      state: {
-        ...state,
-        interviewer: { kind: getTeamFormat(learners.length), cardPosts: getCardPosts(state) },
-      },
-      lines: [],
-    }));
-  }
-  return playMove(record.id, { type: 'begin' }, context);
 }
 
 /** Whoever has left the channel can't press Leave. They keep their seat if the platform gives no answer. */

@@ -135,8 +135,7 @@ export const buildTickControls = (
 export function formatInterviewTimeLeft(interview: InterviewState, now: number): string {
   const { title } = SECTIONS[getSectionId(interview)];
   const { clock } = interview;
-  if (clock.status !== 'running')
-    return `${title} · ${{ waiting: 'The timer hasn’t started', paused: 'Paused', over: 'Ended' }[clock.status]}`;
+  if (clock.status !== 'running') return `${title} · ${{ paused: 'Paused', over: 'Ended' }[clock.status]}`;
   const { sectionMs, totalMs } = getTimeLeft(clock, now);
   const totalMinutes = Math.ceil(totalMs / MINUTE_MS);
   const sectionMinutes = Math.min(totalMinutes, Math.ceil(sectionMs / MINUTE_MS));

@@ -152,14 +152,6 @@ describe('a unit’s week', () => {
     const others = (await listPosts()).filter(({ season }) => !season);
     expect(others.map(({ question }) => question)).toEqual(['mixed', 'mixed', 'mixed', 'mixed']);
   });
-
-  it('still answers the buttons of version 3.0', async () => {
-    await passDays(1, ana);
-    const press = async (action: string) =>
-      JSON.stringify(await group.attempt(ben, { kind: 'press', action }));
-    expect(await press('daily:unit:1')).toContain('plan:card:estimation-and-caching');
-    expect(await press('daily:standings:1')).toContain('Ana');
-  });
 });
 
 describe('an organizer', () => {
@@ -179,7 +171,7 @@ describe('an organizer', () => {
 
   it('confirms a restart, and can cancel it until its post', async () => {
     await passDays(8, ana);
-    expect(JSON.stringify(await choose('_restart'))).toContain('daily:restarted');
+    expect(await choose('_restart')).toMatchObject({ isRejection: true });
     await group.attempt(mia, { kind: 'press', action: 'daily:restarted:1' });
     expect((await getSeason()).choice).toBeUndefined();
     for (const step of ['daily:season', 'daily:restart', 'daily:restarted']) await group.perform(mia, step);

@@ -18,7 +18,6 @@ import {
   RIGHT_DESIGN,
   SAME_DOOR_DESIGN,
 } from '../../../support/judged-designs.ts';
-import { OLD_DESIGN, UPGRADED_DESIGN } from '../../../support/old-design.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 /** These tests drive `/design submit` as a user would. The judge is real, and images are stubbed. */
@@ -350,12 +349,6 @@ describe('a design from a link', () => {
     expect(await getStatus()).toBe('Solved with help');
     await submit(rename('mine'));
     expect(await getStatus()).toBe('Solved');
-  });
-
-  it('is upgraded only if version 2.0 made the link', async () => {
-    const old = { ...PAYMENTS, text: OLD_DESIGN, needsUpgrade: true } as const;
-    expect(await ana.callEndpoint('design/shared', old)).toMatchObject({ text: UPGRADED_DESIGN });
-    expect(await open(UPGRADED_DESIGN)).toMatchObject({ text: UPGRADED_DESIGN });
   });
 
   it('refuses a shared design that it can’t read or may not show, and records nothing [INPUT-9]', async () => {

@@ -11,7 +11,6 @@ import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';
 import { createTask, setInstances, solveVariant } from '../../../support/design-exam.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
-import { OLD_DESIGN, UPGRADED_DESIGN } from '../../../support/old-design.ts';
 import { type FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
 
 async function createFixture() {
@@ -68,15 +67,14 @@ it('grades one design per attempt, and gives a new task a day after a failure', 
 });
 
 it.each([
-  ['in the old notation', OLD_DESIGN, 'passed'],
-  ['in the new notation', UPGRADED_DESIGN, 'passed'],
+  ['that is right', 'right', 'passed'],
   ['that is wrong', 'another', 'not passed'],
 ])('excuses one rejection after an upgrade, and then grades a design %s', async (_name, design, result) => {
   const { ana, id, tools, clock, workers, getVariant, submit } = await createFixture();
   workers.stub(examBudgetJob, () => 1000);
   workers.stub(examJudgeJob, ({ text }) => ({
     ...createUnjudgedVerdict('It needs 9 instances.', []),
-    ...(text === UPGRADED_DESIGN
+    ...(text === 'right'
       ? ({ verdict: 'accepted' } as const)
       : ({ verdict: 'rejected', test: 'Capacity' } as const)),
   }));
@@ -93,21 +91,6 @@ it.each([
     expect(reply).not.toContain('9 instances');
   }
   expect(await submit(design)).toContain(`Design exam: ${result}`);
-});
-
-it('limits guesses that only the old notation can read', async () => {
-  const { ana, id, tools, clock, workers, getVariant, submit } = await createFixture();
-  workers.stub(examBudgetJob, () => 1000);
-  workers.stub(examJudgeJob, ({ text }) => ({
-    ...createUnjudgedVerdict('It fails.', []),
-    ...({ verdict: 'rejected', test: text.includes('on replica') ? 'Paths' : 'Races' } as const),
-  }));
-  const task = { ...getVariant(0), monthlyBudget: 1000, predatesUpgrade: true } as const;
-  const seed = DESIGN_VARIANTS.indexOf(getVariant(0));
-  await tools.store.exams.startDesignAttempt({ learner: id, at: clock.now, task, seed });
-  await ana.runCommand('/assess design');
-  expect(await submit(OLD_DESIGN)).toContain('Your next design is graded');
-  expect(await submit(`${OLD_DESIGN}# Again.`)).toContain('Design exam: not passed');
 });
 
 it('returns the starter, a notation mistake and a design that times out ungraded', {

@@ -140,23 +140,6 @@ it('offers another Amazon round when roles are swapped after one', async () => {
   expect(await group.perform(ben, 'mock:swap-roles')).toContain('Round: Amazon');
 });
 
-it('starts a waiting panel from version 2.0 with one interviewer, and only then opens the guide', async () => {
-  await group.startInterview(ana, 'chat');
-  await group.site.store.interviews.applyUpdate(1, 'old', ({ state }) => ({
-    state: {
-      ...state,
-      interviewer: { kind: 'panel', cardPosts: {} },
-      clock: { ...state.clock, status: 'waiting' },
-    },
-    lines: [],
-  }));
-  await press(ben, 'mock:join:1:interviewer');
-  for (const name of ['kit', 'reference']) expectRejection(await press(ben, `mock:${name}:1`), 'starts');
-  await press(ben, 'mock:begin:1');
-  expect((await press(ben, 'mock:kit:1'))?.isRejection).toBeUndefined();
-  expect(await loadState()).toMatchObject({ interviewer: { kind: 'pair' }, clock: { status: 'running' } });
-});
-
 it.each(Object.keys(platformStarters))(
   'seats three who join within moments on %s',
   { tags: 'slow' },

@@ -85,6 +85,17 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     },
   );
 
+  it('pauses an invitation that has been waiting since version 2.0', async () => {
+    const { url } = await createUsedDatabase(engine, 'played');
+    await query(
+      url,
+      `update interviews set state = replace(state, '"status":"running"', '"status":"waiting"')`,
+    );
+    const store = await openStore(url);
+    const record = await store.interviews.get(9).finally(() => store.close());
+    expect(record?.state.clock.status).toBe('paused');
+  });
+
   it('gets the schema of a new database, even if several bots start together', async () => {
     const [{ url }, fresh] = [await createUsedDatabase(engine, 'played'), await createEmptyDatabase(engine)];
     await Promise.all([fresh.url, url, ...(engine === 'Postgres' ? [url, url] : [])].map(upgrade));
@@ -147,6 +158,15 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     // An idle connection to Postgres would be closed after a while, so only SQLite's lock outlasts a process's start.
     if (engine === 'SQLite')
       expect((await runCliAsync('reports', [], { DATABASE_URL: url }, folder)).stderr).toContain('is in use');
+    expect(await readTables(url)).toHaveProperty('learners.0.retention');
+  });
+
+  it('says which row is too damaged to convert', async () => {
+    const { url, folder } = await createUsedDatabase(engine);
+    await query(url, "update interviews set state = '{' where id = 2");
+    await expect(openStore(url)).rejects.toThrow('interviews.state is damaged in the row with the key 2');
+    await expect(openStore(url)).rejects.toThrow('is damaged');
+    expect(listUpgradeBackups(folder)).toHaveLength(engine === 'SQLite' ? 1 : 0);
     expect(await readTables(url)).toHaveProperty('learners.0.retention');
   });
 

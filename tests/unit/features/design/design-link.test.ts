@@ -6,28 +6,25 @@ import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 
 const DESIGN = { problem: 'payments', followUp: 1, text: `# Café ☕\n${RIGHT_DESIGN}` };
 const fragment = (await encodeDesignLink(DESIGN))!;
-const pack = (content: string) => `${deflateSync(content).toString('base64url')}.v1`;
+const pack = (content: string) => `${deflateSync(content).toString('base64url')}.v2`;
 
 it('carries a design unchanged', async () => {
   expect(await decodeDesignLink(fragment)).toEqual(DESIGN);
 });
 
-it('marks a link that version 2.0 made', async () => {
-  expect(await decodeDesignLink(pack(`payments 1\n${DESIGN.text}`))).toEqual({
-    ...DESIGN,
-    needsUpgrade: true,
-  });
+it('says that a link in an earlier notation has expired', async () => {
+  await expect(decodeDesignLink(fragment.replace('.v2', '.v1'))).rejects.toThrow('has expired');
 });
 
 it.each([
   ['is empty', ''],
   ['is cut short', fragment.slice(0, -1)],
-  ['lacks the end of its data', `${fragment.slice(0, 200)}.v1`],
+  ['lacks the end of its data', `${fragment.slice(0, 200)}.v2`],
   [
     'has a changed character',
     fragment.slice(0, 150) + (fragment[150] === 'A' ? 'B' : 'A') + fragment.slice(151),
   ],
-  ['is markup', '<b>hello</b>%.v1'],
+  ['is markup', '<b>hello</b>%.v2'],
   ['names a path', pack('../settings 0\n')],
   ['has a negative follow-up', pack('payments -1\n')],
 ])('refuses a link that %s', async (_name, damaged) => {

@@ -267,9 +267,7 @@ it('answers every press, revises no estimate and never skips the central questio
     fc.constantFrom('230', '2', '').map((entry): InterviewMove => ({ type: 'figures', entries: [entry] })),
     fc.string({ unit: 'binary' }),
     fc.constantFrom(askForFact(), submit(), submit('What happens?')),
-    fc
-      .constantFrom('done', 'next', 'hint', 'begin', 'pause', 'resume', 'extend', 'forgive')
-      .map((type) => ({ type })),
+    fc.constantFrom('done', 'next', 'hint', 'pause', 'resume', 'extend', 'forgive').map((type) => ({ type })),
   );
   const interviewers = fc.constantFrom<Interviewer>({ kind: 'quorum' }, { kind: 'pair', cardPosts: {} });
   fc.assert(

@@ -107,11 +107,6 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
       ackMode: 'private',
       run: ({ args, selectedValues: [unitId = args.unitId] }, context) => showCard(unitId, context),
     },
-    list: {
-      policy: allowAll,
-      ackMode: 'private',
-      run: ({ selectedValues: [unitId] }, context) => showCard(unitId, context),
-    },
     next: {
       policy: allowAll,
       ackMode: 'private',
