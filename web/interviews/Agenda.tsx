@@ -14,7 +14,7 @@ interface AgendaProps {
 }
 
 /** The checklist of topics. It opens in a dialog, because a deep dive's title is a whole question. */
-export function Agenda({ room: { id: interviewId, role, clock, section, checklist }, refresh }: AgendaProps) {
+export function Agenda({ room: { id: interviewId, role, section, checklist }, refresh }: AgendaProps) {
   const [isOpen, setOpen] = useState(false);
   const canLead = role !== 'observer' && role !== 'onlooker';
   const doneCount = checklist.filter(({ status }) => status === 'done').length;

@@ -8,7 +8,6 @@
  * 3. `streak.ts` counts days of practice.
  */
 
-export {} from './boards.ts';
 export { dropFormerMembers, MAX_FORMER_MEMBERS, takeCurrentMembers } from './current-members.ts';
 export { describeStanding, loadRanking } from './ranking.ts';
 export { decideAward, describeAward, LIMIT_NOTICE, TEAM_INTERVIEW_MINUTES } from './rules.ts';
