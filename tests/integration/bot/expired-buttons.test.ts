@@ -8,6 +8,7 @@ it('says privately that the button of a removed feature has expired', async () =
     'round:vote:1:0',
     'mock:voted:1:33333',
     'mock:begin:1',
+    'mock:swap:1',
     'daily:unit:1',
     'daily:standings:1',
     'plan:list',

@@ -68,7 +68,7 @@ describe('course commands', () => {
   it('leads with Continue and the units’ cards, and offers an interview date', async () => {
     const ana = createUser('Ana');
     ana.direct = true;
-    expect(await ana.sendEvent({ kind: 'press', action: 'learn:place' })).toContain('quiz has ended');
+    expect(await ana.sendEvent({ kind: 'press', action: 'learn:place' })).toContain('has expired');
     await ana.runCommand('/learn');
     expect(ana.buttons[0]).toEqual(createContinueButton());
     expect(await ana.choose('Open a unit', 'sagas')).toContain('Sagas and the outbox');

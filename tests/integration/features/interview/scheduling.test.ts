@@ -147,9 +147,3 @@ it('never gives an erased interview’s ID to another', async () => {
   await group.startInterview(cho, 'chat', ben);
   expectRejection(await press(ben, 'next:1'), 'no longer exists');
 });
-
-it('says what replaces the old commands and buttons', async () => {
-  for (const input of ['/mock pair', '/mock schedule chat', { kind: 'press', action: 'mock:swap:1' }])
-    expectRejection(await group.attempt(ana, input), 'one card');
-  expect(await group.perform(ana, '/mock scheduler')).toContain('is setting up');
-});
