@@ -39,7 +39,6 @@ describe('quorum', () => {
   });
 
   it.each([
-    ['lab etcd --runs 10', /has moved.*npm run task -- lab/],
     ['labs', /^Unknown command 'labs'\. Available commands: (?!.*\blab\b)/],
     ['simulat', /Did you mean simulate\?.*Available commands: setup, start, /],
     ['certificate', /Specify one of these commands: verify, issuer, rotate, revoke/],
