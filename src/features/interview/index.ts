@@ -33,6 +33,7 @@ export {
   RETELLING_DAYS,
 } from './behavioral/round.ts';
 export { getElapsedMs, wasAbandoned } from './clock.ts';
+export { creditPartners } from './credit/conclude.ts';
 export { hasWholeStory, isDesignCompleted } from './credit/rules.ts';
 export { type InterviewState, isTeamInterview } from './interview.ts';
 export { DEFAULT_LEVEL, getTargetLevel } from './level.ts';

@@ -208,6 +208,9 @@ export const getFormat = ({ interviewer: { kind } }: HasInterviewer) =>
 
 export const isTeamInterview = (interview: HasInterviewer): boolean => getFormat(interview) !== 'solo';
 
+/** This stays true after the candidate continues alone. */
+export const beganAsTeam = ({ interviewer }: HasInterviewer): boolean => 'cardPosts' in interviewer;
+
 /** Quorum also leads for as long as it stands in for a model. */
 export const isLedByQuorum = ({ interviewer }: HasInterviewer): boolean =>
   interviewer.kind === 'quorum' || (interviewer.kind === 'model' && interviewer.hasFailed);

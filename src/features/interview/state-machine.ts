@@ -130,7 +130,7 @@ export function applyInterviewMove(
 const isAssessing = (interview: InterviewState, topic: string): boolean =>
   !isInterviewOver(interview) && getPosition(interview) === `${topic}.self-assessment`;
 
-/** @throws InvalidInputError if the interview is over, or has not started and the move needs it to have. */
+/** @throws InvalidInputError if the interview is over, unless the move only ticks points. */
 export function assertCanMove(interview: InterviewState, type: InterviewMove['type']): void {
   if (isInterviewOver(interview) && type !== 'assess' && type !== 'tick')
     throw new InvalidInputError(

@@ -287,6 +287,7 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
         await recordFeedback(round, context);
         await concludeIfOver(round, context);
       });
+      await syncCard(createRoundCardSource(interaction.args.roundId, context), context);
       return reply(
         text(
           `**${formatRequesterName(context)}** left feedback. It is in the candidate’s private self-assessment.`,

@@ -47,11 +47,12 @@ export function summarizeRound(round: BehavioralRound, records: readonly Attenda
   const stories = listToldStories(state);
   const principles = stories.flatMap(({ questionId }) => findQuestion(questionId)?.principle.name ?? []);
   // A partner may have heard stories that the bot didn't.
-  const result = partner
-    ? 'with a partner'
-    : state.hasUnreadText
-      ? 'partly read'
-      : formatCountWithNoun(stories.length, 'story', 'stories');
+  const result =
+    partner || (state.isSolo && stories.length === 0)
+      ? 'with a partner'
+      : state.hasUnreadText
+        ? 'partly read'
+        : formatCountWithNoun(stories.length, 'story', 'stories');
   return {
     id,
     at,

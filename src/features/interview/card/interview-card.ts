@@ -21,6 +21,7 @@ import { getSectionId, INTERVIEW_DURATION_MS, LEVEL_NAMES, listTopicIds, SECTION
 import { isLastTopic } from '../checklist.ts';
 import { getTimeLeft } from '../clock.ts';
 import { formatGivens } from '../conversation/facts.ts';
+import { explainMissingCredit } from '../credit/outcome.ts';
 import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../design/task.ts';
 import { loadInterviewDisplayNames } from '../display-names.ts';
 import { loadInterviewDrawing } from '../drawing/load.ts';
@@ -313,6 +314,7 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
     status: [
       ...(hasNews ? await buildMentionBlocks(isReminder ? owing : [candidate], channelRef, services) : []),
       ...sentences.map(text),
+      ...(await explainMissingCredit(team, services)),
       buildCardButtons(
         [
           ...listTeamControls(team),

@@ -14,6 +14,7 @@ import {
   createJoinButton,
   listPartnerControls,
 } from '../behavioral/views.ts';
+import { explainMissingCredit } from '../credit/outcome.ts';
 import { loadDisplayNames } from '../display-names.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -54,16 +55,9 @@ export const createRoundCardSource = (
     const status = partner && !state.isEnded ? roles : text(describeProgress(round));
     const isFirstStory =
       partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
-    // A partner who wasn't there at the end has to be called back for their feedback.
-    const isFeedbackOwed = state.closedAt !== undefined && partner?.feedback === null;
-    const address = isFeedbackOwed
-      ? [
-          ...(await buildMentionBlocks(people.slice(1), channelRef, context)),
-          text(`Please leave feedback for ${candidate}.`),
-        ]
-      : state.isEnded
-        ? []
-        : [...(await buildMentionBlocks(isFirstStory ? people : [], channelRef, context)), roles];
+    const address = state.isEnded
+      ? await buildClosingNotes(round, people.slice(1), context)
+      : [...(await buildMentionBlocks(isFirstStory ? people : [], channelRef, context)), roles];
     return {
       channelRef,
       card: buildCard(round, address, context),
@@ -77,6 +71,24 @@ export const createRoundCardSource = (
   save: (cardPosts) =>
     context.store.behavioralRounds.update(id, ({ state }) => ({ state: { ...state, cardPosts } })),
 });
+
+async function buildClosingNotes(
+  round: BehavioralRound,
+  partners: Parameters<typeof buildMentionBlocks>[0],
+  services: InterviewServices,
+): Promise<MessageBlock[]> {
+  // A partner who wasn't there at the end has to be called back for their feedback.
+  const isFeedbackOwed = round.state.closedAt !== undefined && round.partner?.feedback === null;
+  return [
+    ...(isFeedbackOwed
+      ? [
+          ...(await buildMentionBlocks(partners, round.channelRef, services)),
+          text('Please leave feedback on the stories.'),
+        ]
+      : []),
+    ...(await explainMissingCredit(round, services)),
+  ];
+}
 
 /** Without a partner, only the opening is a card, because each of the bot's replies has its own buttons. */
 function buildCard(

@@ -91,7 +91,7 @@ export async function tickPoint(
  * Posts a cue in the interview's thread.
  *
  * @returns A `notice` for the interviewer if it wasn't posted now.
- * @throws InvalidInputError if the interview hasn't started or is over.
+ * @throws InvalidInputError if the interview is over.
  */
 export async function postCue(
   interviewId: number,

@@ -3,6 +3,7 @@
 import type { Learner } from '../../../infra/db/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
 import { recordDeepDiveResults } from '../debrief/results.ts';
+import { beganAsTeam } from '../interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRepository } from '../store/interviews.ts';
@@ -16,16 +17,32 @@ import { hasWholeStory, isDesignCompleted, isTeamRoundCompleted } from './rules.
 export async function concludeIfOver(part: RoundPart, services: InterviewServices): Promise<void> {
   const round = await loadWholeRound(part, services);
   if (!round.isOver) return;
-  const { store, planAdvisor } = services;
+  await credit(round, services);
+  if (round.design) await recordDeepDiveResults(round.design, services);
+}
+
+/** Erasing a member removes the proof that they took part, so a running round that already counts is credited first. */
+export async function creditPartners(learner: number, services: InterviewServices): Promise<void> {
+  const { store } = services;
+  const keys = (await store.attendance.listByLearner(learner)).map(({ round }) => round);
+  const running = [...(await store.interviews.listActive()), ...(await store.behavioralRounds.listActive())];
+  for (const part of running.filter((one) => keys.includes(getRoundKey(one))))
+    if (isTeamRoundCompleted(part.learner, await store.attendance.listByRound(getRoundKey(part))))
+      await store.transaction(async () => credit(await loadWholeRound(part, services), services));
+}
+
+async function credit(round: Round, { store, planAdvisor }: InterviewServices): Promise<void> {
   const { first, last, stories, design } = round;
-  const people = await store.attendance.listByRound(getRoundKey(part));
+  const people = await store.attendance.lockRound(getRoundKey(first));
   const isTeam = isTeamRoundCompleted(first.learner, people);
   const hasStories = stories !== undefined && (isTeam || hasWholeStory(stories.state));
-  // Alone, an Amazon round whose design was left unfinished still counts as a behavioral round.
-  const problem = design && (isTeam || isDesignCompleted(design.state)) ? design.state.problem : null;
+  const isTeamDesign = isTeam && design !== undefined && beganAsTeam(design.state);
   const at = Math.max(round.endedAt, ...people.map((one) => one.at));
   for (const before of people) {
     const isCandidate = before.learner === first.learner;
+    // An Amazon round whose design was left unfinished, or was taken without the partner, counts for its stories.
+    const hasDesign = design && (isTeamDesign || (isCandidate && isDesignCompleted(design.state)));
+    const problem = hasDesign ? design.state.problem : null;
     const counts = isTeam || (isCandidate && (problem !== null || hasStories));
     const countedAs = isTeam ? 'team' : (before.countedAs ?? 'solo');
     const isNew = countedAs !== before.countedAs || (problem !== null && before.problem === null);
@@ -35,19 +52,19 @@ export async function concludeIfOver(part: RoundPart, services: InterviewService
       await recordPractice({ learner, channelRef: last.channelRef, store }, at);
       continue;
     }
-    const credit = {
+    const result = {
       countedAs,
       unitId:
         before.unitId ?? (await planAdvisor.chooseInterviewUnit(learner, { ...before, problem, at })) ?? null,
       problem,
+      seenProblem: before.seenProblem ?? problem,
       at,
       hasStories: isCandidate && hasStories,
       isAmazonRound: isCandidate && problem !== null && design?.state.stories?.areAllTold === true,
     } as const;
-    if (!before.usedAssistant) await awardPoints(round, learner, credit, store);
-    await store.attendance.update(before, credit);
+    if (!before.usedAssistant) await awardPoints(round, learner, result, store);
+    await store.attendance.update(before, result);
   }
-  if (design) await recordDeepDiveResults(design, services);
 }
 
 async function awardPoints(
@@ -62,9 +79,12 @@ async function awardPoints(
   const id = `interview:${getRoundKey(first)}:${first.at}` as const;
   const soloKey = `${id}:solo`;
   if (countedAs === 'solo') {
-    const isRepeat = (await store.attendance.listByLearner(learner.id)).some(
-      (other) => other.countedAs === 'solo' && other.problem === problem && !other.usedAssistant,
-    );
+    // Version 3.0 didn't log a solo interview under its problem, so the log alone can't tell a repeat.
+    const isRepeat =
+      problem !== null &&
+      (await store.attendance.listByLearner(learner.id)).some(
+        (other) => other.countedAs === 'solo' && other.problem === problem && !other.usedAssistant,
+      );
     if (isRepeat) return;
     await recordAchievement(
       { ...work, id: `interview:solo:${detail}`, eventKey: soloKey },

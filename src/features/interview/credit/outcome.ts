@@ -1,7 +1,10 @@
 /** Tells a member, from their records, whether their rounds counted. */
 
+import { footnote, type MessageBlock } from '../../../chat/index.ts';
+import type { InterviewServices } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import { getRoundKey, isDesign, type RoundPart } from './round.ts';
+import { TEAM_RULE_TEXT } from './rules.ts';
 
 /** The design of an Amazon round isn't completed if only its stories counted. */
 export function isCompleted(part: RoundPart, records: readonly Attendance[]): boolean {
@@ -13,6 +16,15 @@ export function isCompleted(part: RoundPart, records: readonly Attendance[]): bo
 export function describeOutcome(part: RoundPart, records: readonly Attendance[]): string {
   if (isCompleted(part, records)) return 'completed';
   return findRecord(part, records)?.countedAs ? 'counted for its stories' : 'didn’t count';
+}
+
+/** Gives a team's closing card the rule, for as long as the round hasn't counted for them. */
+export async function explainMissingCredit(
+  part: RoundPart,
+  { store }: Pick<InterviewServices, 'store'>,
+): Promise<MessageBlock[]> {
+  const people = await store.attendance.listByRound(getRoundKey(part));
+  return people.some(({ countedAs }) => countedAs === 'team') ? [] : [footnote(TEAM_RULE_TEXT)];
 }
 
 const findRecord = (part: RoundPart, records: readonly Attendance[]) =>

@@ -20,7 +20,7 @@ export interface Round {
   readonly isOver: boolean;
   /** The unpaused time from Start until now, or until the end. */
   readonly elapsedMs: number;
-  /** When it ended, in epoch milliseconds. For an abandoned round, which can close days later, it is the last move. */
+  /** When it ended, in epoch milliseconds. An abandoned round can close days later, so it has a time from its last part. */
   readonly endedAt: number;
 }
 
@@ -48,7 +48,7 @@ export async function loadWholeRound(part: RoundPart, services: InterviewService
       isTeam: isTeamInterview(state),
       isOver: isInterviewOver(state),
       elapsedMs: part.at - first.at + getElapsedMs(clock, now()),
-      endedAt: wasAbandoned(clock) ? (clock.lastActiveAt ?? part.at) : clock.since,
+      endedAt: wasAbandoned(clock) ? part.at + clock.sectionStartMs : clock.since,
     };
   }
   const { state, at, partner } = part;

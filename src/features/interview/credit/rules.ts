@@ -8,7 +8,7 @@ import { isFullLength } from '../behavioral/state-machine.ts';
 import { getDiscussion, type InterviewState, wasDiscussed } from '../interview.ts';
 import type { Attendance } from '../store/attendance.ts';
 
-export const TEAM_RULE_TEXT = `An interview with a partner counts once you have both taken part, over at least ${TEAM_INTERVIEW_MINUTES} minutes. Giving feedback is taking part.`;
+export const TEAM_RULE_TEXT = `A team interview counts only if it lasts at least ${TEAM_INTERVIEW_MINUTES} minutes, and an interviewer presses a button, writes or gives feedback.`;
 export const SOLO_RULE_TEXT =
   'An interview counts as completed once you have discussed its central question and half of the agenda.';
 

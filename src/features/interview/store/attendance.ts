@@ -1,7 +1,7 @@
 /** The one record of each member's part in a round. Points, marks, the plan, history and the debrief all follow it. */
 
 import { and, eq } from 'drizzle-orm';
-import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
+import { defineLearnerForeignKey, lockLearners } from '../../../infra/db/repositories/learners.ts';
 import {
   bindSqlInteger,
   type Database,
@@ -60,6 +60,9 @@ export type AttendanceRepository = ReturnType<typeof createAttendanceRepository>
 
 export function createAttendanceRepository(database: Database) {
   const { attendance } = attendanceTables(database);
+  const selectByRound = prepareQuery((db) =>
+    db.select().from(attendance).where(equalsPlaceholder(attendance.round)).orderBy(attendance.learner),
+  );
   const selectByLearner = prepareQuery((db) =>
     db
       .select()
@@ -96,11 +99,17 @@ export function createAttendanceRepository(database: Database) {
           .where(and(eq(attendance.learner, learner), eq(attendance.round, round))),
       );
     },
-    /** The rows are in the order in which every transaction locks learners, which prevents deadlocks. */
     listByRound: (round: string): Promise<readonly Attendance[]> =>
-      database.read((db) =>
-        db.select().from(attendance).where(eq(attendance.round, round)).orderBy(attendance.learner),
-      ),
+      database.read((db) => selectByRound(db, { round })),
+    /** Locks the round's members before it reads their records, so that two rounds can't fill the same unit. */
+    lockRound: (round: string): Promise<readonly Attendance[]> =>
+      database.transaction(async (tx) => {
+        await lockLearners(
+          tx,
+          (await selectByRound(tx, { round })).map(({ learner }) => learner),
+        );
+        return selectByRound(tx, { round });
+      }),
     /** Lists a member's rounds in any role, oldest first. */
     listByLearner: (learner: number): Promise<readonly Attendance[]> =>
       database.read((db) => selectByLearner(db, { learner })),

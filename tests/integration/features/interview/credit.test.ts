@@ -1,3 +1,4 @@
+import { WEEK_MS } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
@@ -191,15 +192,48 @@ describe('a team’s design interview', () => {
     await expectCredit({ ...TEAM, units: [2] }, ben);
   });
 
-  it.each(['ana', 'ben'] as const)('keeps the other’s credit when %s erases', async (name) => {
+  it.each([
+    ['ana', 'after'],
+    ['ben', 'after'],
+    ['ana', 'before'],
+    ['ben', 'before'],
+  ] as const)('keeps the other’s credit when %s erases %s the end', async (name, when) => {
     const { group, ...members } = await startPair();
     const { ana, ben } = members;
     await leadToLastTopic(group, ben, 2);
-    await ben.press('Finish');
+    if (when === 'after') await ben.press('Finish');
     await members[name].run('/privacy erase');
     await members[name].press(/erase|delete/i);
+    if (when === 'before' && name === 'ben') await ana.run('/mock end');
     await expectCredit(TEAM, name === 'ana' ? ben : ana);
     await expectCredit(NOTHING, members[name]);
+  });
+
+  it('keeps its credit when the account is linked to an older one', async () => {
+    const group = await TestGroup.open();
+    const [older, ana, ben] = [
+      group.join('Ben', {}, { platform: 'slack' }),
+      group.join('Ana'),
+      group.join('Ben'),
+    ];
+    await older.run('/help');
+    await ana.run('/mock start problem=payments with=@Ben');
+    await ana.press('Start');
+    await leadToLastTopic(group, ben, 2);
+    await ben.press('Finish');
+    await older.run(`/settings link ${/\w{4}-\w{4}/.exec(await ben.run('/settings link'))}`);
+    await older.press('Link accounts');
+    await expectCredit(TEAM, ana, ben);
+  });
+
+  it('stays in its own week if the timer ends it in the next', async () => {
+    const { group, ana, ben } = await startPair();
+    await leadToLastTopic(group, ben, 2);
+    await ben.press('More');
+    await ben.press('Pause');
+    group.now += WEEK_MS + 1;
+    await group.advance({ minutes: 2 });
+    expect(await ana.run('/progress')).toContain('**0** this week, **30** total');
   });
 
   it('pays once a week, but fills a unit each time', async () => {
@@ -239,7 +273,9 @@ describe('a round with stories', () => {
     const { group, ana, ben } = await startPair('round=behavioral');
     await group.advance({ days: 2 });
     await expectCredit(NOTHING, ana, ben);
+    expect(ben.read().join()).toContain('at least 10 minutes');
     await ben.fill('Leave feedback', { feedback: 'Lead with the result.' });
+    expect(ben.read().join()).not.toContain('at least 10 minutes');
     await expectCredit(TEAM, ana, ben);
   });
 
@@ -257,6 +293,17 @@ describe('a round with stories', () => {
     await expectCredit(NOTHING, ana, ben);
     await ana.run('/mock end');
     await expectCredit(TEAM, ana, ben);
+  });
+
+  it('counts only the stories if the partner left before the design', async () => {
+    const { group, ana, ben } = await startPair('round=amazon');
+    await group.advance({ minutes: 11 });
+    await ben.press('More');
+    await ben.press('Leave');
+    for (const words of ['next', 'next']) await ana.say(words);
+    await ana.run('/mock end');
+    expect(await ana.run('/mock history')).toContain('counted for its stories');
+    expect(await ben.run('/mock history')).toContain('**Behavioral round** completed');
   });
 
   it('counts alone when the next round or the timer ends it, and pays once', async () => {

@@ -20,12 +20,13 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
+import { creditPartners, type InterviewServices } from '../../../interview/index.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
 
 /** The `/privacy` command, which exports or erases all of a learner's data. */
-const privacyCommand: Command<AccountServices> = defineCommandGroup({
+const privacyCommand: Command<AccountServices & InterviewServices> = defineCommandGroup({
   name: 'privacy',
   summary: 'Export or erase your data.',
   private: true,
@@ -205,12 +206,13 @@ async function askToConfirmErasure(context: AccountContext): Promise<Reply> {
 const BROWSER_DRAFTS_NOTICE =
   'Your browser still has your drafts. To remove them, select your name at the top of the web app, and then **Delete drafts in this browser**.';
 
-async function erasePersonalData(context: AccountContext): Promise<Reply> {
+async function erasePersonalData(context: AccountContext & InterviewServices): Promise<Reply> {
   assertFullAccountAccess(context);
   const { store, learner } = context;
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
   const webUserIds = await listWebUserIds(context);
+  await creditPartners(learner.id, context);
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
   for (const id of webUserIds) await store.webChat.deleteUserData(id);
