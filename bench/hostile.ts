@@ -1,10 +1,16 @@
+import { createAppCore } from '../src/app/create-core.ts';
+import { CHAT_GRADING_LIMITS } from '../src/grader/index.ts';
 import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { createHeadlessBot } from '../tests/support/headless-bot.ts';
 import { loadHostileSubmissions, submitHostileFile } from '../tests/support/hostile-submissions.ts';
+import { silentLog } from '../tests/support/log.ts';
 
 /** Uses the same resource limits as chat, but only two seeds per grading. */
 export async function benchmarkHostileSubmissions(): Promise<BenchmarkResult[]> {
-  const { bot, close } = await createHeadlessBot({ seeds: 2 });
+  const { bot, services } = await createAppCore('file::memory:', silentLog, {
+    now: Date.now,
+    outbox: () => undefined,
+    gradingLimits: { ...CHAT_GRADING_LIMITS, seeds: 2 },
+  });
   const outcomes: { kind: string; clear: boolean; waits: number[]; ms: number }[] = [];
   for (const hostile of loadHostileSubmissions()) {
     const startMs = performance.now();
@@ -13,7 +19,7 @@ export async function benchmarkHostileSubmissions(): Promise<BenchmarkResult[]> 
       process.stderr.write(`${hostile.file.slice(0, 200)}\n  reply: ${replyText.slice(0, 300)}\n`);
     outcomes.push({ ...result, kind: hostile.kind, ms: performance.now() - startMs });
   }
-  await close();
+  await Promise.all([services.grading.close(), services.workers.close(), services.store.close()]);
   const summarizeOutcomes = (name: string, subset: typeof outcomes): BenchmarkResult => {
     const value = subset.filter((outcome) => outcome.clear).length;
     return {

@@ -1,38 +1,48 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { type AppCoreOptions, createAppCore } from '../../src/app/create-core.ts';
 import {
   CHAT_GRADING_LIMITS,
-  createGradingService,
   type GradingLimits,
   type GradingProgress,
   loadExercise,
   type SubmissionGrade,
 } from '../../src/grader/index.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import { allCommands, allScenarios } from './group.ts';
-import { createHeadlessBot } from './headless-bot.ts';
-import { createTestApp, type TestApp } from './test-app.ts';
-import { PIXEL_PICTURE, stubAllJobs } from './workers.ts';
+import { openStore } from './engine.ts';
+import { allScenarios } from './group/index.ts';
+import { createErrorCollectingLog } from './log.ts';
+import { SAMPLE_CONTENT, type TestApp } from './test-app.ts';
+import { createErrorList } from './unexpected-errors.ts';
+import { createFakeWorkers } from './workers.ts';
 
-export type GradingTestApp = TestApp & Awaited<ReturnType<typeof createHeadlessBot>>;
+export type GradingTestApp = Awaited<ReturnType<typeof createGradingTestApp>>;
 
-/**
- * Creates a bot with a real grader for use with `TestUser`. It renders real images, so it records no charts.
- */
-export const createGradingTestApp = (limits: Partial<GradingLimits>) =>
-  createHeadlessBot(limits) as Promise<GradingTestApp>;
+/** Creates the whole bot, with a real grader, for use with `TestUser`. It renders real images, so it records no charts. */
+export async function createGradingTestApp(
+  limits: Partial<GradingLimits> = {},
+  parts: Partial<AppCoreOptions> = {},
+) {
+  const errors = createErrorList();
+  const options = {
+    now: Date.now,
+    outbox: () => undefined,
+    gradingLimits: { ...CHAT_GRADING_LIMITS, ...limits },
+    ...parts,
+  };
+  const { bot, services } = await createAppCore('file::memory:', createErrorCollectingLog(errors), options);
+  const { store, learning, workers, grading } = services;
+  const close = () => Promise.all([grading.close(), workers.close(), store.close()]);
+  return { ...({ bot, services, store, learning, errors } as TestApp), grading, close };
+}
 
 /** Creates a bot with a real grader, sample questions and stubbed images, so that no rendering thread has to start. */
-export async function createGradingAppWithStubImages(
-  limits: Partial<GradingLimits>,
-): Promise<GradingTestApp> {
-  const site = await createTestApp('file::memory:', allCommands, Date.now);
-  const grading = createGradingService({ ...CHAT_GRADING_LIMITS, ...limits }, async () => PIXEL_PICTURE);
-  stubAllJobs(site.workers, allScenarios);
-  Object.assign(site.services, { grading, scenarios: allScenarios });
-  const close = () => Promise.all([grading.close(), site.workers.close(), site.store.close()]);
-  return { ...site, grading, close };
-}
+export const createGradingAppWithStubImages = async (limits: Partial<GradingLimits>) =>
+  createGradingTestApp(limits, {
+    ...SAMPLE_CONTENT,
+    workers: createFakeWorkers(allScenarios),
+    store: await openStore('file::memory:'),
+  });
 
 const gradeCache = new Map<string, { grade: SubmissionGrade; progressEvents: GradingProgress[] }>();
 

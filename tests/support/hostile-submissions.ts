@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { requireDefined } from '@quorum/util';
 import type { Bot } from '../../src/chat/adapter.ts';
-import { toPlainText } from '../../src/chat/index.ts';
+import { type ChatEvent, toPlainText } from '../../src/chat/index.ts';
 import { projectRoot } from '../../src/infra/content-loader.ts';
-import { buildCommandEvent, buildSubmissionEvent } from './headless-bot.ts';
+import { buildCommandEvent } from './store.ts';
 
 export interface HostileSubmission {
   readonly kind: string;
@@ -73,5 +73,13 @@ export async function submitHostileFile(bot: Bot, { file, expectedMessage }: Hos
     replyText,
     waits: latenciesMs,
     clear: expectedMessage.test(replyText) && !replyText.includes('FOUND') && replyText.length < 3000,
+  };
+}
+
+function buildSubmissionEvent(userName: string, exercise: string, file: string | Uint8Array): ChatEvent {
+  const bytes = Buffer.from(file);
+  return {
+    ...buildCommandEvent(userName, 'exercise', `submit ${exercise}`),
+    files: { file: [{ name: 'mine.ts', sizeBytes: bytes.length, read: async () => bytes }] },
   };
 }

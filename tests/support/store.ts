@@ -1,6 +1,6 @@
 import type { Store } from '../../src/app/store/index.ts';
 import { openStore } from '../../src/app/store/index.ts';
-import type { ChatUser } from '../../src/chat/index.ts';
+import type { ChatEvent, ChatUser } from '../../src/chat/index.ts';
 import type { NewDailyPost } from '../../src/features/daily/store/daily-posts.ts';
 import type { ScheduleSettings } from '../../src/features/daily/store/schedules.ts';
 import type { FsrsCardState } from '../../src/features/practice/store/cards.ts';
@@ -55,6 +55,19 @@ export const createChatUser = (name: string, overrides: Partial<ChatUser> = {}):
   id: name.toLowerCase(),
   name,
   ...overrides,
+});
+
+export const buildCommandEvent = (
+  userName: string,
+  name: string,
+  argumentText: string,
+): Extract<ChatEvent, { kind: 'command' }> => ({
+  kind: 'command',
+  id: crypto.randomUUID(),
+  channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
+  user: { platform: 'page', workspaceId: 'page', id: userName, name: userName },
+  name,
+  argumentText,
 });
 
 export const createCardState = (overrides: Partial<FsrsCardState> = {}): FsrsCardState => ({

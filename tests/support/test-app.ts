@@ -1,10 +1,9 @@
 import { createScenarioRegistry } from '@quorum/sim';
 import { expect } from 'vitest';
-import { questionGuide } from '../../src/app/question-guide.ts';
+import { createAppCore } from '../../src/app/create-core.ts';
 import type { AppServices, FeatureServices } from '../../src/app/services.ts';
 import type { Store } from '../../src/app/store/index.ts';
 import type { Command } from '../../src/bot/command.ts';
-import { createBot } from '../../src/bot/index.ts';
 import type { Bot, Outbox } from '../../src/chat/adapter.ts';
 import {
   type Button,
@@ -15,10 +14,9 @@ import {
   toPlainText,
 } from '../../src/chat/index.ts';
 import { createQuestionBank } from '../../src/content/questions/bank.ts';
+import { NO_QUESTION_GENERATORS } from '../../src/content/questions/generated.ts';
 import { parseQuestion } from '../../src/content/questions/parse.ts';
-import { createStudyPlanAdvisor } from '../../src/features/plan/index.ts';
-import { createLearningService, type LearningService } from '../../src/features/practice/learning.ts';
-import { createGradingService } from '../../src/grader/index.ts';
+import type { LearningService } from '../../src/features/practice/learning.ts';
 import type { ChartViews } from '../../src/infra/render/index.ts';
 import { openStore } from './engine.ts';
 import { createErrorCollectingLog } from './log.ts';
@@ -46,6 +44,8 @@ export const sampleBank = createQuestionBank(
   ),
 );
 
+export const SAMPLE_CONTENT = { bank: sampleBank, generators: NO_QUESTION_GENERATORS, random: () => 0.5 };
+
 export async function createTestApp(
   url: string,
   commands: readonly Command<FeatureServices>[],
@@ -58,31 +58,10 @@ export async function createTestApp(
   const errors = createErrorList();
   const scenarios = createScenarioRegistry([]);
   const workers = createFakeWorkers(scenarios);
-  const learning = createLearningService({
-    store,
-    bank: sampleBank,
-  });
-  const services: AppServices = {
-    store,
-    scenarios,
-    learning,
-    workers,
-    now,
-    random: () => 0.5,
-    outbox,
-    grading: createGradingService(),
-    questionGuide,
-    planAdvisor: createStudyPlanAdvisor({ store, scenarios, learning }),
-  };
-  return {
-    bot: createBot(commands, services, createErrorCollectingLog(errors), sleep),
-    services,
-    store,
-    learning,
-    workers,
-    charts: workers.charts,
-    errors,
-  };
+  const parts = { ...SAMPLE_CONTENT, store, commands, scenarios, workers, now, outbox, sleep };
+  // This URL only chooses the cluster, which is a single process.
+  const { bot, services } = await createAppCore('file::memory:', createErrorCollectingLog(errors), parts);
+  return { bot, services, store, learning: services.learning, workers, charts: workers.charts, errors };
 }
 
 let eventCount = 0;

@@ -5,7 +5,6 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createGradingTestApp } from '../../support/grading.ts';
-import { createHeadlessBot } from '../../support/headless-bot.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { TEST_SEED } from '../../support/seed.ts';
 import { TestUser } from '../../support/test-app.ts';
@@ -27,7 +26,7 @@ it.each(['Slack', 'Discord', 'the web app'])(
   'quotes a free-text answer, lets its author grade it, then answers and reports an ordering question on %s',
   async (platform) => {
     let outbox: Outbox | undefined;
-    const site = await createHeadlessBot({}, () => outbox);
+    const site = await createGradingTestApp({}, { outbox: () => outbox });
     const platformChat = await platformStarters[platform]!(site.bot);
     outbox = platformChat.adapter;
     onTestFinished(async () => void (await platformChat.close().then(site.close)));

@@ -4,13 +4,13 @@ import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { SimulateApi } from '../../../src/features/simulate/api.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createHeadlessBot } from '../../support/headless-bot.ts';
+import { createGradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
 
-let app: Awaited<ReturnType<typeof createHeadlessBot>>;
+let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 beforeAll(async () => {
-  app = await createHeadlessBot();
+  app = await createGradingTestApp();
 });
 afterAll(() => app.close());
 

@@ -5,17 +5,17 @@ import { stories } from '../../../scenarios/saga/stories.ts';
 import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../../src/chat/index.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createHeadlessBot } from '../../support/headless-bot.ts';
+import { createGradingTestApp } from '../../support/grading.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply, inOrder } from '../../support/replies.ts';
 
 const story = stories['orchestrated-compensate']!;
 
-let app: Awaited<ReturnType<typeof createHeadlessBot>>;
+let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 /** Slack shows a private image in a direct message, so sharing it takes a new post. */
 let outbox: Outbox | undefined;
 beforeAll(async () => {
-  app = await createHeadlessBot({}, () => outbox);
+  app = await createGradingTestApp({}, { outbox: () => outbox });
 });
 afterAll(() => app.close());
 

@@ -38,11 +38,11 @@ import { getCurrentRequester, type Requester } from '../../../src/chat/request-c
 import { createStandaloneAppCluster } from '../../../src/infra/cluster/index.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openStore } from '../../support/engine.ts';
-import { buildCommandEvent } from '../../support/headless-bot.ts';
 import { silentLog } from '../../support/log.ts';
 import { storeOrphanedEvent } from '../../support/orphaned-event.ts';
 import { createImageBlock } from '../../support/slack/scripted-bot.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
+import { buildCommandEvent } from '../../support/store.ts';
 
 /**
  * Checks that each event gets exactly one reply, even if its command makes no effort to be idempotent. Each

@@ -19,11 +19,14 @@ export interface ChatMessage extends PostedMessage {
   readonly onlyFor?: string;
   /** The IDs of the users and roles whom its mentions notified. */
   readonly notified: readonly string[];
+  readonly isPost?: boolean;
   /** What it shows now. */
   blocks: readonly MessageBlock[];
   dedupeKey?: string;
   threadTitle?: string;
-  editCount: number;
+  /** What it first showed, and each edit since. */
+  readonly reply: Reply;
+  readonly edits: Reply[];
   /** The chat's revision when it was posted or last edited. */
   revision: number;
 }
@@ -60,6 +63,9 @@ export class TestChat implements Outbox {
   readonly platform: Platform;
   /** Oldest first. */
   readonly messages: ChatMessage[] = [];
+  /** The messages that the bot sent on its own, rather than in reply. */
+  readonly posts: ChatMessage[] = [];
+  readonly directMessages: { person: ChatUser; reply: Reply }[] = [];
   readonly users: ChatUser[] = [];
   /** The reason that the bot can't post, by channel ID. */
   readonly blockedChannels = new Map<string, string>();
@@ -68,6 +74,8 @@ export class TestChat implements Outbox {
   readonly nonMembers = new Set<string>();
   /** Counts every post and edit. */
   revision = 0;
+  maxPostsPerSecond?: number;
+  isWorkspaceMember?: Outbox['isWorkspaceMember'];
   readonly #now: () => number;
 
   constructor(now: () => number, platform: Platform = 'page') {
@@ -77,14 +85,14 @@ export class TestChat implements Outbox {
 
   async post(channelRef: ChannelRef, reply: Reply): Promise<PostedMessage> {
     if (this.blockedChannels.has(channelRef.channel)) throw new Error('Missing Permissions');
-    return this.add(channelRef, reply);
+    return this.add(channelRef, reply, { isPost: true });
   }
 
   async edit(posted: PostedMessage, reply: Reply): Promise<void> {
     const message = this.#get(posted);
     message.blocks = reply.blocks;
     message.dedupeKey = reply.dedupeKey ?? message.dedupeKey;
-    message.editCount++;
+    message.edits.push(reply);
     message.revision = ++this.revision;
     await this.#openThread(message, reply);
   }
@@ -98,6 +106,7 @@ export class TestChat implements Outbox {
     if (this.usersBlockingDms.has(user.id)) return undefined;
     const channelRef = getDirectChannel(user);
     const sent = isRetry && reply.dedupeKey && (await this.findByDedupeKey(channelRef, reply.dedupeKey));
+    if (!sent) this.directMessages.push({ person: user, reply });
     return sent || this.post(channelRef, reply);
   }
 
@@ -133,7 +142,8 @@ export class TestChat implements Outbox {
     // Discord can't answer a message privately in a channel, and Slack can't show a file privately there.
     const needsDm =
       this.platform === 'discord' ? kind === 'message' : this.platform === 'slack' && hasFiles(reply);
-    const isDiverted = onlyFor && needsDm && (await this.sendDirect(user, reply));
+    const isDiverted = onlyFor && needsDm && !this.usersBlockingDms.has(user.id);
+    if (isDiverted) await this.add(getDirectChannel(user), reply);
     if (isDiverted && this.platform === 'discord') return;
     const shown = isDiverted ? { blocks: [text('I sent you a direct message.')] } : reply;
     // Discord's reply to an interaction arrives as an edit of its placeholder.
@@ -155,24 +165,17 @@ export class TestChat implements Outbox {
     );
     const revision = ++this.revision;
     const posted = { channelRef, messageId: `m${revision}` };
-    const message = {
-      ...posted,
-      at: this.#now(),
-      blocks,
-      dedupeKey,
-      notified,
-      revision,
-      editCount: 0,
-      ...details,
-    };
+    const content = { reply, edits: [], blocks, dedupeKey, notified };
+    const message = { ...posted, ...content, at: this.#now(), revision, ...details };
     this.messages.push(message);
+    if (message.isPost) this.posts.push(message);
     await this.#openThread(message, reply);
     return posted;
   }
 
   async #openThread(message: ChatMessage, { thread }: Reply): Promise<void> {
     if (!thread) return;
-    const { channelRef, messageId, onlyFor } = message;
+    const { channelRef, messageId, onlyFor, isPost } = message;
     const canOpen = !onlyFor && !channelRef.isBotAbsent;
     // An existing thread or a direct conversation serves as the thread.
     const isNew = canOpen && !channelRef.isDirect && !channelRef.thread;
@@ -180,7 +183,7 @@ export class TestChat implements Outbox {
     if (isNew) message.threadTitle ??= thread.title;
     if (canOpen) await thread.onOpened?.(place);
     const blocks = (!canOpen && thread.firstMessageWithoutThread) || thread.firstMessage;
-    if (blocks.length > 0) await this.add(place, { blocks }, { onlyFor });
+    if (blocks.length > 0) await this.add(place, { blocks }, { onlyFor, isPost });
   }
 
   #get({ messageId }: PostedMessage): ChatMessage {

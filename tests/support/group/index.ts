@@ -10,10 +10,12 @@ import { clearFormDrafts } from '../../../src/bot/form-drafts.ts';
 import type { ChannelRef, ChatUser, Platform } from '../../../src/chat/index.ts';
 import { loadQuestionBank } from '../../../src/content/questions/index.ts';
 import type { DailyScheduler } from '../../../src/features/daily/index.ts';
+import { getClosingTime } from '../../../src/features/interview/lobby/lifecycle.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toPlatformIdentity } from '../../../src/infra/db/index.ts';
 import { openStore } from '../engine.ts';
 import { createErrorCollectingLog } from '../log.ts';
+import { SAMPLE_CONTENT } from '../test-app.ts';
 import { createErrorList } from '../unexpected-errors.ts';
 import { createFakeWorkers } from '../workers.ts';
 import { TestChat } from './chat.ts';
@@ -38,8 +40,17 @@ export interface GroupOptions extends Partial<Omit<AppCoreOptions, 'now'>> {
   readonly seed?: number;
 }
 
-const QUIET_TICK_INTERVAL_MS = 6 * HOUR_MS;
-const getNextMultiple = (time: number, step: number) => (Math.floor(time / step) + 1) * step;
+/** Opens a Slack group with only the five sample questions, at 18:00 in Lisbon on Thursday, December 17, 2026. */
+export const openSampleGroup = (options: GroupOptions = {}): Promise<TestGroup> =>
+  TestGroup.open({
+    ...SAMPLE_CONTENT,
+    platform: 'slack',
+    startsAt: '2026-12-17T18:00Z',
+    timezone: 'Europe/Lisbon',
+    ...options,
+  });
+
+const getNextMinute = (time: number) => time - (time % MINUTE_MS) + MINUTE_MS;
 
 export class TestGroup {
   /** In epoch milliseconds. Setting it skips the ticks in between, as an outage would. */
@@ -52,11 +63,14 @@ export class TestGroup {
   readonly workers = createFakeWorkers(allScenarios);
   /** The internal errors that were logged. Any that a test leaves here fails it. */
   readonly errors = createErrorList();
+  /** Runs after each action of a member and each `advance`, for a property that must always hold. */
+  afterStep = async () => {};
   bot!: AppCore['bot'];
   services!: AppCore['services'];
   #scheduler!: DailyScheduler;
   #options: AppCoreOptions;
   #eventCount = 0;
+  #eventCountAtTick = -1;
 
   /** Starts the bot on an empty database, which is closed when the test finishes. */
   static async open(options: GroupOptions = {}): Promise<TestGroup> {
@@ -121,20 +135,23 @@ export class TestGroup {
 
   /**
    * Lets time pass, and ticks at the start of every minute, as the server does. While no interview, round or exam is
-   * running, it ticks only in the first and last minute, when a schedule or a booking is due, and every six hours.
+   * running, it skips to the next minute in which something is due, and always ticks in the last one.
    */
   async advance({ minutes = 0, hours = 0, days = 0 }): Promise<void> {
     const end = this.now + minutes * MINUTE_MS + hours * HOUR_MS + days * DAY_MS;
     const lastTick = end - (end % MINUTE_MS);
-    for (
-      let next = getNextMultiple(this.now, MINUTE_MS);
-      this.now < lastTick;
-      next = await this.#findNextTick()
-    ) {
-      this.now = Math.min(next, lastTick);
-      await this.#scheduler.tick();
+    while (this.now < lastTick) {
+      this.now = Math.min(getNextMinute((await this.#findDueTime()) - 1), lastTick);
+      await this.tick();
     }
     this.now = end;
+    await this.afterStep();
+  }
+
+  /** Ticks once without moving the clock, as the server does when it starts. */
+  tick(): Promise<void> {
+    this.#eventCountAtTick = this.#eventCount;
+    return this.#scheduler.tick();
   }
 
   formatAsSeenBy(member: Member): string {
@@ -145,21 +162,28 @@ export class TestGroup {
     return `e${++this.#eventCount}`;
   }
 
-  async #findNextTick(): Promise<number> {
+  /** Returns a time after now, and at most a day away, so that a job that is missing here is only late. */
+  async #findDueTime(): Promise<number> {
     const { store, now } = this;
     const isBusy =
+      this.#eventCount !== this.#eventCountAtTick ||
       (await store.interviews.listActive()).length > 0 ||
       (await store.behavioralRounds.listActive()).some(({ state }) => state.activeAt >= now - HOUR_MS) ||
       (await store.exams.listUnfinished()).length > 0;
-    if (isBusy) return now + MINUTE_MS;
+    if (isBusy) return now + 1;
+    const limit = now + DAY_MS;
     const dueTimes = [
-      getNextMultiple(now, QUIET_TICK_INTERVAL_MS),
-      ...(await store.schedules.listActive()).map(({ nextDueAt }) => nextDueAt ?? 0),
-      // A booking has a reminder an hour ahead, and closes two hours late.
-      ...(await store.lobbies.listOpen()).flatMap(({ startsAt }) =>
-        [-1, 0, 2].map((hours) => (startsAt ?? 0) + hours * HOUR_MS),
+      ...(await store.schedules.listActive()).map(({ nextDueAt }) => nextDueAt),
+      ...(await store.dailyPosts.listDueToClose(this.chat.platform, limit, 100)).map(
+        ({ closesAt }) => closesAt,
       ),
+      ...(await store.interviews.listDueFollowUps(limit)).map(({ followUpAt }) => followUpAt),
+      ...(await store.lobbies.listOpen()).flatMap((lobby) => [
+        (lobby.startsAt ?? 0) - HOUR_MS,
+        lobby.startsAt,
+        getClosingTime(lobby),
+      ]),
     ];
-    return getNextMultiple(Math.min(...dueTimes.filter((time) => time > now)) - 1, MINUTE_MS);
+    return Math.min(limit, ...dueTimes.map(Number).filter((time) => time > now));
   }
 }

@@ -41,13 +41,13 @@ export class Member {
   readonly channelRef: ChannelRef;
   /** The bot's reply to their latest action. */
   reply: Reply | undefined;
-  readonly #group: TestGroup;
+  readonly group: TestGroup;
   readonly #chat: TestChat;
   #openForm: { form: Form; source?: ChatMessage } | undefined;
-  #sessionToken: string | undefined;
+  #browser: Member | undefined;
 
   constructor(group: TestGroup, user: ChatUser, channelRef: ChannelRef) {
-    this.#group = group;
+    this.group = group;
     this.#chat = group.chats[user.platform];
     this.user = { ...user, workspaceId: channelRef.workspaceId };
     this.channelRef = channelRef;
@@ -56,12 +56,12 @@ export class Member {
 
   /** Returns the same account in another channel or server. */
   visit(place: Partial<ChannelRef>): Member {
-    return new Member(this.#group, this.user, { ...this.channelRef, ...place });
+    return new Member(this.group, this.user, { ...this.channelRef, ...place });
   }
 
   openDirectMessages(): Member {
     const { isManager, ...user } = this.user;
-    return new Member(this.#group, user.platform === 'discord' ? user : this.user, getDirectChannel(user));
+    return new Member(this.group, user.platform === 'discord' ? user : this.user, getDirectChannel(user));
   }
 
   /** What they can see, oldest first. */
@@ -79,6 +79,15 @@ export class Member {
   /** What they can use, starting with the message that changed last. */
   get controls(): Control[] {
     return this.messages.sort((a, b) => b.revision - a.revision).flatMap(listControls);
+  }
+
+  get replyText(): string {
+    return toPlainText(this.reply?.blocks ?? []);
+  }
+
+  /** The buttons of the latest reply, including disabled ones. */
+  get buttons() {
+    return (this.reply?.blocks ?? []).flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
   }
 
   /** The form that their latest action opened. */
@@ -115,7 +124,7 @@ export class Member {
     const thread = this.channelRef.thread ?? this.messages.findLast((one) => one.threadTitle)?.messageId;
     const channelRef = { ...this.channelRef, thread };
     await this.#chat.add(channelRef, { blocks: [text(words)] }, { author: this.user.name });
-    if (!thread || !(await this.#group.bot.isListening(channelRef))) return '';
+    if (!thread || !(await this.group.bot.isListening(channelRef))) return '';
     return this.#act({ kind: 'message', text: words, overheard: true, channelRef });
   }
 
@@ -159,18 +168,18 @@ export class Member {
     return this.#act({ kind: 'submit', action, fields, files }, this.#openForm?.source);
   }
 
-  /** Calls one of the web app's endpoints. The first call signs in through the link that Open in browser gives. */
+  /** Signs in to the web app through the link that Open in browser gives, and returns them as its guest. */
+  async openBrowser(): Promise<Member> {
+    const sessions = requireDefined(this.group.services.guestSessions, 'a group with a public URL');
+    const [linkToken] = /[0-9a-f]{64}/.exec(await this.run('/settings browser'))!;
+    const guest = (await sessions.findGuest((await sessions.redeemLink(linkToken))!.sessionToken))!;
+    return new Member(this.group, toGuestUser(guest), createWebChannelRef(`@${guest.id}`));
+  }
+
+  /** Calls one of the web app's endpoints. From Discord or Slack, the first call opens the browser. */
   async callEndpoint<Output>(endpoint: string, input: object = {}): Promise<Output> {
-    const sessions = requireDefined(this.#group.services.guestSessions, 'a group with a public URL');
-    if (!this.#sessionToken) {
-      const [linkToken] = /[0-9a-f]{64}/.exec(await this.run('/settings browser'))!;
-      this.#sessionToken = (await sessions.redeemLink(linkToken))!.sessionToken;
-    }
-    const user = toGuestUser(
-      requireDefined(await sessions.findGuest(this.#sessionToken), 'a browser session'),
-    );
-    const sender = { user, channelRef: createWebChannelRef(`@${user.id}`), timezone: this.#group.timezone };
-    const result = await this.#group.bot.callEndpoint({ ...this.createEvent(sender), endpoint, input });
+    this.#browser ??= this.user.platform === 'page' ? this.openDirectMessages() : await this.openBrowser();
+    const result = await this.group.bot.callEndpoint({ ...this.#browser.createEvent({}), endpoint, input });
     if ('failure' in result) throw new Error(result.message);
     return result.output as Output;
   }
@@ -183,14 +192,23 @@ export class Member {
     return this.#send(this.createEvent(typeof input === 'string' ? parseCommand(input) : input));
   }
 
+  /** Forges a press, and returns the reply's text. */
+  async forgePress(action: string): Promise<string> {
+    return toPlainText((await this.forge({ kind: 'press', action }))?.blocks ?? []);
+  }
+
   createEvent(fields: object): ChatEvent {
     const { user, channelRef } = this;
-    const timezone = user.platform === 'discord' ? undefined : this.#group.timezone;
-    return { id: this.#group.createEventId(), user, channelRef, timezone, ...fields } as ChatEvent;
+    const timezone = user.platform === 'discord' ? undefined : this.group.timezone;
+    return { id: this.group.createEventId(), user, channelRef, timezone, ...fields } as ChatEvent;
+  }
+
+  loadLearner() {
+    return this.group.store.learners.getOrCreate(this.user, this.group.now);
   }
 
   async getLearnerId(): Promise<number> {
-    return (await this.#group.store.learners.getOrCreate(this.user, this.#group.now)).id;
+    return (await this.loadLearner()).id;
   }
 
   async #act(fields: object, source?: ChatMessage): Promise<string> {
@@ -202,19 +220,21 @@ export class Member {
       ...(source.onlyFor && { private: true }),
     };
     const event = this.createEvent({ ...fields, ...origin });
-    const ackMode = this.#group.bot.getAckMode(event);
+    const ackMode = this.group.bot.getAckMode(event);
     this.#openForm =
       ackMode.type === 'form' && event.kind !== 'message' ? { form: ackMode.form, source } : undefined;
     if (this.#openForm) return this.form.title;
     const reply = await this.#send(event, source);
     if (reply?.isRejection)
       throw new Error(reply.private ? toPlainText(reply.blocks) : 'A refusal was public.');
-    return readMessages(this.messages.filter((message) => message.revision > revision));
+    const shown = readMessages(this.messages.filter((message) => message.revision > revision));
+    await this.group.afterStep();
+    return shown;
   }
 
   async #send(event: ChatEvent, source?: ChatMessage): Promise<Reply | undefined> {
-    const ackMode = this.#group.bot.getAckMode(event);
-    const reply = await this.#group.bot.handle(event);
+    const ackMode = this.group.bot.getAckMode(event);
+    const reply = await this.group.bot.handle(event);
     if (reply) await this.#chat.showReply(event, ackMode, reply, source);
     this.reply = reply;
     return reply;
@@ -222,6 +242,7 @@ export class Member {
 }
 
 function parseCommand(line: string) {
+  if (!line.startsWith('/')) return { kind: 'message', text: line };
   const [name, ...words] = line.slice(1).split(' ');
   return { kind: 'command', name, argumentText: words.join(' ') };
 }

@@ -5,12 +5,12 @@ import type { Member } from './member.ts';
 /** Formats a member's channel, with each thread indented under its message, and then their direct messages. */
 export function formatTranscript({ user, channelRef: home, messages }: Member): string {
   const formatMessage = (message: ChatMessage): string => {
-    const { at, author, onlyFor, editCount, notified, blocks, threadTitle, messageId } = message;
+    const { at, author, onlyFor, edits, notified, blocks, threadTitle, messageId } = message;
     const header = [
       author ?? 'Quorum',
       `${new Date(at).toUTCString().slice(0, 3)} ${formatUtcDateTime(at)}`,
       onlyFor && 'only you can see this',
-      editCount > 0 && 'edited',
+      edits.length > 0 && 'edited',
       notified.length > 0
         ? `notified ${notified.join(', ')}`
         : blocks.some(({ kind }) => kind === 'mention') && 'notified nobody',

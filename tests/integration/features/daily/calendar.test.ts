@@ -1,39 +1,38 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts';
-import { recordPractice } from '../../../../src/features/practice/index.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { answerPost, play } from '../../../support/group/steps.ts';
 
-const mia = createGroupMember('Mia', { isManager: true });
-const ana = createGroupMember('Ana');
-const anaInPrivate = createGroupMember('Ana', {}, { channel: '@Ana', isDirect: true });
-let group: TestStudyGroup;
+let group: TestGroup;
+let mia: Member;
+let ana: Member;
+let anaInPrivate: Member;
+let outsider: Member;
 
 // The first post comes on Thursday, December 17, at 18:00 UTC.
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
-  await group.perform(mia, '/daily post at=18:00 timezone=UTC content=questions level=2 runs=0 days=mon-fri');
-  await group.advanceMinutes(0);
+  group = await openSampleGroup({ platform: 'discord' });
+  mia = group.join('Mia', { isManager: true });
+  ana = group.join('Ana');
+  anaInPrivate = ana.openDirectMessages();
+  outsider = group.join('Eve', {}, { channel: 'random' });
+  await mia.run('/daily post at=18:00 timezone=UTC content=questions level=2 runs=0 days=mon-fri');
+  await group.tick();
 });
-afterEach(() => expect(group.site.errors).toEqual([]));
 
-async function passDays(count: number): Promise<void> {
-  for (let i = 0; i < count; i++) await group.advanceMinutes(24 * 60);
-}
-const play = () => group.perform(ana, 'daily:answer', { timezone: undefined });
-const getSchedule = async () => (await group.site.store.schedules.get(1))!;
-const getAna = async () => (await group.site.store.learners.get(await group.getLearnerId(ana)))!;
+const getSchedule = async () => (await group.store.schedules.get(1))!;
+
 const getStreak = async () =>
-  (await loadCurrentStreak(group.site.store, await getAna(), group.now)).lengthDays;
-const practice = async () =>
-  recordPractice({ ...ana, learner: await getAna(), store: group.site.store }, group.now);
+  (await loadCurrentStreak(group.store, await ana.loadLearner(), group.now)).lengthDays;
+const practice = () => play(ana, '/quiz level=1', 'I don’t know');
 async function stop(): Promise<void> {
-  await group.perform(mia, '/daily stop');
-  await group.perform(mia, 'daily:stopped');
+  await mia.run('/daily stop');
+  await mia.press('Stop daily questions');
 }
 
 it('offers the group’s time zone to a member who has none', async () => {
-  expect(await group.perform(ana, '/settings', { timezone: undefined })).toContain('(your group’s time)');
+  expect(await ana.run('/settings')).toContain('(your group’s time)');
 });
 
 describe('a member’s streak', () => {
@@ -44,41 +43,41 @@ describe('a member’s streak', () => {
     // The post arrives at 23:30, and is played the next morning.
     ['Asia/Kolkata', 9],
   ])('counts 12 weekdays in %s, played after %i hours', async (zone, delayHours) => {
-    if (zone.includes('/')) await group.perform(ana, `/settings timezone=${zone}`);
+    if (zone.includes('/')) await ana.run(`/settings timezone=${zone}`);
     for (let played = 0; played < 12; ) {
       const isWeekday = new Date(group.now).getUTCDay() % 6 !== 0;
-      await group.advanceMinutes(delayHours * 60);
+      await group.advance({ hours: delayHours });
       expect(await getStreak()).toBe(played);
-      if (isWeekday) expect(await play()).toContain(`streak is ${++played} day`);
-      await group.advanceMinutes((24 - delayHours) * 60);
+      if (isWeekday) expect(await answerPost(ana)).toContain(`streak is ${++played} day`);
+      await group.advance({ hours: 24 - delayHours });
     }
     for (const command of ['/progress', '/leaderboard all'])
-      expect(await group.perform(ana, command)).toMatch(/12[ -]day/);
-    await group.perform(ana, '/settings timezone=Pacific/Honolulu');
+      expect(await ana.run(command)).toMatch(/12[ -]day/);
+    await ana.run('/settings timezone=Pacific/Honolulu');
     expect(await getStreak()).toBe(12);
   });
 
   describe('after Thursday’s post', () => {
     beforeEach(async () => {
-      await group.perform(ana, '/settings timezone=UTC');
-      await play();
+      await ana.run('/settings timezone=UTC');
+      await answerPost(ana);
     });
 
     it.each(['post off=12-18', 'pause 2026-12-21'])(
       'is kept by /daily %s, even after a later stop',
       async (line) => {
-        await group.perform(mia, `/daily ${line}`);
-        await passDays(4);
-        await play();
-        await group.perform(mia, '/daily post days=mon-sun off=none');
+        await mia.run(`/daily ${line}`);
+        await group.advance({ days: 4 });
+        await answerPost(ana);
+        await mia.run('/daily post days=mon-sun off=none');
         await stop();
         expect(await getStreak()).toBe(2);
       },
     );
 
     it('is not restored by making a missed day a day off', async () => {
-      await passDays(2);
-      await group.perform(mia, '/daily post days=thu off=12-18');
+      await group.advance({ days: 2 });
+      await mia.run('/daily post days=thu off=12-18');
       expect(await getStreak()).toBe(0);
     });
 
@@ -87,73 +86,69 @@ describe('a member’s streak', () => {
       [2, 0],
     ])('is, after a stop of %i days, %i', async (days, streak) => {
       await stop();
-      await passDays(days);
-      await group.perform(mia, '/daily post days=mon');
-      await passDays(4 - days);
+      await group.advance({ days });
+      await mia.run('/daily post days=mon');
+      await group.advance({ days: 4 - days });
       expect(await getStreak()).toBe(streak);
     });
   });
 
   it('gets no days off from a personal schedule, or from a group’s until the member plays', async () => {
-    await group.perform(anaInPrivate, '/settings timezone=UTC daily=fri 18:00');
-    await passDays(1);
+    await anaInPrivate.run('/settings timezone=UTC daily=fri 18:00');
+    await group.advance({ days: 1 });
     await practice();
-    await passDays(2);
+    await group.advance({ days: 2 });
     expect(await getStreak()).toBe(0);
-    expect(await play()).toContain('streak is 1 day');
+    expect(await answerPost(ana)).toContain('streak is 1 day');
   });
 });
 
 describe('the automatic pause', () => {
-  const listPosts = () => group.platform.posts.filter(({ channelRef }) => !channelRef.thread);
+  const listPosts = () => group.chat.posts.filter(({ channelRef }) => !channelRef.thread);
   const countNotices = () =>
     listPosts().filter(({ reply }) => toPlainText(reply.blocks).includes('I’ve paused')).length;
 
-  it.each(['daily:resume', '/daily resume'])(
+  it.each(['Resume', '/daily resume'])(
     'follows seven unplayed posts, until a member uses %s',
     async (input) => {
-      await passDays(21);
+      await group.advance({ days: 21 });
       expect([listPosts().length, countNotices()]).toEqual([8, 1]);
-      expect(await group.perform(mia, '/daily post close=8h')).toContain('still paused');
+      expect(await mia.run('/daily post close=8h')).toContain('still paused');
       for (const command of ['/daily', '/daily list'])
-        expect(await group.perform(ana, command)).toContain('nobody played');
-      const outsider = createGroupMember('Eve', {}, { channel: 'random' });
-      expect(await group.attempt(outsider, { kind: 'press', action: 'daily:resume:1' })).toHaveProperty(
-        'isRejection',
-      );
-      expect(await group.perform(ana, input)).toContain('back on');
-      expect(await group.perform(ana, 'daily:resume')).toContain('already');
+        expect(await ana.run(command)).toContain('nobody played');
+      const resume = ana.findControl('Resume');
+      expect(await outsider.forge({ kind: 'press', action: 'daily:resume:1' })).toHaveProperty('isRejection');
+      expect(await play(ana, input)).toContain('back on');
+      expect(await ana.press(resume)).toContain('already');
       expect(listPosts()).toHaveLength(9);
-      await passDays(14);
+      await group.advance({ days: 14 });
       expect([listPosts().length, countNotices()]).toEqual([16, 2]);
       await stop();
-      expect(await group.attempt(ana, { kind: 'press', action: 'daily:resume:1' })).toHaveProperty(
-        'isRejection',
-      );
+      expect(await ana.forge({ kind: 'press', action: 'daily:resume:1' })).toHaveProperty('isRejection');
     },
   );
 
   it('counts from the last post that was played, and protects no streak', async () => {
-    await group.perform(ana, '/settings timezone=UTC');
-    await play();
-    await passDays(15);
+    await ana.run('/settings timezone=UTC');
+    await answerPost(ana);
+    await group.advance({ days: 15 });
     expect([listPosts().length, countNotices()]).toEqual([9, 1]);
     await practice();
-    await passDays(2);
+    await group.advance({ days: 2 });
     expect(await getStreak()).toBe(0);
   });
 
   it.each([true, false])('is announced once if sending fails (delivered: %s)', async (isDelivered) => {
-    const post = group.platform.post.bind(group.platform);
-    const spy = vi.spyOn(group.platform, 'post').mockImplementation(async (channelRef, reply) => {
+    const post = group.chat.post.bind(group.chat);
+    const spy = vi.spyOn(group.chat, 'post').mockImplementation(async (channelRef, reply) => {
       if (!reply.dedupeKey?.startsWith('pause')) return post(channelRef, reply);
       spy.mockRestore();
       if (isDelivered) await post(channelRef, reply);
       throw new Error('timeout');
     });
-    await passDays(11);
-    await Promise.all([group.advanceMinutes(1), group.advanceMinutes(0)]);
-    await passDays(1);
+    await group.advance({ days: 11 });
+    await Promise.all([group.advance({ minutes: 1 }), group.tick()]);
+    await group.advance({ days: 1 });
     expect(countNotices()).toBe(1);
   });
 });
@@ -161,14 +156,14 @@ describe('the automatic pause', () => {
 describe('an edit', () => {
   /** Opens a form, and submits what it shows with these edits. */
   async function fill(action: string, edits: object): Promise<void> {
-    const ackMode = group.site.bot.getAckMode(group.createEvent(mia, { kind: 'press', action }));
+    const ackMode = group.bot.getAckMode(mia.createEvent({ kind: 'press', action }));
     if (ackMode.type !== 'form') throw new Error('No form opened.');
     const { form } = ackMode;
     const fields = {
       ...Object.fromEntries(form.fields.map(({ name, value }) => [name, value ?? ''])),
       ...edits,
     };
-    expect(await group.attempt(mia, { kind: 'submit', action: form.action, fields })).not.toHaveProperty(
+    expect(await mia.forge({ kind: 'submit', action: form.action, fields })).not.toHaveProperty(
       'isRejection',
     );
   }
@@ -196,7 +191,7 @@ describe('an edit', () => {
   });
 
   it('is refused if the form doesn’t say what it showed', async () => {
-    const reply = await group.attempt(mia, { kind: 'submit', action: 'daily:more:1', fields: { off: '' } });
+    const reply = await mia.forge({ kind: 'submit', action: 'daily:more:1', fields: { off: '' } });
     expect(toPlainText(reply!.blocks)).toContain('out of date');
   });
 
@@ -208,8 +203,8 @@ describe('an edit', () => {
         '/daily pause until=2027-01-10',
         edit,
       ])
-        await group.perform(anaInPrivate, line);
-      expect(await group.site.store.schedules.get(2)).toMatchObject({
+        await anaInPrivate.run(line);
+      expect(await group.store.schedules.get(2)).toMatchObject({
         pausedUntil: '2027-01-10',
         weekdays: [1],
       });
@@ -221,7 +216,7 @@ describe('an edit', () => {
     '#general 9 am Europe/Lisbon consensus 2-4 sat',
     '09:00 consensus 2-4 sat timezone=Europe/Lisbon',
   ])('reads every argument of /daily post %s', async (line) => {
-    await group.perform(mia, `/daily post ${line}`);
+    await mia.run(`/daily post ${line}`);
     expect(await getSchedule()).toMatchObject({
       minuteOfDay: 540,
       timezone: 'Europe/Lisbon',

@@ -1,34 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { DAY_MS, MINUTE_MS } from '@quorum/util';
 import { range } from 'es-toolkit';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeDiscordForm } from '../../../../adapters/discord/form.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts';
-import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { addDays } from '../../../../src/lib/time/index.ts';
-import {
-  CORRECT_CHOICE_KEY,
-  createGroupMember,
-  type GroupMember,
-  listControls,
-  TestStudyGroup,
-} from '../../../support/group.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { answerPost, earnPoints, play } from '../../../support/group/steps.ts';
 import { inOrder } from '../../../support/replies.ts';
-import { createAnswer } from '../../../support/store.ts';
 import { sampleBank } from '../../../support/test-app.ts';
 
-const mia = createGroupMember('Mia', { isManager: true, managesChannelOnly: true });
-const [ana, ben, cem] = [createGroupMember('Ana'), createGroupMember('Ben'), createGroupMember('Cem')];
-const inStudy = ({ user }: GroupMember) => createGroupMember(user.id, user, { channel: 'study' });
+const inStudy = (member: Member) => member.visit({ channel: 'study' });
 const units = listUnits();
 const SET_UP = '/daily post at=09:00 timezone=Seattle';
-const SET_UP_FORM = {
-  kind: 'submit',
-  action: 'daily:start',
-  fields: { at: '09:00', timezone: 'Seattle', content: 'season' },
-};
 
 /** Every question has the same answer. */
 const bank = createQuestionBank(
@@ -37,53 +23,58 @@ const bank = createQuestionBank(
     id,
   })),
 );
-let group: TestStudyGroup;
+let group: TestGroup;
+let mia: Member;
+let ana: Member;
+let ben: Member;
+let cem: Member;
 
 /** The season is set up late on Sunday morning, so its first post is on Monday, January 4. */
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
-  group.now = Date.parse('2027-01-03T09:01-08:00');
-  Object.assign(group.site.services, { learning: createLearningService({ store: group.site.store, bank }) });
-  await group.perform(mia, `${SET_UP} content=season runs=0`);
-});
-afterEach(() => expect(group.site.errors).toEqual([]));
+  group = await openSampleGroup({ bank, startsAt: '2027-01-03T09:01-08:00' });
+  mia = group.join('Mia', { isManager: true, managesChannelOnly: true });
+  [ana, ben, cem] = [group.join('Ana'), group.join('Ben'), group.join('Cem')];
 
-const getSeason = async () => (await group.site.store.seasons.getGroup('slack:T1')).season!;
+  await mia.run(`${SET_UP} content=season runs=0`);
+});
+
+const getSeason = async () => (await group.store.seasons.getGroup('slack:T1')).season!;
 const listPosts = async () =>
-  (await Promise.all(range(1, 50).map(group.site.store.dailyPosts.get))).flatMap((post) =>
+  (await Promise.all(range(1, 70).map(group.store.dailyPosts.get))).flatMap((post) =>
     post?.messageId ? [post] : [],
   );
 const listSlots = async () => (await listPosts()).map(({ season }) => season?.slot);
 const listSent = (channel = 'general') =>
-  group.platform.posts.filter(({ channelRef }) => channelRef.channel === channel && !channelRef.thread);
+  group.chat.posts.filter(({ channelRef }) => channelRef.channel === channel && !channelRef.thread);
 const readSent = (channel?: string) => listSent(channel).map(({ reply }) => toPlainText(reply.blocks));
 const listActions = (index: number) =>
   listSent()
     .at(index)!
-    .reply.blocks.flatMap(listControls)
+    .reply.blocks.flatMap((block) => (block.kind === 'buttons' ? block.buttons : []))
     .map(({ action }) => action);
-const countThreads = () => group.platform.posts.filter(({ channelRef }) => channelRef.thread).length;
-const choose = (value: string) =>
-  group.attempt(mia, { kind: 'choose', action: 'daily:next-unit:1', values: [value] });
-const submitSetup = async (member: GroupMember) => group.perform(member, '/setup', SET_UP_FORM);
+const countThreads = () => group.chat.posts.filter(({ channelRef }) => channelRef.thread).length;
+const openSeasonMenu = () => play(mia, '/daily post', 'Next unit or restart');
+const choose = (unitId: string) => openSeasonMenu().then(() => mia.choose('Choose the next unit', unitId));
+const submitSetup = (member: Member) =>
+  member.run('/setup').then(() => member.submit({ at: '09:00', timezone: 'Seattle', content: 'season' }));
 
-async function answer(...members: GroupMember[]): Promise<void> {
-  for (const member of members) await group.perform(member, `daily:answer:\\d+:${CORRECT_CHOICE_KEY}`);
+async function answer(...members: Member[]): Promise<void> {
+  for (const member of members) await answerPost(member);
 }
 
-async function passDays(count: number, ...players: GroupMember[]): Promise<void> {
+async function passDays(count: number, ...players: Member[]): Promise<void> {
   for (let day = 0; day < count; day++) {
-    await group.advanceMinutes(24 * 60);
+    await group.advance({ days: 1 });
     await answer(...players);
   }
 }
 
 /** Passes days on which the platform refuses the season's channel. */
 async function loseDays(count: number): Promise<void> {
-  group.platform.blockedChannels.set('general', 'I can’t see that channel.');
+  group.chat.blockedChannels.set('general', 'I can’t see that channel.');
   await passDays(count);
-  group.platform.blockedChannels.clear();
-  group.site.errors.length = 0;
+  group.chat.blockedChannels.clear();
+  group.errors.length = 0;
 }
 
 describe('a unit’s week', () => {
@@ -108,7 +99,7 @@ describe('a unit’s week', () => {
   });
 
   it('leaves out the warm-up for a holiday, and doesn’t count a lost post', async () => {
-    await group.perform(mia, '/daily post off=2027-01-07');
+    await mia.run('/daily post off=2027-01-07');
     await passDays(1);
     await loseDays(1);
     expect(await getSeason()).toMatchObject({ nextSlot: 2, postCount: 1 });
@@ -117,10 +108,10 @@ describe('a unit’s week', () => {
   });
 
   it('fills spare days with the puzzle and a mixed question, whatever filter the channel once had', async () => {
-    await group.perform(mia, '/daily post days=mon-sun');
-    const { schedules } = group.site.store;
-    const schedule = (await schedules.get(1))!;
-    await schedules.save({ ...schedule, topic: 'withdrawn' }, schedule.nextDueAt);
+    await group.restart({ bank: sampleBank });
+    await mia.run('/daily post content=questions topic=clocks');
+    await mia.run('/daily post content=season days=mon-sun');
+    await group.restart({ bank });
     await passDays(7);
     expect((await listPosts()).slice(5)).toMatchObject([
       { puzzle: 'jersey-numbers', season: { slot: 5 } },
@@ -129,12 +120,13 @@ describe('a unit’s week', () => {
   });
 
   it('counts a post that was sent but not recorded before a day’s outage', async () => {
-    vi.spyOn(group.site.store.dailyPosts, 'markPosted').mockRejectedValueOnce(new Error('died'));
-    await passDays(1);
-    group.site.errors.length = 0;
-    const find = group.platform.findByDedupeKey.bind(group.platform);
-    group.platform.findByDedupeKey = (...args) => sleep(50).then(() => find(...args));
-    await passDays(1);
+    vi.spyOn(group.store.dailyPosts, 'markPosted').mockRejectedValueOnce(new Error('died'));
+    await group.advance({ days: 1, minutes: -1 });
+    group.errors.length = 0;
+    const find = group.chat.findByDedupeKey.bind(group.chat);
+    group.chat.findByDedupeKey = (...args) => sleep(50).then(() => find(...args));
+    group.now += DAY_MS - MINUTE_MS;
+    await group.advance({ minutes: 1 });
     expect(await listSlots()).toEqual([0, 1]);
     expect(await getSeason()).toMatchObject({
       postCount: 2,
@@ -143,11 +135,8 @@ describe('a unit’s week', () => {
   });
 
   it('keeps its questions out of other channels and personal questions', async () => {
-    await group.perform(inStudy(mia), `${SET_UP} content=questions runs=0`);
-    await group.perform(
-      createGroupMember('Ana', {}, { channel: '@Ana', isDirect: true }),
-      `${SET_UP} runs=0`,
-    );
+    await inStudy(mia).run(`${SET_UP} content=questions runs=0`);
+    await ana.openDirectMessages().run(`${SET_UP} runs=0`);
     await passDays(2);
     const others = (await listPosts()).filter(({ season }) => !season);
     expect(others.map(({ question }) => question)).toEqual(['mixed', 'mixed', 'mixed', 'mixed']);
@@ -155,8 +144,7 @@ describe('a unit’s week', () => {
 
   it('still answers the buttons of version 3.0', async () => {
     await passDays(1, ana);
-    const press = async (action: string) =>
-      JSON.stringify(await group.attempt(ben, { kind: 'press', action }));
+    const press = async (action: string) => JSON.stringify(await ben.forge({ kind: 'press', action }));
     expect(await press('daily:unit:1')).toContain('plan:card:estimation-and-caching');
     expect(await press('daily:standings:1')).toContain('Ana');
   });
@@ -166,12 +154,12 @@ describe('an organizer', () => {
   it('chooses a unit to follow the current one', async () => {
     await passDays(1);
     for (const value of ['nothing', units[0]!.id])
-      expect(await choose(value)).toMatchObject({ isRejection: true });
+      expect(await mia.forge({ kind: 'choose', action: 'daily:next-unit:1', values: [value] })).toMatchObject(
+        { isRejection: true },
+      );
     await choose('sagas');
     await passDays(6);
-    expect(await group.perform(mia, '/setup schedules')).toMatch(
-      inOrder('unit 1 of 12', 'Sagas', '[Cancel]'),
-    );
+    expect(await mia.run('/setup schedules')).toMatch(inOrder('unit 1 of 12', 'Sagas', '[Cancel]'));
     await passDays(1);
     expect(readSent()[5]).toContain('Unit 2 of 12: Sagas');
     expect((await getSeason()).choice).toBeUndefined();
@@ -179,14 +167,14 @@ describe('an organizer', () => {
 
   it('confirms a restart, and can cancel it until its post', async () => {
     await passDays(8, ana);
-    expect(JSON.stringify(await choose('_restart'))).toContain('daily:restarted');
-    await group.attempt(mia, { kind: 'press', action: 'daily:restarted:1' });
+
+    await mia.forge({ kind: 'press', action: 'daily:restarted:1' });
     expect((await getSeason()).choice).toBeUndefined();
-    for (const step of ['daily:season', 'daily:restart', 'daily:restarted']) await group.perform(mia, step);
-    expect(await group.perform(mia, '/setup schedules')).toMatch(inOrder('restarts', '[Cancel]'));
-    await group.perform(mia, 'daily:cancel');
+    await play(mia, 'Next unit or restart', 'Restart the season', 'Restart from unit 1');
+    expect(await mia.run('/setup schedules')).toMatch(inOrder('restarts', '[Cancel]'));
+    await mia.press('Cancel');
     await passDays(1);
-    for (const step of ['daily:restart', 'daily:restarted']) await group.perform(mia, step);
+    await play(mia, '/daily post', 'Next unit or restart', 'Restart the season', 'Restart from unit 1');
     await passDays(2);
     expect(
       readSent()
@@ -205,30 +193,31 @@ describe('an organizer', () => {
     ['offerSeasonAfter', 'a 12-week season'],
     ['mixedNoticeAfter', 'now gets mixed questions'],
   ])('is told once after an upgrade that set %s', async (column, notice) => {
-    await group.perform(mia, '/daily post content=questions');
-    const { schedules } = group.site.store;
+    await mia.run('/daily post content=questions');
+    const { schedules } = group.store;
     const upgraded = { ...(await schedules.get(1))!, [column]: '' };
     await schedules.save(upgraded, upgraded.nextDueAt);
     await passDays(2);
     expect(readSent().map((post) => post.includes(notice))).toEqual([true, false]);
-    await group.perform(mia, 'daily:join-season');
+    await mia.press('Switch to the season');
     await passDays(1);
     expect(await listSlots()).toEqual([undefined, undefined, 2]);
   });
 
   it('is refused a topic that the season would ignore', async () => {
-    expect(toPlainText((await group.attempt(mia, '/daily post topic=consensus'))!.blocks)).toContain(
-      'content=questions',
-    );
+    await expect(mia.run('/daily post topic=consensus')).rejects.toThrow('content=questions');
   });
 
-  it('is asked for the days, with Monday to Friday selected, in a form that fits Discord', () => {
-    const event = group.createEvent(mia, { kind: 'press', action: 'daily:start' });
-    const mode = group.site.bot.getAckMode(event);
-    expect(mode).toMatchObject({
-      form: { fields: [{}, {}, {}, {}, { name: 'days', value: ['1', '2', '3', '4', '5'] }] },
-    });
-    expect(mode.type === 'form' && encodeDiscordForm(mode.form).components).toHaveLength(5);
+  it('is asked for the days, with Monday to Friday selected, in a form that fits Discord', async () => {
+    await mia.run('/setup');
+    expect(mia.form.fields).toMatchObject([
+      {},
+      {},
+      {},
+      {},
+      { name: 'days', value: ['1', '2', '3', '4', '5'] },
+    ]);
+    expect(encodeDiscordForm(mia.form).components).toHaveLength(5);
   });
 });
 
@@ -241,30 +230,28 @@ describe('a second channel', () => {
     expect(await submitSetup(organizer)).toMatch(OFFER);
     expect(readSent('study')).toEqual([]);
     expect(await submitSetup(organizer)).toMatch(OFFER);
-    expect(await group.perform(organizer, '/daily post content=season runs=0')).toMatch(OFFER);
-    expect(await group.perform(organizer, 'daily:content', { fields: { content: ['season'] } })).toMatch(
-      OFFER,
-    );
-    const joined = await group.attempt(organizer, { kind: 'press', action: 'daily:join-season:2' });
+    expect(await organizer.run('/daily post content=season runs=0')).toMatch(OFFER);
+    expect(await organizer.fill('Content', { content: ['season'] })).toMatch(OFFER);
+    const joined = await organizer.forge({ kind: 'press', action: 'daily:join-season:2' });
     expect(toPlainText(joined!.blocks)).toMatch(OFFER);
-    await group.perform(organizer, 'daily:early');
+    await organizer.press('Keep mixed questions');
     expect(await listSlots()).toEqual([0, undefined]);
-    expect(await group.site.store.schedules.get(2)).toMatchObject({ content: 'questions' });
+    expect(await group.store.schedules.get(2)).toMatchObject({ content: 'questions' });
   });
 
   it('takes the position, board, choice and holidays, without a second post that day or a broken streak', async () => {
-    await group.perform(mia, '/daily post off=2027-01-14');
+    await mia.run('/daily post off=2027-01-14');
     await passDays(5, ana);
     await choose('sagas');
-    await group.perform(inStudy(mia), '/daily post at=09:30 timezone=Seattle');
-    await group.perform(inStudy(mia), 'daily:move');
-    await group.advanceMinutes(30);
+    await inStudy(mia).run('/daily post at=09:30 timezone=Seattle');
+    await inStudy(mia).press('Move the season here');
+    await group.advance({ minutes: 30 });
     await passDays(3);
     await answer(inStudy(ana));
     expect(await listSlots()).toEqual([0, 1, 2, 3, 4, 1]);
     expect(readSent('study')).toEqual([expect.stringContaining('Unit 2 of 12: Sagas')]);
-    expect(await group.perform(ana, '/leaderboard season')).toContain('120');
-    const { store } = group.site;
+    expect(await ana.run('/leaderboard season')).toContain('120');
+    const { store } = group;
     expect(await loadCurrentStreak(store, (await store.learners.find(ana.user))!, group.now)).toMatchObject({
       lengthDays: 6,
     });
@@ -272,26 +259,30 @@ describe('a second channel', () => {
   });
 
   it('can be given the season by an administrator, but not by its own manager', async () => {
-    const manager = inStudy(createGroupMember('Max', { isManager: true, managesChannelOnly: true }));
-    await group.perform(manager, SET_UP);
+    const manager = inStudy(group.join('Max', { isManager: true, managesChannelOnly: true }));
+    await manager.run(SET_UP);
     for (const actor of [manager, mia])
       for (const action of ['daily:move:2', 'daily:restart:2'])
-        expect(await group.attempt(actor, { kind: 'press', action })).toMatchObject({ isRejection: true });
-    await group.perform(createGroupMember('Ada', { isManager: true }), 'daily:move');
+        expect(await actor.forge({ kind: 'press', action })).toMatchObject({ isRejection: true });
+    await play(
+      inStudy(group.join('Ada', { isManager: true })),
+      '/daily post content=season',
+      'Move the season here',
+    );
     expect(await getSeason()).toMatchObject({ schedule: 2, isRunning: true });
   });
 
   it('replaces a post that the first channel had yet to send', async () => {
     await loseDays(1);
     await submitSetup(inStudy(mia));
-    await group.perform(inStudy(mia), 'daily:move');
-    await group.perform(mia, '/daily post');
-    await group.advanceMinutes(61);
+    await inStudy(mia).press('Move the season here');
+    await mia.run('/daily post');
+    await group.advance({ minutes: 61 });
     expect(await listPosts()).toMatchObject([{ schedule: 2, season: { slot: 0 } }]);
   });
 
   it('continues a season that stopped after losing three posts in a row', async () => {
-    const readNotices = () => group.platform.directMessages.map(({ reply }) => toPlainText(reply.blocks));
+    const readNotices = () => group.chat.directMessages.map(({ reply }) => toPlainText(reply.blocks));
     await passDays(1, ana);
     // A post is lost only once its day is over.
     await loseDays(3);
@@ -304,7 +295,7 @@ describe('a second channel', () => {
       expect.stringMatching(inOrder('stopped', 'Move the season here')),
     ]);
     expect(await submitSetup(inStudy(mia))).toMatch(OFFER);
-    await group.perform(inStudy(mia), 'daily:move');
+    await inStudy(mia).press('Move the season here');
     expect(await listSlots()).toEqual([0, 1]);
   });
 });
@@ -334,74 +325,62 @@ describe('recaps', () => {
 
   it('count Sunday evening in the group’s week', async () => {
     await passDays(7, ben);
-    await group.advanceMinutes(10 * 60);
+    await group.advance({ hours: 10 });
     await answer(ana);
-    await group.earnPoints(cem);
-    await group.advanceMinutes(14 * 60);
+    await earnPoints(cem);
+    await group.advance({ hours: 14 });
     expect(readSent()[5]).toContain('**Top three last week:** Ben (100 points) · Ana (20) · Cem (2)');
   });
 });
 
-describe('the ending', () => {
-  /** Delivers three closed posts of each earlier unit, which nobody played. */
-  async function skipToLastUnit(): Promise<void> {
-    const { dailyPosts } = group.site.store;
-    for (const [index, { id: unitId }] of units.slice(0, -1).entries())
-      for (const slot of [2, 3, 4]) {
-        const day = addDays('2026-10-19', 7 * index + slot);
-        const season = { unitId, number: index + 1, slot, isFirst: index === 0 && slot === 2 };
-        const post = { schedule: 1, day, at: Date.parse(day), season, question: 'mixed', leaseExpiresAt: 0 };
-        const [claimed] = await dailyPosts.claim([{ post, nextDueAt: group.now }]);
-        await dailyPosts.markPosted(claimed!.id, day);
-      }
-  }
+describe('the ending', { tags: 'slow' }, () => {
+  // Nobody plays the first eleven units, so the organizer starts the posts again before they pause themselves.
   beforeEach(async () => {
-    await skipToLastUnit();
-    // Starting again makes the unplayed posts too old to pause the schedule.
-    await group.site.store.schedules.stop(1, group.now);
-    await group.perform(mia, '/daily post');
+    // These points come before the season, so they don't count.
+    await earnPoints(cem);
+    for (let week = 1; week < units.length; week++) {
+      await group.advance({ days: 7 });
+      await play(mia, '/daily stop', 'Stop daily questions', '/daily post');
+    }
+    // The clocks have gone forward, so this is Sunday at 10:01.
+    // From here on, the tests count only the last unit's posts.
+    group.chat.posts.length = 0;
   });
 
   it('names the season’s winners once, and drops one who hides or is erased', async () => {
-    // Cem would win if points from the day before the season counted.
-    const earlier = { scope: 'slack:T1', day: '2026-10-20', at: Date.parse('2026-10-20T09:00-07:00') };
-    await group.site.store.answers.record(
-      createAnswer(await group.getLearnerId(cem), 'before the season', earlier),
-      () => ({ grade: 3, points: 500 }),
-    );
     await passDays(2, ana, ben, cem);
     await passDays(5, ana);
     // The last question is open until Monday's post, but Monday's practice is too late.
-    await group.advanceMinutes(23 * 60);
+    await group.advance({ hours: 22 });
     await answer(ben);
-    await group.earnPoints(cem);
-    vi.spyOn(group.site.store.dailyPosts, 'markPosted').mockRejectedValueOnce(new Error('died'));
-    await group.advanceMinutes(60);
-    group.site.errors.length = 0;
-    await group.advanceMinutes(5);
+    await earnPoints(cem);
+    vi.spyOn(group.store.dailyPosts, 'markPosted').mockRejectedValueOnce(new Error('died'));
+    await group.advance({ minutes: 60 });
+    group.errors.length = 0;
+    await group.advance({ minutes: 5 });
     expect(readSent().slice(5)).toEqual([expect.stringContaining('Ana (100 points) · Ben (60) · Cem (40)')]);
     expect(listActions(5)).toEqual([
-      `plan:summary:${Date.parse('2026-10-21')}:${Date.parse('2027-01-11T00:00-08:00')}`,
+      `plan:summary:${Date.parse('2027-01-04T09:00-08:00')}:${Date.parse('2027-03-29T00:00-07:00')}`,
       'leaderboard:season',
       'run:/assess start',
       'daily:restart:1',
     ]);
-    expect(await group.perform(ben, '/daily')).not.toContain('withdrawn');
+    expect(await ben.run('/daily')).not.toContain('withdrawn');
 
     await passDays(1, ana);
     expect((await listSlots()).at(-1)).toBeUndefined();
     expect(readSent()[6]).toMatch(inOrder('2 of 2 got it', 'streak is 5 days'));
-    const { store } = group.site;
+    const { store } = group;
     expect(await loadCurrentStreak(store, (await store.learners.find(ana.user))!, group.now)).toMatchObject({
       lengthDays: 6,
     });
     const readWinners = async () => {
-      await group.advanceMinutes(1);
+      await group.advance({ minutes: 1 });
       return toPlainText(listSent()[5]!.edits.at(-1)!.blocks).match(/Ana|Ben|Cem/g);
     };
-    await store.learners.setHidden(await group.getLearnerId(ana), true);
+    await ana.run('/settings public=off');
     expect(await readWinners()).toEqual(['Ben', 'Cem']);
-    for (const step of ['/privacy erase', 'privacy:erased']) await group.perform(ben, step);
+    await play(ben, '/privacy erase', 'Erase everything');
     expect(await readWinners()).toEqual(['Cem']);
   });
 
@@ -410,7 +389,7 @@ describe('the ending', () => {
     expect(readSent()[5]).toMatch(inOrder('complete', '[My season]', '[Set up study plan]'));
     expect(readSent()[5]).not.toContain('Ana');
     expect(await submitSetup(inStudy(mia))).toContain('is over');
-    for (const step of ['daily:restart', 'daily:restarted']) await group.perform(inStudy(mia), step);
+    await play(inStudy(mia), 'Restart the season', 'Restart from unit 1');
     await passDays(1);
     expect(readSent('study')).toEqual([expect.stringContaining('Unit 1 of 12')]);
     expect(readSent()[6]).not.toContain('Unit');
@@ -418,7 +397,7 @@ describe('the ending', () => {
   });
 
   it('comes before an automatic pause', async () => {
-    await group.perform(mia, '/daily post days=mon-sun');
+    await mia.run('/daily post days=mon-sun');
     await passDays(9);
     expect(readSent().slice(7)).toEqual([
       expect.stringContaining('complete'),

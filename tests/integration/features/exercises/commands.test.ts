@@ -25,8 +25,8 @@ import {
   type GradingTestApp,
   getBuggyRaftSource,
 } from '../../../support/grading.ts';
-import { buildCommandEvent } from '../../../support/headless-bot.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
+import { buildCommandEvent } from '../../../support/store.ts';
 import { TestUser } from '../../../support/test-app.ts';
 
 let site: GradingTestApp;

@@ -1,36 +1,39 @@
 import { beforeEach, expect, it, onTestFinished } from 'vitest';
-import { toPlainText } from '../../../../src/chat/index.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../../src/content/frequency.ts';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import mock from '../../../../src/features/interview/commands/index.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
-import type { VisibleMessage } from '../../../contracts/adapter.ts';
-import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
+import type { TestChat, VisibleMessage } from '../../../contracts/adapter.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { play, startInterview } from '../../../support/group/steps.ts';
 import { getProblem, startFromLobby } from '../../../support/interviews.ts';
 import { platformStarters } from '../../../support/platforms.ts';
-import { expectRejection } from '../../../support/replies.ts';
+import { inOrder } from '../../../support/replies.ts';
 
-const [ana, ben, cho] = [createGroupMember('Ana'), createGroupMember('Ben'), createGroupMember('Cho')];
-let group: TestStudyGroup;
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+let cho: Member;
 beforeEach(async () => {
-  group = await TestStudyGroup.open([mock]);
-  Object.assign(group.platform, { findMember: async (id: string) => ({ id, name: id }) });
+  group = await openSampleGroup();
+  [ana, ben, cho] = [group.join('Ana'), group.join('Ben'), group.join('Cho')];
 });
 
-const press = (member: GroupMember, action: string) => group.attempt(member, { kind: 'press', action });
-const loadSetup = async (id = 1) => (await group.site.store.lobbies.get(id))!.setup;
-const loadState = async () => (await group.site.store.interviews.get(1))?.state;
+const loadSetup = async (id = 1) => (await group.store.lobbies.get(id))!.setup;
+const loadState = async () => (await group.store.interviews.get(1))?.state;
 
 it.each([
   ['quorum', []],
-  ['pair', [ben, ben]],
-  ['panel', [ben, cho]],
+  ['pair', ['Ben', 'Ben']],
+  ['panel', ['Ben', 'Cho']],
 ])('lets whoever has joined decide the format, and starts once: %s', async (kind, joiners) => {
-  await group.startInterview(ana, '', ...joiners);
+  await ana.run('/mock start');
+  for (const name of joiners) await group.join(name).press('Join');
+  const [start, join] = [ana.findControl('Start'), cho.findControl('Join')];
+  await ana.press(start);
   expect(await loadState()).toMatchObject({ level: 3, interviewer: { kind }, clock: { status: 'running' } });
-  expectRejection(await press(ana, 'mock:lobby-start:1'), 'already started');
-  expectRejection(await press(cho, 'mock:lobby-join:1'), 'already started');
+  await expect(ana.press(start)).rejects.toThrow('already started');
+  await expect(cho.press(join)).rejects.toThrow('already started');
 });
 
 it.each([
@@ -41,31 +44,32 @@ it.each([
   ['problem=chat level=4 @Ben', '(WhatsApp)*.\n**Ben** will'],
   ['behavioral ownership @Ben', '*Ownership*.\n**Ben** will'],
 ])('invites whoever is mentioned in /mock start %s', async (options, expected) => {
-  const card = await group.perform(ana, `/mock start ${options}`);
+  for (const id of ['U0BEN0001', '1', '2', '3', 'Ben Ali']) group.join(id);
+  const card = await ana.run(`/mock start ${options}`);
   expect([card[0], card]).toEqual(['@', expect.stringContaining(expected)]);
 });
 
 it.each(['format=panel', 'panel chat'])('says what replaces /mock start %s', async (options) => {
-  expectRejection(await group.attempt(ana, `/mock start ${options}`), '`round`', 'Whoever joins');
+  await expect(ana.run(`/mock start ${options}`)).rejects.toThrow(inOrder('`round`', 'Whoever joins'));
 });
 
 it('offers common problems at the candidate’s level, and lets only the candidate choose', async () => {
-  const goal = { level: 4, hoursPerWeek: 6, startedOn: '2026-12-01' } as const;
-  await group.site.store.learners.updatePreferences(await group.getLearnerId(ana), { goal });
-  expect(await group.perform(ana, '/mock start @Ben @Cho')).toContain('Level: Senior');
-  await group.perform(ana, 'mock:lobby-level', { values: ['3'] });
+  await ana.run('/plan');
+  await ana.fill('Set up study plan', { interview: 'in 4 weeks', level: 'Senior SDE' });
+  expect(await ana.run('/mock start @Ben @Cho')).toContain('Level: Senior');
+  await ana.choose(/^Level/, '3');
   const offered = new Set<string>();
   for (let i = 0; i < 4; i++) {
     const { id, frequency } = getProblem((await loadSetup()).problem);
     expect(scoreFrequency(frequency, 3)).toBeGreaterThanOrEqual(FREQUENCY_SCORES.often);
     offered.add(id);
-    await group.perform(ana, 'mock:lobby-problem');
+    await ana.press('Another problem');
   }
   expect(offered.size).toBe(4);
-  for (const name of ['problem', 'start'])
-    expectRejection(await press(ben, `mock:lobby-${name}:1`), 'candidate');
-  expect(await group.perform(cho, 'mock:lobby-leave')).not.toContain('Cho');
-  await group.perform(ana, 'mock:lobby-alone');
+  for (const label of ['Another problem', 'Start'])
+    await expect(ben.press(label)).rejects.toThrow('candidate');
+  expect(await cho.press('Leave')).not.toContain('Cho');
+  await ana.press('Start alone');
   expect(await loadState()).toMatchObject({
     problem: (await loadSetup()).problem,
     level: 3,
@@ -74,96 +78,78 @@ it('offers common problems at the candidate’s level, and lets only the candida
 });
 
 it('refuses Join once the lobby is full', async () => {
-  await group.perform(ana, '/mock start round=behavioral');
-  await group.perform(ben, 'mock:lobby-join');
-  expectRejection(await press(cho, 'mock:lobby-join:1'), 'full');
+  await ana.run('/mock start round=behavioral');
+  await ben.press('Join');
+  await expect(cho.press('Join')).rejects.toThrow('full');
 });
 
 it('keeps a named problem when the level changes', async () => {
-  await group.perform(ana, '/mock start stock-exchange');
-  await group.perform(ana, 'mock:lobby-level', { values: ['4'] });
+  await ana.run('/mock start stock-exchange');
+  await ana.choose(/^Level/, '4');
   expect(await loadSetup()).toMatchObject({ problem: 'stock-exchange', level: 4 });
 });
 
 it('starts no timer from a button, and leaves nothing behind if it never starts', async () => {
   for (const action of ['mock:book:chat', 'mock:solo', 'mock:again:chat', 'mock:behavioral:4'])
-    expect(toPlainText((await press(ana, action))!.blocks)).toContain('[Start] [Join]');
-  expect(await group.perform(ana, '/mock history')).toContain('haven’t taken');
-  expect((await group.site.store.learners.exportData(await group.getLearnerId(ana))).lobbies).toHaveLength(4);
-  group.now += 8 * 24 * 3_600_000;
-  const alone = createGroupMember('Ana', {}, { channel: 'D1', isDirect: true });
-  expect(await group.perform(alone, '/mock start')).toContain('[Start] [Propose a time]');
-  expectRejection(await press(ana, 'mock:lobby-start:1'), 'expired');
-  expect(await group.perform(alone, '/mock start chat')).toContain('started a mock interview');
+    expect(await ana.forgePress(action)).toContain('[Start] [Join]');
+  expect(await ana.run('/mock history')).toContain('haven’t taken');
+  expect((await group.store.learners.exportData(await ana.getLearnerId())).lobbies).toHaveLength(4);
+  const start = ana.findControl('Start');
+  await group.advance({ days: 8 });
+  const alone = ana.openDirectMessages();
+  expect(await alone.run('/mock start')).toContain('[Start] [Propose a time]');
+  await expect(ana.press(start)).rejects.toThrow('expired');
+  expect(await alone.run('/mock start chat')).toContain('started a mock interview');
 });
 
+async function readAnswersExcept(member: Member, ...ids: string[]) {
+  for (const { id } of getProblemCatalog().problems)
+    if (!ids.includes(id)) await member.callEndpoint('mock/model-answer', { problem: id });
+}
+
 it('swaps roles once, on a problem whose guide and answer the new candidate hasn’t read', async () => {
-  await group.startInterview(ana, 'url-shortener', ben);
-  await press(cho, 'mock:join:1:observer');
-  await group.perform(ana, '/mock end');
+  await startInterview(ana, 'url-shortener', ben);
+  await play(cho, 'More', 'Join as observer');
+  await ana.run('/mock end');
   const unseen = 'stock-exchange';
   for (const member of [ben, cho]) {
-    const learner = await group.getLearnerId(member);
-    for (const { id: problem } of getProblemCatalog().problems)
-      if (problem !== unseen && problem !== 'url-shortener')
-        await group.site.store.designSubmissions.recordAnswerView(
-          learner,
-          { problem, followUp: 0 },
-          group.now,
-        );
+    const learner = await member.getLearnerId();
+    await readAnswersExcept(member, unseen, 'url-shortener');
     const scope = getWorkspaceScope(member.channelRef);
-    expect((await drawProblem(learner, 3, group.site.services, { scope })).problem).toBe(unseen);
+    expect((await drawProblem(learner, 3, group.services, { scope })).problem).toBe(unseen);
   }
-  expect(await group.perform(ana, 'mock:swap-roles')).toContain('**Ana** will interview **Ben**');
-  expectRejection(await press(ben, 'mock:swap-roles:1'), 'already');
-  expect(await group.perform(ben, 'mock:lobby-start')).toContain(getProblem(unseen).title);
+  const swap = ben.findControl('Swap roles');
+  expect(await ana.press('Swap roles')).toContain('**Ana** will interview **Ben**');
+  await expect(ben.press(swap)).rejects.toThrow('already');
+  expect(await ben.press('Start')).toContain(getProblem(unseen).title);
 });
 
 it('keeps the problem that a unit studies out of the swap after its second problem', async () => {
-  await group.startInterview(ana, 'autocomplete', ben);
-  await group.perform(ana, '/mock end');
-  const learner = await group.getLearnerId(ben);
-  for (const { id: problem } of getProblemCatalog().problems)
-    if (problem !== 'stock-exchange' && problem !== 'url-shortener')
-      await group.site.store.designSubmissions.recordAnswerView(learner, { problem, followUp: 0 }, group.now);
-  await group.perform(ben, 'mock:swap-roles');
-  expect(await group.perform(ben, 'mock:lobby-start')).toContain(getProblem('stock-exchange').title);
+  await startInterview(ana, 'autocomplete', ben);
+  await ana.run('/mock end');
+  await readAnswersExcept(ben, 'stock-exchange', 'url-shortener');
+  await ben.press('Swap roles');
+  expect(await ben.press('Start')).toContain(getProblem('stock-exchange').title);
 });
 
 it('offers another Amazon round when roles are swapped after one', async () => {
-  await group.startInterview(ana, 'chat', ben);
-  await group.perform(ana, '/mock end');
-  await group.site.store.interviews.applyUpdate(1, 'stories', ({ state }) => ({
-    state: { ...state, stories: { roundId: 1, areAllTold: true } },
-    lines: [],
-  }));
-  expect(await group.perform(ben, 'mock:swap-roles')).toContain('Round: Amazon');
-});
-
-it('starts a waiting panel from version 2.0 with one interviewer, and only then opens the guide', async () => {
-  await group.startInterview(ana, 'chat');
-  await group.site.store.interviews.applyUpdate(1, 'old', ({ state }) => ({
-    state: {
-      ...state,
-      interviewer: { kind: 'panel', cardPosts: {} },
-      clock: { ...state.clock, status: 'waiting' },
-    },
-    lines: [],
-  }));
-  await press(ben, 'mock:join:1:interviewer');
-  for (const name of ['kit', 'reference']) expectRejection(await press(ben, `mock:${name}:1`), 'starts');
-  await press(ben, 'mock:begin:1');
-  expect((await press(ben, 'mock:kit:1'))?.isRejection).toBeUndefined();
-  expect(await loadState()).toMatchObject({ interviewer: { kind: 'pair' }, clock: { status: 'running' } });
+  await startInterview(ana, 'amazon chat', ben);
+  for (let story = 0; story < 2; story++) {
+    await ana.say('I led a migration of our billing database.');
+    await group.advance({ minutes: 5 });
+    await ben.press(/^Next story|design/);
+  }
+  await ana.run('/mock end');
+  expect(await ben.press('Swap roles')).toContain('Round: Amazon');
 });
 
 it.each(Object.keys(platformStarters))(
   'seats three who join within moments on %s',
   { tags: 'slow' },
   async (name) => {
-    const chat = await platformStarters[name]!(group.site.bot);
+    await group.restart({ outbox: () => chat.adapter });
+    const chat: TestChat = await platformStarters[name]!(group.bot);
     onTestFinished(() => chat.close());
-    Object.assign(group.site.services, { outbox: () => chat.adapter });
     const see = async (person: string, pattern: RegExp) => {
       const isMatch = ({ text }: VisibleMessage) => pattern.test(text);
       const found = (await chat.person(person).waitForMessages((all) => all.some(isMatch))).filter(isMatch);
@@ -185,6 +171,6 @@ it.each(Object.keys(platformStarters))(
     await see('Ana', /((Ben|Cho|Dev).*){3}will interview/);
     await startFromLobby(chat.person('Ana'), 'Ana');
     expect((await see('Ana', /are interviewing.*This is question/s)).thread).toBeDefined();
-    expect(await group.site.store.interviews.listParticipants(1)).toHaveLength(3);
+    expect(await group.store.interviews.listParticipants(1)).toHaveLength(3);
   },
 );

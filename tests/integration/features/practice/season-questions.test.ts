@@ -1,39 +1,32 @@
-import { join } from 'node:path';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getOptionKeys, loadQuestionBank } from '../../../../src/content/questions/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
-import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { projectRoot } from '../../../../src/infra/content-loader.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { fullBank, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 
-const bank = await loadQuestionBank(join(projectRoot, 'questions'));
-const DAY_MINUTES = 24 * 60;
-const ana = createGroupMember('Ana', { isManager: true });
-let group: TestStudyGroup;
+const bank = fullBank;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
-  Object.assign(group.site.learning, createLearningService({ store: group.site.store, bank }));
+  group = await openSampleGroup({ bank });
+  ana = group.join('Ana', { isManager: true });
 });
 
-function press(action: string) {
-  group.controls.push({ kind: 'press', action });
-  return group.perform(ana, action);
-}
+/** Only a debrief or a list of weak spots offers a particular question. */
+const drill = (id: string) => ana.forgePress(`quiz:drill:${id}`);
 
 it.each(['daily-users-to-rate', 'caching-hourly-spike'])(
   'alternates %s with its twin on one card',
   async (id) => {
-    await press(`quiz:drill:${id}`);
-    for (const [index, question] of [bank.get(id)!, bank.getTwin(id)!, bank.get(id)!].entries()) {
-      const verdict = await press(`quiz:skip:${index + 1}:0`);
+    await drill(id);
+    for (const question of [bank.get(id)!, bank.getTwin(id)!, bank.get(id)!]) {
+      const verdict = await ana.press('I don’t know');
       expect(verdict).toContain(question.followUp);
       expect(verdict).toContain('[Read: ');
-      await group.advanceMinutes(DAY_MINUTES);
-      await group.perform(ana, '/review');
+      await group.advance({ days: 1 });
+      await ana.run('/review');
     }
-    expect(await group.site.store.cards.listByLearner(await group.getLearnerId(ana))).toMatchObject([
+    expect(await group.store.cards.listByLearner(await ana.getLearnerId())).toMatchObject([
       { question: id, reps: 3 },
     ]);
   },
@@ -41,13 +34,13 @@ it.each(['daily-users-to-rate', 'caching-hourly-spike'])(
 
 it('ends a post’s verdict with its follow-up, and opens its thread with it', async () => {
   const question = bank.get(listUnits()[0]!.questions[0]!.id)!;
-  await group.perform(ana, '/daily post at=18:00 content=season');
-  await group.perform(ana, '/daily now');
-  expect(await press(`daily:answer:1:${getOptionKeys(question)[0]}`)).toContain(question.followUp);
-  await group.perform(createGroupMember('Ben'), 'daily:answer');
-  const edit = vi.spyOn(group.platform, 'edit');
-  for (let day = 0; day < 4; day++) await group.advanceMinutes(DAY_MINUTES);
-  const { posts } = group.platform;
+  await ana.run('/daily post at=18:00 content=season');
+  await ana.run('/daily now');
+  expect(await ana.press('A')).toContain(question.followUp);
+  await group.join('Ben').press('A');
+  const edit = vi.spyOn(group.chat, 'edit');
+  await group.advance({ days: 4 });
+  const { posts } = group.chat;
   expect(edit.mock.calls.map(([, { thread }]) => thread?.title)).toContain(question.subject);
   expect(posts.map(({ reply }) => toPlainText(reply.blocks)).join()).toContain(question.followUp);
 });
@@ -55,35 +48,36 @@ it('ends a post’s verdict with its follow-up, and opens its thread with it', a
 it.each([
   ['checkout-review-bug', true],
   ['key-value-store-review-bug', false],
-])('offers the fixes for %s once it is answered, without counting as help', async (id, isJudged) => {
-  const recordView = vi.spyOn(group.site.store.designSubmissions, 'recordAnswerView');
-  await press(`quiz:drill:${id}`);
-  await expect(press('quiz:fix:1:0')).rejects.toThrow('Answer the question first');
-  expect(await press('quiz:skip:1:0')).toContain('[Which fix do you approve?]');
-  expect(await press('quiz:fix:1:0')).toContain('[C]');
-  const result = await press(`quiz:fix:1:0:${getOptionKeys(bank.getFix(id)!)[0]}`);
+])('offers the fixes for %s once it is answered, without opening a model answer', async (id, isJudged) => {
+  const recordView = vi.spyOn(group.store.designSubmissions, 'recordAnswerView');
+  await drill(id);
+  expect(await ana.forgePress('quiz:fix:1:0')).toContain('Answer the question first');
+  expect(await ana.press('I don’t know')).toContain('[Which fix do you approve?]');
+  expect(await ana.press('Which fix do you approve?')).toContain('[C]');
+  const result = await ana.press('A');
   expect(result).toMatch(/correct\./i);
   expect(result.includes('The judge')).toBe(isJudged);
   expect(recordView).not.toHaveBeenCalled();
 });
 
 it('names the lesson of a section whose heading is as general as “Trade-offs”', async () => {
-  await press('quiz:drill:cap-who-may-book');
-  expect(await press('quiz:skip:1:0')).toMatch(/\[Read: [^\]]*CAP/);
+  await drill('cap-who-may-book');
+  expect(await ana.press('I don’t know')).toMatch(/\[Read: [^\]]*CAP/);
 });
 
 it('explains a fix’s rejection without the names and sizes in its hidden design', async () => {
   const { id } = listUnits()
     .find((unit) => unit.id === 'rate-limits')!
     .questions.at(-1)!;
-  await press(`quiz:drill:${id}`);
-  await press('quiz:skip:1:0');
-  for (const key of getOptionKeys(bank.getFix(id)!))
-    expect(await press(`quiz:fix:1:0:${key}`)).not.toMatch(/“db”|\d cores/);
+  await drill(id);
+  await ana.press('I don’t know');
+  await ana.press('Which fix do you approve?');
+  for (const fix of ['A', 'B', 'C'].map((letter) => ana.findControl(letter)))
+    expect(await ana.press(fix)).not.toMatch(/“db”|\d cores/);
 });
 
 it('leaves twins and fixes out of what quizzes, posts and the exam choose from', () => {
-  const pool = [...bank.filter({}), ...buildExamItemPool(group.site.learning)];
+  const pool = [...bank.filter({}), ...buildExamItemPool(group.services.learning)];
   expect(pool.filter(({ id }) => bank.get(id)?.twinOf ?? bank.get(id)?.fixFor)).toEqual([]);
 });
 
@@ -93,13 +87,13 @@ it('keeps an open post, its season and its card when the syllabus replaces its q
   const replaced = bank.get('cache-stampede')!;
   Object.assign(questions[0]!, { id: replaced.id });
   try {
-    await group.perform(ana, '/daily post at=18:00 content=season');
-    await group.perform(ana, '/daily now');
+    await ana.run('/daily post at=18:00 content=season');
+    await ana.run('/daily now');
   } finally {
     Object.assign(questions[0]!, current);
   }
-  expect(await press(`daily:answer:1:${getOptionKeys(replaced)[0]}`)).toMatch(/correct/i);
-  for (let day = 0; day < 5; day++) await group.advanceMinutes(DAY_MINUTES);
-  expect((await group.site.store.dailyPosts.get(2))?.question).toBe(questions[1]!.id);
-  expect(await group.perform(ana, '/review')).toContain(replaced.prompt.slice(0, 30));
+  expect(await ana.press('A')).toMatch(/correct/i);
+  await group.advance({ days: 5 });
+  expect((await group.store.dailyPosts.get(2))?.question).toBe(questions[1]!.id);
+  expect(await ana.run('/review')).toContain(replaced.prompt.slice(0, 30));
 });

@@ -1,0 +1,59 @@
+/** What members do in many tests, made of their own actions. */
+import { requireDefined } from '@quorum/util';
+import { toPlainText } from '../../../src/chat/index.ts';
+import { type ChatMessage, listControls } from './chat.ts';
+import type { Member } from './member.ts';
+
+/** Runs each step that starts with a slash, presses the others, and returns what the last one showed. */
+export async function play(member: Member, ...steps: (string | RegExp)[]): Promise<string> {
+  let shown = '';
+  for (const step of steps)
+    shown = await (typeof step === 'string' && step.startsWith('/') ? member.run(step) : member.press(step));
+  return shown;
+}
+
+/** Answers the multiple-choice or numeric question in a message, which by default is the one that changed last. */
+export function answerQuestion(
+  member: Member,
+  isRight = true,
+  message = member.findControl(/^([A-E]|Answer)$/).message,
+): Promise<string> {
+  const { bank } = member.group.services.learning;
+  const shown = toPlainText(message.blocks);
+  const question = bank.questions
+    .flatMap((one) => [one, bank.getTwin(one.id), bank.getFix(one.id)])
+    .find((one) => one && shown.includes(one.prompt.split('\n')[0]!));
+  const find = (label?: string) =>
+    requireDefined(
+      listControls(message).find((one) => one.label === label),
+      `an answer in ${shown}`,
+    );
+  if (question?.kind === 'number')
+    return member.fill(find('Answer'), { number: `${isRight ? question.answer.value : 987654321}` });
+  const option =
+    question?.kind === 'choice'
+      ? question.options.find((one) => Boolean(one.isCorrect) === isRight)
+      : undefined;
+  return member.press(find(shown.split('\n').find((line) => line.slice(6) === option?.text)?.[2]));
+}
+
+const isPost = ({ onlyFor, blocks }: ChatMessage) =>
+  !onlyFor && /of the day ·.* closes /.test(toPlainText(blocks));
+
+/** Answers the channel's open daily question. */
+export const answerPost = (member: Member, isRight = true): Promise<string> =>
+  answerQuestion(member, isRight, requireDefined(member.messages.findLast(isPost), 'an open post'));
+
+/** Earns the two points of a right answer, in a group with the sample questions. */
+export const earnPoints = (member: Member): Promise<string> =>
+  member.run('/quiz level=2').then(() => answerQuestion(member));
+
+/** Runs `/mock start` with these options, and presses Start once the interviewers have joined. */
+export async function startInterview(candidate: Member, options: string, ...interviewers: Member[]) {
+  await candidate.run(`/mock start ${options}`);
+  for (const interviewer of interviewers) await interviewer.press('Join');
+  return candidate.press('Start');
+}
+
+export const linkAccounts = async (first: Member, second: Member): Promise<string> =>
+  play(second, `/settings link ${/\w{4}-\w{4}/.exec(await first.run('/settings link'))}`, 'Link accounts');
