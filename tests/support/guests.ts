@@ -3,7 +3,7 @@ import { toGuestUser } from '../../src/chat/guest-sessions.ts';
 import type { ChannelRef, ChatEvent, ChatUser } from '../../src/chat/index.ts';
 import { createGuestSessions } from '../../src/features/account/index.ts';
 
-export const createTestGuestSessions = (services: AppServices) =>
+const createTestGuestSessions = (services: AppServices) =>
   createGuestSessions({ publicUrl: 'https://quorum.test', accessToken: 'token' }, services);
 
 /** Uses a sign-in link that `owner` asked for in `channelRef`, and returns the guest and their private channel. */

@@ -10,7 +10,7 @@ import { createDailyScheduler } from '../../../src/features/daily/index.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createRecordingLog } from '../../support/daily.ts';
 import { getMoveButton, getPuzzleSolution } from '../../support/daily-puzzles.ts';
-import { allCommands } from '../../support/group.ts';
+import { allCommands } from '../../support/group/index.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { createTestApp } from '../../support/test-app.ts';
 

@@ -2,14 +2,13 @@
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
-import { createBot } from '../../../src/bot/index.ts';
-import { withWelcomeMessage } from '../../../src/bot/welcome.ts';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { allCommands, createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
+import { earnPoints } from '../../support/group/steps.ts';
 import { getListedDesign, getRequirement, startFromLobby } from '../../support/interviews.ts';
-import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
+import { silentLog } from '../../support/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 
 /** What differs between the platforms. Users act in the main channel, and `admin` can also act in a second one. */
@@ -58,13 +57,8 @@ async function startSlack(bot: Bot) {
 }
 
 async function open<Workspace extends TestWorkspace>(start: (bot: Bot) => Promise<Workspace>) {
-  const group = await TestStudyGroup.open();
-  const { services, store, errors } = group.site;
-  const log = createErrorCollectingLog(errors);
-  const outbox = (): PlatformAdapter => workspace.adapter;
-  const bot = createBot(allCommands, { ...services, outbox }, log, async () => {});
-  const workspace: Workspace = await start(withWelcomeMessage(bot, store));
-  onTestFinished(() => expect(errors).toEqual([]));
+  const group = await openSampleGroup({ outbox: (): PlatformAdapter => workspace.adapter });
+  const workspace: Workspace = await start(group.bot);
   return { group, workspace, ana: workspace.person('Ana'), ben: workspace.person('Ben') };
 }
 
@@ -106,7 +100,7 @@ describe.each(platforms)('on %s', (_name, start) => {
     const offer = await see(ana, 'for the judge');
     await ana.press(offer, offer.buttons[0]!);
     expect((await see(ana, 'Accepted')).private).toBe(true);
-    expect((await group.site.store.designSubmissions.get(1, 1))?.text.trim()).toBe(design.trim());
+    expect((await group.store.designSubmissions.get(1, 1))?.text.trim()).toBe(design.trim());
   });
 
   it('replies privately outside the home channel, even after that is deleted', async () => {
@@ -138,7 +132,7 @@ describe.each(platforms)('on %s', (_name, start) => {
 
     // The home channel no longer exists, and the cache is stale until the handler reloads it.
     const home = { platform: workspace.adapter.platform, workspaceId: workspace.workspaceId };
-    const { workspaces } = group.site.store;
+    const { workspaces } = group.store;
     await workspaces.setHomeChannel(home, '404404404404404404');
     vi.spyOn(workspaces, 'getCachedHomeChannel')
       .mockReturnValueOnce(undefined)
@@ -153,9 +147,7 @@ describe.each(platforms)('on %s', (_name, start) => {
     const { workspace, group, ana, ben } = await open(start);
     const { platform } = workspace.adapter;
     for (const [name, { id }] of Object.entries({ Ana: ana, Ben: ben }))
-      await group.earnPoints(
-        createGroupMember(id, { name }, { platform, workspaceId: workspace.workspaceId }),
-      );
+      await earnPoints(group.join(id, { name }, { platform, workspaceId: workspace.workspaceId }));
     for (const [isMember, names] of [
       [false, ['Ana']],
       [true, ['Ana', 'Ben']],
@@ -193,7 +185,7 @@ describe.each(platforms)('on %s', (_name, start) => {
     const answers = ['design a cache first', 'round robin', 'review service'];
     for (const message of [...answers, 'mock status', '/quorum mock history', 'mock end'])
       await ana.mention(message, thread);
-    const { interviews } = group.site.store;
+    const { interviews } = group.store;
     await expect.poll(() => interviews.findActive(1), { timeout: 30_000 }).toBeUndefined();
     const lines = (await interviews.getTranscript(1)).filter(({ speaker }) => speaker === 'candidate');
     expect(lines.map(({ text }) => text)).toEqual(answers);
@@ -212,12 +204,12 @@ it('passes the main box of a Slack direct message to the running interview or ro
 
   await ana.writeInThread('end');
   await ana.press(await see(ana, 'End the interview now?'), 'End now');
-  await expect.poll(() => group.site.store.interviews.findActive(1), { timeout: 30_000 }).toBeUndefined();
+  await expect.poll(() => group.store.interviews.findActive(1), { timeout: 30_000 }).toBeUndefined();
   await ana.command('/mock start round=behavioral', { channel });
   await ana.waitForMessages((all) => all.some(({ buttons }) => buttons.includes('Rephrase')));
   const story = 'Last year our checkout service kept timing out, so I traced it to a lock and removed it.';
   await ana.writeInThread(story);
   await expect
-    .poll(async () => JSON.stringify(await group.site.store.behavioralRounds.get(1)), { timeout: 30_000 })
+    .poll(async () => JSON.stringify(await group.store.behavioralRounds.get(1)), { timeout: 30_000 })
     .toContain(story);
 });

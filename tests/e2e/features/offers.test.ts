@@ -11,7 +11,7 @@ import { toPlainText } from '../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { toPickerCommand } from '../../support/discord/command-parser.ts';
 import type { FakeDiscordServer } from '../../support/discord/index.ts';
-import { allCommands, allScenarios } from '../../support/group.ts';
+import { allCommands, allScenarios } from '../../support/group/index.ts';
 import { GUEST_PLATFORMS, listMessages, startInDiscord } from '../../support/guest-bot.ts';
 import { silentLog } from '../../support/log.ts';
 import { createFakeWorkers } from '../../support/workers.ts';

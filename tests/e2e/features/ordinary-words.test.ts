@@ -6,13 +6,13 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import { heading, toPlainText } from '../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
 import { GUEST_PLATFORMS, press, run, startInDiscord, waitForChange } from '../../support/guest-bot.ts';
 
 describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
   async function open() {
-    const group = await TestStudyGroup.open();
-    const { member, organizer, adapter } = await start(group.site.services);
+    const group = await openSampleGroup();
+    const { member, organizer, adapter } = await start(group.services);
     const askUnder = (post: VisibleMessage, text: string, expected: RegExp) =>
       waitForChange(member, expected, () =>
         'replyTo' in member ? member.replyTo(post, text) : member.mention(text, post.id),
@@ -28,7 +28,7 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
     expect(post.private).toBe(false);
     const answer = await askUnder(post, 'why did that happen?', /^1\. /m);
     expect(answer.buttons).toEqual(['Read the lesson']);
-    const [story] = Object.values(group.site.services.scenarios.get('cap').stories!);
+    const [story] = Object.values(group.services.scenarios.get('cap').stories!);
     for (const { reason } of story!.moments) expect(answer.text).toContain(reason);
     expect((await askUnder(post, 'simulate consensus', /Did you mean/)).buttons).toContain('Paxos');
   });
@@ -57,7 +57,7 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
     await press(member, post, letter, /You earned/);
     expect((await askUnder(post, 'why is C wrong?', new RegExp(`${letter}\\W* One`))).private).toBe(true);
 
-    const { exams, dailyPosts, practiceSessions } = group.site.store;
+    const { exams, dailyPosts, practiceSessions } = group.store;
     vi.spyOn(exams, 'isTakingExam').mockResolvedValueOnce(true);
     await askUnder(post, 'why?', /unavailable/);
     const openQuestions = await dailyPosts.listOpenQuestions(group.now);
@@ -70,12 +70,12 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
 });
 
 it('explains a closed question in its Discord thread to someone who did not play', async () => {
-  const group = await TestStudyGroup.open();
-  const { member, organizer, adapter, waitForOutcome } = await startInDiscord(group.site.services);
+  const group = await openSampleGroup();
+  const { member, organizer, adapter, waitForOutcome } = await startInDiscord(group.services);
   await run(organizer, '/daily post at=23:00 level=2 runs=0', /Schedule created/);
   const post = await waitForChange(member, /Question of the day/, () => organizer.command('/daily'));
   group.now += 3 * DAY_MS;
-  const { channelRef } = (await group.site.store.schedules.get(1))!;
+  const { channelRef } = (await group.store.schedules.get(1))!;
   await adapter.edit(
     { channelRef, messageId: post.id },
     { blocks: [heading('Closed')], thread: { title: 'Discussion', firstMessage: [] } },
@@ -84,15 +84,16 @@ it('explains a closed question in its Discord thread to someone who did not play
     true,
   );
 
-  const save = vi.spyOn(group.site.store.runs, 'save');
+  const save = vi.spyOn(group.store.runs, 'save');
   await waitForOutcome(() => member.command('/simulate scenario="raft preset=leader-crash seed=7"'));
   expect(save.mock.calls[0]?.[0]).toMatchObject({ preset: 'leader-crash', seed: 7 });
 });
 
 it('tells words from options', async () => {
-  const group = await TestStudyGroup.open();
-  const send = async (line: string) => (await group.attempt(createGroupMember('Ana'), line))!.blocks;
-  const save = vi.spyOn(group.site.store.runs, 'save');
+  const group = await openSampleGroup();
+  const send = async (line: string) =>
+    (await group.join('Ana').forge({ kind: 'message', text: line }))!.blocks;
+  const save = vi.spyOn(group.store.runs, 'save');
   for (const [line, config] of [
     ['/simulate raft figure 8', { preset: 'figure-8' }],
     ['/simulate raft election 8', { preset: 'election', seed: 8 }],

@@ -2,7 +2,7 @@
 
 import { PermissionFlagsBits } from 'discord.js';
 import { describe, expect, it, vi } from 'vitest';
-import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
 import {
   fill,
   GUEST_PLATFORMS,
@@ -14,7 +14,7 @@ import {
   waitForChange,
 } from '../../support/guest-bot.ts';
 
-const openServices = async () => (await TestStudyGroup.open()).site.services;
+const openServices = async () => (await openSampleGroup()).services;
 
 describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
   it('leads from one greeting to the first daily post with one press and one form', async () => {
@@ -87,12 +87,12 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
 });
 
 it('checks each action’s own permission, however it is reached [AUTH-7]', async () => {
-  const group = await TestStudyGroup.open();
-  const channelManager = createGroupMember('Mia', { isManager: true, managesChannelOnly: true });
+  const group = await openSampleGroup();
+  const channelManager = group.join('Mia', { isManager: true, managesChannelOnly: true });
   const submit = (action: string, fields = {}) => ({ kind: 'submit', action, fields });
   for (const input of ['/setup', '/setup schedules', submit('daily:start', { at: '9:00' })]) {
-    expect(await group.attempt(createGroupMember('Ben'), input)).toMatchObject({ isRejection: true });
-    expect((await group.attempt(channelManager, input))?.isRejection).toBeUndefined();
+    expect(await group.join('Ben').forge(input)).toMatchObject({ isRejection: true });
+    expect((await channelManager.forge(input))?.isRejection).toBeUndefined();
   }
   for (const input of [
     '/setup exam',
@@ -101,8 +101,8 @@ it('checks each action’s own permission, however it is reached [AUTH-7]', asyn
     submit('run:/settings home', { channel: 'here' }),
     submit('daily:start', { at: '9:00', channel: 'random' }),
   ])
-    expect(await group.attempt(channelManager, input)).toMatchObject({ isRejection: true });
-  expect(group.site.errors).toEqual([]);
+    expect(await channelManager.forge(input)).toMatchObject({ isRejection: true });
+  expect(group.errors).toEqual([]);
 });
 
 it('shows today’s post, the streak, the rank and an interview on Slack’s Home tab', async () => {

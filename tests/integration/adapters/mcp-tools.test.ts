@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import * as z from 'zod';
 import { acceptLooseArguments } from '../../../adapters/mcp/schemas.ts';
 import { consistencyCheckMcpTool } from '../../../src/app/check-history-tool.ts';
-import { allCommands } from '../../support/group.ts';
+import { allCommands } from '../../support/group/index.ts';
 import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import { connectMcpClient, getResultMessages, getResultText } from '../../support/mcp-client.ts';
 import { findOwnProblemId, LOCKER_PROBLEM } from '../../support/own-problems.ts';

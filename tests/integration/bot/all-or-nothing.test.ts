@@ -13,7 +13,7 @@ import { loadExercise } from '../../../src/grader/index.ts';
 import { isInSharedTransaction } from '../../../src/infra/db/sql/shared-transaction.ts';
 import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
 import { createUnpublishedSolution } from '../../support/grading.ts';
-import { allCommands } from '../../support/group.ts';
+import { allCommands } from '../../support/group/index.ts';
 import { loadOwnInterview, skipToTopic, startMockInterview } from '../../support/interviews.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
 import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';

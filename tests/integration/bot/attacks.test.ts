@@ -3,7 +3,7 @@
  * policies, whom each one is for. Everything that the victim writes contains `PRIVATE_MARKER`.
  */
 
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { splitActionId } from '../../../src/bot/action-id.ts';
 import { savedReplyCommand } from '../../../src/bot/saved-replies.ts';
 import { createAssistantTokens } from '../../../src/features/account/index.ts';
@@ -11,19 +11,29 @@ import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
 import { qualifyForCertificate } from '../../support/exam.ts';
-import {
-  allCommands,
-  createGroupMember,
-  type GroupMember,
-  getControlName,
-  listControls,
-  type ShownControl,
-  TestStudyGroup,
-} from '../../support/group.ts';
-import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
-import { createTestGuestSessions, signInAsGuest } from '../../support/guests.ts';
+import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
+import { earnPoints, linkAccounts, play, startInterview } from '../../support/group/steps.ts';
 import { createUnlistedDesign, RIGHT_DESIGN } from '../../support/judged-designs.ts';
 import { findOwnProblemId, LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
+import {
+  getControlName,
+  listShownControls,
+  PRIVATE_MARKER,
+  type ShownControl,
+  studyGroupFlows,
+  toShownControls,
+} from './flows.ts';
+
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+let fay: Member;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana', { isManager: true });
+  ben = group.join('Ben');
+  fay = group.join('Fay');
+});
 
 /**
  * - `victim`: it concerns the victim's data, so every attacker must be refused.
@@ -341,52 +351,49 @@ it('has a valid attack for every endpoint and action [API-3]', () => {
   expect(ids.filter((id) => !isValid(id))).toEqual([]);
 });
 
-/** She took part in the victim's interview and behavioral round, and then lost access to the channel. */
-const fay = createGroupMember('Fay');
-let requestCount = 0;
-
-const call = (group: TestStudyGroup, caller: GroupMember, endpoint: string, input: object) =>
-  group.site.bot.callEndpoint({ ...caller, endpoint, input, id: `call${++requestCount}` });
+const call = (caller: Member, endpoint: string, input: object) =>
+  group.bot.callEndpoint({ ...caller.createEvent({}), endpoint, input });
 
 /** Gives Ana one of everything, and returns the ids that aren't simply 1. */
-async function createVictim(group: TestStudyGroup): Promise<Record<string, string>> {
-  const { store } = group.site;
-  const words = { fields: { words: `I would ask about ${PRIVATE_MARKER}.` } };
+async function createVictim(): Promise<Record<string, string>> {
+  const { store } = group;
+  const words = { words: `I would ask about ${PRIVATE_MARKER}.` };
   const design = createUnlistedDesign(4, PRIVATE_MARKER);
   const findArgument = (prefix: string, position = 2) =>
-    group.controls.findLast(({ action }) => action.startsWith(prefix))!.action.split(':')[position]!;
+    listShownControls(ana)
+      .findLast(({ action }) => action.startsWith(prefix))!
+      .action.split(':')[position]!;
   const callAsVictim = async (endpoint: string, input: object) =>
-    expect(await call(group, ana, endpoint, input), endpoint).toHaveProperty('output');
+    expect(await call(ana, endpoint, input), endpoint).toHaveProperty('output');
 
   await callAsVictim('design/submit', { ...problem, text: design });
-  await group.site.store.designTranslations.replace(await group.getLearnerId(ana), problem, {
+  await group.store.designTranslations.replace(await ana.getLearnerId(), problem, {
     design,
     messages: [PRIVATE_MARKER],
   });
-  const ownProblemId = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
+  const ownProblemId = findOwnProblemId(await ana.run(`/design problem\n${LOCKER_PROBLEM}`));
   await callAsVictim('design/submit', { problem: ownProblemId, followUp: 0, text: RIGHT_LOCKER_DESIGN });
-  await group.advanceMinutes(7 * 24 * 60);
-  await studyGroupFlows['an exam']!(group);
+  await group.advance({ days: 7 });
+  await studyGroupFlows['an exam']!(group, ana, ben);
   await callAsVictim('exercise/submit', {
     ...solution,
     source: `export function onClient() { console.log('${PRIVATE_MARKER}'); }\nexport function onMessage() {}`,
   });
-  await group.perform(ana, '/help', { text: design });
-  await group.perform(ana, '/simulate lock');
-  await group.perform(ana, '/simulate lock animate=on');
-  await group.perform(ana, '/simulate lock', { private: true });
-  for (const step of ['/daily post at=23:59 runs=0 content=season', '/daily now', '/quiz level=5'])
-    await group.perform(ana, step);
-  await group.perform(ana, 'quiz:written', words);
+  await ana.mentionBot(design);
+  await ana.run('/simulate lock');
+  await ana.run('/simulate lock animate=on');
+  await ana.forge({ kind: 'message', text: '/simulate lock', private: true });
+  await play(ana, '/daily post at=23:59 runs=0 content=season', '/daily now', '/quiz level=5');
+  await ana.fill('Answer', words);
   // This lobby stays open, because one that has started refuses everyone.
-  await group.perform(ana, '/mock start chat');
-  await group.startInterview(ana, 'behavioral');
-  await group.perform(fay, 'mock:star-join');
-  await group.perform(ana, 'mock:star-answer', words);
-  await group.startInterview(ana, 'ticket-sales', ben);
-  for (const step of ['mock:more', 'mock:join:1:observer']) await group.perform(fay, step);
-  await group.perform(ana, 'mock:more');
-  await group.perform(ana, 'mock:said', words);
+  await ana.run('/mock start chat');
+  await startInterview(ana, 'behavioral');
+  await fay.press('Join as partner');
+  await ana.fill('Answer', words);
+  await startInterview(ana, 'ticket-sales', ben);
+  await play(fay, 'More', 'Join as observer');
+  await ana.press('More');
+  await ana.fill('Answer', words);
   for (const name of [
     draft.name,
     getProblemDraftName(problem),
@@ -395,23 +402,23 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
     await callAsVictim('settings/save-draft', { name, version: 'first', replaces: [], text: design });
 
   await callAsVictim('plan/save', ENDPOINTS.anyone['plan/save']!);
-  await signInAsGuest(group.site.services, ana.user, ana.channelRef);
-  await group.earnPoints(ben);
+  await ana.openBrowser();
+  await earnPoints(ben);
   // These replies add her own buttons to the attacks, and put her drafts in the cache that forms open from.
-  for (const step of [
+  await play(
+    ana,
     '/design submit payments',
     '/exercise show bulkhead',
     '/learn raft',
     '/plan',
-    'plan:mock',
+    'Book mock interview',
     '/season',
     '/settings',
     '/settings link',
     '/privacy erase',
-  ])
-    await group.perform(ana, step);
+  );
 
-  const victim = await group.getLearnerId(ana);
+  const victim = await ana.getLearnerId();
   // The earlier attempts only qualified her for the certificate, and have no saved run.
   const attempt = (await store.exerciseAttempts.listByLearner(victim)).at(-1)!;
   return {
@@ -427,37 +434,34 @@ async function createVictim(group: TestStudyGroup): Promise<Record<string, strin
 }
 
 /** Returns other people's codes, because the victim's are meant to show her name to whoever has them. */
-async function createBystanders(group: TestStudyGroup): Promise<Record<string, string>> {
-  await qualifyForCertificate(group.site.store, await group.getLearnerId(ben), 'slack:T1');
-  const certificate = await group.perform(ben, 'assess:name', { fields: { name: 'Benjamin' } });
+async function createBystanders(): Promise<Record<string, string>> {
+  await qualifyForCertificate(group.store, await ben.getLearnerId(), 'slack:T1');
+  await ben.run('/assess certificate');
+  const certificate = await ben.fill('Enter name', { name: 'Benjamin' });
   return {
     otherCertificate: /assess verify ([\w-]+)/.exec(certificate)![1]!,
-    otherLinkCode: /\w{4}-\w{4}/.exec(await group.perform(createGroupMember('Gus'), '/settings link'))![0],
+    otherLinkCode: /\w{4}-\w{4}/.exec(await group.join('Gus').run('/settings link'))![0],
   };
 }
 
 /** Returns the attackers by description. Only the first two can read the victim's channel. */
-async function createAttackers(group: TestStudyGroup): Promise<Record<string, GroupMember>> {
-  const member = createGroupMember('Mia');
-  const formerMember = createGroupMember('Fay', {}, { channel: 'D1', isDirect: true });
-  const outsider = createGroupMember('Ana', { isManager: true }, { workspaceId: 'T2' });
-  const assistant = createGroupMember('Fay', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
-  const signIn = ({ user, channelRef }: GroupMember) => signInAsGuest(group.site.services, user, channelRef);
-  await group.perform(
-    fay,
-    `/settings link ${/\w{4}-\w{4}/.exec(await group.perform(assistant, '/settings link'))}`,
-  );
-  await group.perform(fay, 'settings:merge');
-  await call(group, assistant, 'mock/interviewer', { action: 'start', problem: 'checkout' });
-  group.nonMembers.add(fay.user.id);
+async function createAttackers(): Promise<Record<string, Member>> {
+  const member = group.join('Mia');
+  // Fay took part in the victim's interview and behavioral round, and then lost access to the channel.
+  const formerMember = fay.openDirectMessages();
+  const outsider = group.join('Ana', { isManager: true }, { workspaceId: 'T2' });
+  const assistant = group.join('Fay', {}, { platform: 'mcp', channel: 'assistant', isDirect: true });
+  await linkAccounts(assistant, fay);
+  await call(assistant, 'mock/interviewer', { action: 'start', problem: 'checkout' });
+  group.chat.nonMembers.add(fay.user.id);
   return {
     'a member': member,
-    'a member’s guest session': await signIn(member),
+    'a member’s guest session': await member.openBrowser(),
     'a former member': formerMember,
-    'a former member’s guest session': await signIn(formerMember),
+    'a former member’s guest session': await formerMember.openBrowser(),
     'a former member’s assistant': assistant,
     'another workspace’s administrator': outsider,
-    'an outsider’s guest session': await signIn(outsider),
+    'an outsider’s guest session': await outsider.openBrowser(),
   };
 }
 
@@ -498,22 +502,15 @@ interface Outcome {
 }
 
 /** Uses an action as its control would be used. */
-async function attemptAction(
-  group: TestStudyGroup,
-  user: GroupMember,
-  id: string,
-  fields?: object,
-): Promise<Outcome> {
+async function attemptAction(user: Member, id: string, fields?: object): Promise<Outcome> {
   const [action, value] = id.split('=');
   const click = value === undefined ? { kind: 'press', action } : { kind: 'choose', action, values: [value] };
   // If a form's text is not in memory, the first click loads it and the second opens the form.
-  const getAckMode = () => group.site.bot.getAckMode(group.createEvent(user, click));
-  const replies = getAckMode().type === 'form' ? [] : [await group.attempt(user, click)];
+  const getAckMode = () => group.bot.getAckMode(user.createEvent(click));
+  const replies = getAckMode().type === 'form' ? [] : [await user.forge(click)];
   const ackMode = getAckMode();
   if (fields || findAction(id).handler?.ackMode === 'form')
-    replies.push(
-      await group.attempt(user, { kind: 'submit', action, fields: { ...FORM_FIELDS, ...fields } }),
-    );
+    replies.push(await user.forge({ kind: 'submit', action, fields: { ...FORM_FIELDS, ...fields } }));
   const lastReply = replies.at(-1);
   const blocks = replies.flatMap((reply) => reply?.blocks ?? []);
   const files = blocks.map((block) => block.kind === 'file' && Buffer.from(block.bytes).toString());
@@ -521,17 +518,12 @@ async function attemptAction(
     isRefused: replies.every((reply) => !reply || reply.isRejection) && replies.some(Boolean),
     hasSucceeded: lastReply !== undefined && !lastReply.isRejection,
     seen: JSON.stringify([ackMode, replies, files]),
-    controls: blocks.flatMap(listControls),
+    controls: blocks.flatMap(toShownControls),
   };
 }
 
-async function attemptEndpoint(
-  group: TestStudyGroup,
-  user: GroupMember,
-  name: string,
-  input: object,
-): Promise<Outcome> {
-  const result = await call(group, user, name, input);
+async function attemptEndpoint(user: Member, name: string, input: object): Promise<Outcome> {
+  const result = await call(user, name, input);
   return { isRefused: 'failure' in result, hasSucceeded: 'output' in result, seen: JSON.stringify(result) };
 }
 
@@ -554,18 +546,20 @@ const PROBES = [
 const toActionId = ({ action, values = [] }: ShownControl) => [action, ...values].join('=');
 
 /** Returns the latest id of each action for `anyone` that the victim's group was shown, with its real arguments. */
-function listShownActionIds({ controls }: TestStudyGroup): string[] {
-  const latest = new Map(controls.map((control) => [getControlName(control), control]));
+function listShownActionIds(): string[] {
+  const latest = new Map(
+    listShownControls(ana, ben, fay).map((control) => [getControlName(control), control]),
+  );
   return [...latest]
     .filter(([name]) => listActionIds('anyone').some((id) => id.startsWith(`${name}:`)))
     .map(([, control]) => toActionId(control));
 }
 
 /** Adds the optional services without which some targets would refuse everyone. */
-function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
+function enableAllFeatures({ services }: TestGroup): void {
   Object.assign(services, {
     assistantTokens: createAssistantTokens({ url: 'https://quorum.test' }, services),
-    guestSessions: createTestGuestSessions(services),
+
     translatorModel: {
       async takeTurn({ tools }: ModelTurnRequest) {
         await tools![0]!.run({ design: '' });
@@ -579,15 +573,14 @@ function enableAllFeatures({ site: { services } }: TestStudyGroup): void {
 it('lets no attacker read or change the victim’s data through any endpoint or action [API-3]', {
   tags: 'slow',
 }, async () => {
-  const group = await TestStudyGroup.open();
+  const victimIds = await createVictim();
   // The Java sandbox's self-test takes seconds.
-  group.site.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
-  const victimIds = await createVictim(group);
-  const shownActionIds = listShownActionIds(group);
+  group.services.grading.getJavaUnavailableReason = async () => 'Java is not installed.';
+  const shownActionIds = listShownActionIds();
   enableAllFeatures(group);
-  const ids = { ...victimIds, ...(await createBystanders(group)) };
-  const attackers = Object.entries(await createAttackers(group));
-  const exportVictim = () => group.site.store.learners.exportData(Number(ids.victim));
+  const ids = { ...victimIds, ...(await createBystanders()) };
+  const attackers = Object.entries(await createAttackers());
+  const exportVictim = () => group.store.learners.exportData(Number(ids.victim));
   const inputs = Object.assign({}, ...Object.values(ENDPOINTS));
   const listAttacks = (audience: Audience) => [
     ...listActionIds(audience),
@@ -597,23 +590,23 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   const succeededTargets = new Set<string>();
 
   /** @param attack An endpoint's name or an action id. */
-  async function runAttack(user: GroupMember, attack: string): Promise<Outcome> {
-    const [examAttempt] = await group.site.store.exams.listDesignAttempts(await group.getLearnerId(user));
+  async function runAttack(user: Member, attack: string): Promise<Outcome> {
+    const [examAttempt] = await group.store.exams.listDesignAttempts(await user.getLearnerId());
     const values: Record<string, string> = { ...ids, examTask: String(examAttempt?.seed ?? 0) };
     const fillIn = <Template>(template: Template): Template =>
       JSON.parse(JSON.stringify(template), (_key, value) =>
         typeof value === 'string' ? value.replaceAll(/<(\w+)>/g, (_, name) => values[name]!) : value,
       );
     if (attack === 'assess/submit-design')
-      return attemptEndpoint(group, user, attack, { ...inputs[attack], taskId: Number(values.examTask) });
-    if (attack in inputs) return attemptEndpoint(group, user, attack, fillIn(inputs[attack]));
+      return attemptEndpoint(user, attack, { ...inputs[attack], taskId: Number(values.examTask) });
+    if (attack in inputs) return attemptEndpoint(user, attack, fillIn(inputs[attack]));
     const fields = FORM_FIELDS_BY_ACTION[getTargetName(attack)];
-    return attemptAction(group, user, fillIn(attack), fields && fillIn(fields));
+    return attemptAction(user, fillIn(attack), fields && fillIn(fields));
   }
 
   async function expectNoBreach(audience: Audience, attacks = listAttacks(audience)): Promise<void> {
     const before = await exportVictim();
-    const postCount = group.platform.posts.length;
+    const postCount = group.chat.posts.length;
     const breaches: string[] = [];
     for (const [attacker, user] of audience === 'channel' ? attackers.slice(2) : attackers) {
       // Within the workspace, the leaderboard shows names.
@@ -630,8 +623,8 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
         if (next) queue.push(toActionId(next));
       }
     }
-    expect([...breaches, ...group.site.errors]).toEqual([]);
-    expect(JSON.stringify(group.platform.posts.slice(postCount))).not.toContain(PRIVATE_MARKER);
+    expect([...breaches, ...group.errors]).toEqual([]);
+    expect(JSON.stringify(group.chat.posts.slice(postCount))).not.toContain(PRIVATE_MARKER);
     expect(await exportVictim()).toEqual(before);
   }
 
@@ -641,7 +634,7 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   }
   // Submitting her forms would replace her drafts, so these are only opened.
   for (const action of ['design:write:payments::1:draft', 'exercise:run:bulkhead']) {
-    const ackMode = group.site.bot.getAckMode(group.createEvent(ana, { kind: 'press', action }));
+    const ackMode = group.bot.getAckMode(ana.createEvent({ kind: 'press', action }));
     expect(JSON.stringify(ackMode), action).toContain(PRIVATE_MARKER);
   }
 
@@ -651,13 +644,13 @@ it('lets no attacker read or change the victim’s data through any endpoint or 
   // The requests for anyone run simulations and load all the content, so a quick run sends only those that are probes.
   await expectNoBreach('anyone');
   // Feedback, reviews and debriefs open only after the interview.
-  await group.perform(ana, 'mock:end');
-  await group.perform(ana, 'mock:quit');
+  await play(ana, 'More', 'End interview');
+  await ana.press('End now');
   for (const audience of ['victim', 'channel'] as const) await expectNoBreach(audience);
 
   // Qualifying any earlier would have closed the exam to the attackers.
-  for (const id of new Set(await Promise.all(attackers.map(([, user]) => group.getLearnerId(user)))))
-    await qualifyForCertificate(group.site.store, id, 'slack:T2');
+  for (const id of new Set(await Promise.all(attackers.map(([, user]) => user.getLearnerId()))))
+    await qualifyForCertificate(group.store, id, 'slack:T2');
   await expectNoBreach('anyone', ['assess:certificate:', 'assess:name:', 'assess/issue-certificate']);
   // Erasure comes last, because it would cut the former member's ties to the victim.
   await expectNoBreach('anyone', ['run:/privacy erase']);

@@ -1,41 +1,50 @@
 import { PermissionFlagsBits } from 'discord.js';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { decodeDiscordMessage } from '../../../adapters/discord/decode.ts';
 import { allowAll } from '../../../src/bot/command.ts';
 import { createInbox } from '../../../src/bot/inbox.ts';
 import { createBot } from '../../../src/bot/index.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
-import { createQuestionGeneratorRegistry } from '../../../src/content/questions/generated.ts';
-import { createWorkerQuestionGenerator } from '../../../src/content/questions/jobs.ts';
-import { createLearningService } from '../../../src/features/practice/learning.ts';
-import {
-  allCommands,
-  createGroupMember,
-  type GroupMember,
-  getControlName,
-  type ShownControl,
-  TestStudyGroup,
-} from '../../support/group.ts';
-import { ana, ben, PRIVATE_MARKER, studyGroupFlows } from '../../support/group-flows.ts';
+import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
+import { earnPoints, play, startInterview } from '../../support/group/steps.ts';
 import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
+import {
+  getControlName,
+  listShownControls,
+  PRIVATE_MARKER,
+  type ShownControl,
+  studyGroupFlows,
+} from './flows.ts';
 
 const CHANNEL_MANAGER = { isManager: true, managesChannelOnly: true } as const;
-const bystander = createGroupMember('a member of the channel');
-const otherChannelManager = createGroupMember('the manager of another channel', CHANNEL_MANAGER, {
-  channel: 'random',
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+let bystander: Member;
+let otherChannelManager: Member;
+let directMessageUser: Member;
+let impostor: Member;
+let outsider: Member;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana', { isManager: true });
+  ben = group.join('Ben');
+  bystander = group.join('a member of the channel');
+  otherChannelManager = group.join('the manager of another channel', CHANNEL_MANAGER, {
+    channel: 'random',
+  });
+  directMessageUser = group.join('a member in a direct message', CHANNEL_MANAGER, {
+    channel: 'D1',
+    isDirect: true,
+  });
+  // This user has Ana's ID and name, and a channel with the same name as hers, but is in another workspace.
+  impostor = group.join('Ana', { isManager: true }, { workspaceId: 'T2' });
+  outsider = group.join(
+    'somebody alone on Discord',
+    { isManager: true },
+    { platform: 'discord', workspaceId: 'D2', channel: 'D2', isDirect: true },
+  );
 });
-const directMessageUser = createGroupMember('a member in a direct message', CHANNEL_MANAGER, {
-  channel: 'D1',
-  isDirect: true,
-});
-/** This user has Ana's id and name and a channel with the same name as hers, but is in another workspace. */
-const impostor = createGroupMember('Ana', { isManager: true }, { workspaceId: 'T2' });
-const outsider = createGroupMember(
-  'somebody alone on Discord',
-  { isManager: true },
-  { platform: 'discord', workspaceId: 'D2', channel: 'D2', isDirect: true },
-);
-const intruders = [bystander, otherChannelManager, directMessageUser, impostor, outsider];
 
 /**
  * These patterns restate the access rules independently of the action definitions: which actions belong to
@@ -46,7 +55,7 @@ const RESTRICTED_ACTIONS =
 const DAILY_ACTIONS =
   /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play|unit|standings)$/;
 const CHANNEL_ACTIONS = /^mock:(join|lobby-join|more|star-join|reference|whiteboard)$/;
-function isAllowed(user: GroupMember, name: string): boolean {
+function isAllowed(user: Member, name: string): boolean {
   return user === bystander && (DAILY_ACTIONS.test(name) || CHANNEL_ACTIONS.test(name));
 }
 
@@ -61,21 +70,20 @@ const actions = allCommands.flatMap(({ name, actions: all = {} }) =>
 
 /** Has the intruders try the controls, and returns everything they managed to read or change. */
 async function findBreaches(
-  group: TestStudyGroup,
   controls: readonly ShownControl[],
-  attackers = intruders,
+  attackers = [bystander, otherChannelManager, directMessageUser, impostor, outsider],
 ): Promise<string[]> {
-  const { store, bot } = group.site;
-  const ids = [await group.getLearnerId(ana), await group.getLearnerId(ben)];
+  const { store, bot } = group;
+  const ids = [await ana.getLearnerId(), await ben.getLearnerId()];
   const snapshotData = async () =>
     JSON.stringify(await Promise.all(ids.map((id) => store.learners.exportData(id))));
-  for (const { user } of [otherChannelManager, directMessageUser]) group.nonMembers.add(user.id);
+  for (const { user } of [otherChannelManager, directMessageUser]) group.chat.nonMembers.add(user.id);
   const before = await snapshotData();
   const found: string[] = [];
   for (const control of controls)
     for (const attacker of attackers.filter((other) => !isAllowed(other, getControlName(control)))) {
-      const plan = bot.getAckMode(group.createEvent(attacker, control));
-      const reply = await group.attempt(attacker, control);
+      const plan = bot.getAckMode(attacker.createEvent(control));
+      const reply = await attacker.forge(control);
       const files = reply?.blocks.map((block) => (block.kind === 'file' ? Buffer.from(block.bytes) : ''));
       const label = `${attacker.user.name}, ${control.action}`;
       if (`${JSON.stringify(plan)} ${toPlainText(reply?.blocks ?? [])} ${files}`.includes(PRIVATE_MARKER))
@@ -94,30 +102,31 @@ async function findBreaches(
 
 /** Tries each kind of control as soon as it first appears, while it can still have an effect. */
 async function runFlowWithIntruders(flow: string, commandList = allCommands) {
-  const group = await TestStudyGroup.open(commandList);
+  await group.restart({ commands: commandList });
+  const listShown = () => listShownControls(ana, ben, ana.visit({ channel: 'new-season' }));
   const tried = new Set<string>();
   const found: string[] = [];
   const getControlKey = (control: ShownControl) => `${control.kind} ${getControlName(control)}`;
-  group.onControlsShown = async (shown) => {
-    const fresh = shown.filter(
+  group.afterStep = async () => {
+    const fresh = listShown().filter(
       (control) => !tried.has(getControlKey(control)) && tried.add(getControlKey(control)),
     );
     // Public controls start sessions of the intruders' own, so they are tried only at the end.
     const restricted = fresh.filter((control) => RESTRICTED_ACTIONS.test(getControlName(control)));
-    if (restricted.length > 0) found.push(...(await findBreaches(group, restricted)));
+    if (restricted.length > 0) found.push(...(await findBreaches(restricted)));
   };
-  await studyGroupFlows[flow]!(group);
-  const latest = [...new Map(group.controls.map((control) => [getControlKey(control), control])).values()];
-  found.push(...(await findBreaches(group, latest, [bystander, impostor])));
-  return { group, found };
+  await studyGroupFlows[flow]!(group, ana, ben);
+  const latest = [...new Map(listShown().map((control) => [getControlKey(control), control])).values()];
+  found.push(...(await findBreaches(latest, [bystander, impostor])));
+  return { found };
 }
 
 it.each(Object.keys(studyGroupFlows))(
   'lets no unauthorized user read or change anything through the buttons of %s [AUTH-1]',
   { tags: 'slow' },
   async (flow) => {
-    const { group, found } = await runFlowWithIntruders(flow);
-    expect([...found, ...group.site.errors]).toEqual([]);
+    const { found } = await runFlowWithIntruders(flow);
+    expect([...found, ...group.errors]).toEqual([]);
   },
 );
 
@@ -133,20 +142,19 @@ it('detects a breach when one policy is removed [AUTH-1]', { tags: 'slow' }, asy
 it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slow' }, async () => {
   const guarded = actions.filter(({ may }) => may !== allowAll);
   expect(guarded).toEqual(actions.filter(({ name }) => RESTRICTED_ACTIONS.test(name)));
-  const group = await TestStudyGroup.open();
   const setupSteps = [
     '/quiz',
     '/daily post at=23:00 runs=0',
     '/daily now',
     '/mock start behavioral',
-    'mock:lobby-start',
+    'Start',
     '/mock start',
-    'mock:lobby-start',
+    'Start',
     '/assess start',
-    'assess:begin',
+    'Start exam',
   ];
-  await studyGroupFlows['a booked interview']!(group);
-  for (const step of setupSteps) await group.perform(ana, step);
+  await studyGroupFlows['a booked interview']!(group, ana, ben);
+  for (const step of setupSteps) await play(ana, step);
   // A malformed id is refused before its rule is checked, so every action also needs a forgery that parses.
   const forgeries = [
     '1:0:1:general',
@@ -174,23 +182,21 @@ it('gives a forged button no more access than a real one [AUTH-2]', { tags: 'slo
       (forgedArgs): ShownControl => ({ kind: 'submit', action: `${name}:${forgedArgs}`, fields: {} }),
     ),
   );
-  expect([...(await findBreaches(group, forgedControls)), ...group.site.errors]).toEqual([]);
+  expect([...(await findBreaches(forgedControls)), ...group.errors]).toEqual([]);
   const publicControls = actions.flatMap(({ name, may }): ShownControl[] =>
     may === allowAll ? [{ kind: 'submit', action: `${name}:1:0`, fields: {} }] : [],
   );
-  expect([
-    ...(await findBreaches(group, publicControls, [bystander, impostor])),
-    ...group.site.errors,
-  ]).toEqual([]);
+  expect([...(await findBreaches(publicControls, [bystander, impostor])), ...group.errors]).toEqual([]);
 });
 
 it('denies a command to users without permission however it is invoked, and says in help who may use it [AUTH-7]', {
   tags: 'slow',
 }, async () => {
-  const group = await TestStudyGroup.open();
-  await studyGroupFlows['an exam']!(group);
-  await group.perform(ana, '/daily post at=23:00');
-  const code = group.controls.find(({ action }) => action.startsWith('assess:revoke'))!.action.split(':')[2];
+  await studyGroupFlows['an exam']!(group, ana, ben);
+  await ana.run('/daily post at=23:00');
+  const code = listShownControls(ana)
+    .find(({ action }) => action.startsWith('assess:revoke'))!
+    .action.split(':')[2];
   const lines = [
     '/assess extend Ana 10',
     '/assess flags',
@@ -213,62 +219,52 @@ it('denies a command to users without permission however it is invoked, and says
     const [name, ...rest] = line.slice(1).split(' ');
     for (const user of [bystander, otherChannelManager, directMessageUser])
       for (const input of [
-        line,
+        { kind: 'message', text: line },
         { kind: 'command', name, argumentText: rest.join(' ') },
         { kind: 'press', action: `type:${line}` },
       ])
-        expect(await group.attempt(user, input), line).toMatchObject({ isRejection: true, private: true });
-    expect(await group.perform(bystander, `/help ${name}`)).toMatch(
+        expect(await user.forge(input), line).toMatchObject({ isRejection: true, private: true });
+    expect(await bystander.run(`/help ${name}`)).toMatch(
       new RegExp(`/${name} ${rest[0]}.*\n.*\n\\*Only for `),
     );
-    await group.perform(createGroupMember('Root', { isManager: true }), line);
+    await group.join('Root', { isManager: true }).run(line);
   }
-  expect(group.site.errors).toEqual([]);
+  expect(group.errors).toEqual([]);
 });
 
 it('does not grant one role in an interview or lobby the rights of another [AUTH-9]', async () => {
-  const group = await TestStudyGroup.open();
-  const getRefusalText = async (user: GroupMember, action: string) =>
-    toPlainText((await group.attempt(user, { kind: 'submit', action, fields: { because: 'So.' } }))!.blocks);
-  await studyGroupFlows['a booked interview']!(group);
+  const getRefusalText = async (user: Member, action: string) =>
+    toPlainText((await user.forge({ kind: 'submit', action, fields: { because: 'So.' } }))!.blocks);
+  await studyGroupFlows['a booked interview']!(group, ana, ben);
   for (const verb of ['lobby-cancel', 'lobby-start', 'lobby-alone'])
     expect(await getRefusalText(ben, `mock:${verb}:1`)).toContain('Only the candidate can');
-  await group.startInterview(ana, '', ben);
+  await startInterview(ana, '', ben);
   for (const user of [ana, bystander])
     expect(await getRefusalText(user, 'mock:reference:1')).toMatch(
       /Only interviewers and observers|haven’t joined/,
     );
-  for (const step of ['mock:more', 'mock:join:1:observer']) await group.perform(bystander, step);
+  await play(bystander, 'More', 'Join as observer');
   expect(await getRefusalText(ben, 'mock:feedback-sent:1')).toContain('when the interview ends');
   expect(await getRefusalText(ben, 'mock:said:1')).toContain('Only the candidate can');
   expect(await getRefusalText(bystander, 'mock:end:1')).toContain('can control the timer');
   for (const user of [ana, bystander])
-    expect(await group.attempt(user, { kind: 'press', action: 'mock:tick:1:clarify:on:0' })).toMatchObject({
+    expect(await user.forge({ kind: 'press', action: 'mock:tick:1:clarify:on:0' })).toMatchObject({
       isRejection: true,
     });
   expect(await getRefusalText(ben, 'mock:assess:1:clarify')).toContain('Only the candidate can');
-  await group.perform(ana, 'mock:end');
-  await group.perform(ana, 'mock:quit');
+  await play(ana, 'More', 'End interview');
+  await ana.press('End now');
   expect(await getRefusalText(ben, 'mock:card:1')).toContain('private to the candidate');
   for (const action of ['colleague:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
     expect(await getRefusalText(ben, `mock:${action}`)).toContain('someone else’s');
 });
 
-const inDirectMessage = (member: GroupMember): GroupMember => ({
-  ...member,
-  channelRef: directMessageUser.channelRef,
-});
-
-/** Each row has a flow or its own steps, a member, and actions that they may use elsewhere only while they are one. */
-it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
+/** Each row has its steps, a member's name, and actions that they may use elsewhere only while they are one. */
+it.each<[string, () => Promise<unknown>, string, string[]]>([
   [
     'an interviewer',
-    [
-      [ana, '/mock start'],
-      [ben, 'mock:lobby-join'],
-      [ana, 'mock:lobby-start'],
-    ],
-    ben,
+    () => startInterview(ana, '', ben),
+    'Ben',
     [
       'mock:kit:1',
       'mock:more:1',
@@ -285,116 +281,87 @@ it.each<[string, string | [GroupMember, string][], GroupMember, string[]]>([
   ],
   [
     'a seated partner',
-    [
-      [ana, '/mock start'],
-      [ben, 'mock:lobby-join'],
-      [ana, 'mock:lobby-start'],
-    ],
-    ben,
+    () => startInterview(ana, '', ben),
+    'Ben',
     ['mock:lobby-sheet:1', 'mock:sheet:1', 'mock:leave:1'],
   ],
-  [
-    'a candidate',
-    [
-      [ana, '/mock start'],
-      [ben, 'mock:lobby-join'],
-      [ana, 'mock:lobby-start'],
-    ],
-    ana,
-    ['mock:said:1', 'mock:next:1', 'mock:alone:1'],
-  ],
+  ['a candidate', () => startInterview(ana, '', ben), 'Ana', ['mock:said:1', 'mock:next:1', 'mock:alone:1']],
   [
     'a behavioral partner',
-    [
-      [ana, '/mock start behavioral'],
-      [ben, 'mock:lobby-join'],
-      [ana, 'mock:lobby-start'],
-    ],
-    ben,
+    () => startInterview(ana, 'behavioral', ben),
+    'Ben',
     ['mock:star-guide:1', 'mock:star-more:1', 'mock:star-move:1:0:next'],
   ],
   [
     'a player',
-    [
-      [ana, '/daily post at=23:00 level=2 runs=0'],
-      [ana, '/daily now'],
-      [ben, 'daily:answer'],
-    ],
-    ben,
+    () => play(ana, '/daily post at=23:00 level=2 runs=0', '/daily now').then(() => ben.press('A')),
+    'Ben',
     ['daily:mine:1', 'daily:solution:1', 'daily:remind:1'],
   ],
 ])(
   'takes away the buttons of %s who has left the channel [AUTH-3]',
-  async (_role, setup, member, actionIds) => {
-    const group = await TestStudyGroup.open();
-    if (typeof setup === 'string') await studyGroupFlows[setup]!(group);
-    else for (const [user, step] of setup) await group.perform(user, step);
-    const { getChannelAccess } = group.platform;
+  async (_role, setUp, name, actionIds) => {
+    await setUp();
+    const member = group.join(name);
+    const { getChannelAccess } = group.chat;
     for (const id of actionIds) {
-      const action = group.controls.findLast((control) => getControlName(control) === id)?.action ?? id;
       const submit = () =>
-        group.attempt(inDirectMessage(member), { kind: 'submit', action, fields: { words: 'Hello.' } });
+        member.openDirectMessages().forge({ kind: 'submit', action: id, fields: { words: 'Hello.' } });
       for (const access of [async () => 'departed' as const, () => Promise.reject(new Error('timeout'))]) {
-        group.platform.getChannelAccess = access;
+        group.chat.getChannelAccess = access;
         expect(await submit(), id).toMatchObject({ isRejection: true });
       }
-      group.platform.getChannelAccess = getChannelAccess;
+      group.chat.getChannelAccess = getChannelAccess;
       expect((await submit())?.isRejection, id).toBeUndefined();
     }
   },
 );
 
 it('does not let a candidate who has left cancel a booked interview, or show other channels’ schedules to members', async () => {
-  const group = await TestStudyGroup.open();
-  await group.perform(ana, '/daily post at=23:00');
-  expect(await group.perform(otherChannelManager, '/daily list')).not.toContain('23:00');
-  expect(
-    await group.perform({ ...ana, channelRef: otherChannelManager.channelRef }, '/daily list'),
-  ).toContain('23:00');
-  await studyGroupFlows['a booked interview']!(group);
-  await group.perform(inDirectMessage(ana), 'mock:lobby-withdraw');
-  group.nonMembers.add(ana.user.id);
-  expect(toPlainText((await group.attempt(inDirectMessage(ana), group.controls.at(-1)!))!.blocks)).toContain(
-    'no longer have access',
-  );
+  await ana.run('/daily post at=23:00');
+  expect(await otherChannelManager.run('/daily list')).not.toContain('23:00');
+  expect(await ana.visit({ channel: 'random' }).run('/daily list')).toContain('23:00');
+  await studyGroupFlows['a booked interview']!(group, ana, ben);
+  await ana.openDirectMessages().press('I can’t attend');
+  group.chat.nonMembers.add(ana.user.id);
+  await expect(ana.press('Cancel interview')).rejects.toThrow('no longer have access');
 });
 
 /** For each destructive action, a function that makes the bot show Ana the warning. */
-const WARNINGS: Record<string, (group: TestStudyGroup) => Promise<() => Promise<unknown>>> = {
-  async 'assess:reset'(group) {
-    await studyGroupFlows['an exam']!(group);
-    await group.perform(ben, '/assess start');
-    await group.perform(ben, 'assess:begin');
-    return () => group.perform(ana, '/assess reset Ben');
+const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
+  async 'assess:reset'() {
+    await studyGroupFlows['an exam']!(group, ana, ben);
+    await ben.run('/assess start');
+    await ben.press('Start exam');
+    return () => ana.run('/assess reset Ben');
   },
-  async 'assess:revoke'(group) {
-    await studyGroupFlows['an exam']!(group);
-    const code = group.controls
+  async 'assess:revoke'() {
+    await studyGroupFlows['an exam']!(group, ana, ben);
+    const code = listShownControls(ana)
       .findLast((control) => getControlName(control) === 'assess:revoke')!
       .action.split(':')[2];
-    return () => group.perform(ana, `/assess revoke ${code}`);
+    return () => ana.run(`/assess revoke ${code}`);
   },
-  async 'daily:restarted'(group) {
-    for (const step of ['/daily post at=23:00', 'daily:season']) await group.perform(ana, step);
-    return () => group.perform(ana, 'daily:restart');
+  async 'daily:restarted'() {
+    await play(ana, '/daily post at=23:00', 'Next unit or restart');
+    return () => ana.press('Restart the season');
   },
-  async 'daily:stopped'(group) {
-    await group.perform(ana, '/daily post at=23:00');
-    return () => group.perform(ana, 'daily:stop');
+  async 'daily:stopped'() {
+    await ana.run('/daily post at=23:00');
+    return () => ana.press('Stop');
   },
-  async 'design:deleted'(group) {
-    await group.perform(ana, '/design problem\nproblem "Lockers"');
-    return () => group.perform(ana, 'design:delete');
+  async 'design:deleted'() {
+    await ana.run('/design problem\nproblem "Lockers"');
+    return () => ana.press(/^Delete/);
   },
-  async 'mock:lobby-cancel'(group) {
-    await studyGroupFlows['a booked interview']!(group);
-    return () => group.perform(ana, 'mock:lobby-withdraw');
+  async 'mock:lobby-cancel'() {
+    await studyGroupFlows['a booked interview']!(group, ana, ben);
+    return () => ana.press('Leave');
   },
-  'privacy:erased': async (group) => () => group.perform(ana, '/privacy erase'),
-  async 'settings:merge'(group) {
-    const code = /\w{4}-\w{4}/.exec(await group.perform(outsider, '/settings link'));
-    return async () =>
-      expect(await group.perform(ana, `/settings link ${code}`)).toContain(outsider.user.name);
+  'privacy:erased': async () => () => ana.run('/privacy erase'),
+  async 'settings:merge'() {
+    const code = /\w{4}-\w{4}/.exec(await outsider.run('/settings link'));
+    return async () => expect(await ana.run(`/settings link ${code}`)).toContain(outsider.user.name);
   },
 };
 
@@ -408,18 +375,16 @@ it('has a warning for every action that requires confirmation', () => {
 it.each(Object.keys(WARNINGS))(
   'runs %s once, in time, and only for the person who saw its warning [AUTH-6]',
   async (name) => {
-    const group = await TestStudyGroup.open();
-    const showWarning = await WARNINGS[name]!(group);
+    const showWarning = await WARNINGS[name]!(group, ana, ben);
     await showWarning();
-    const { action } = group.controls.findLast((control) => getControlName(control) === name)!;
-    const press = async (user: GroupMember, id: string) =>
-      (await group.attempt(user, { kind: 'press', action: id }))!;
+    const { action } = listShownControls(ana).findLast((control) => getControlName(control) === name)!;
+    const press = async (user: Member, id: string) => (await user.forge({ kind: 'press', action: id }))!;
     const expectExpired = async (id: string) =>
       expect(toPlainText((await press(ana, id)).blocks)).toContain('This confirmation has expired');
 
     await expectExpired(action.replace(/:[^:]+$/, ''));
     await expectExpired(action.replace(/:\w+(-\w+)$/, ':zzzzzzzz$1'));
-    for (const user of [createGroupMember('Root', { isManager: true }), impostor])
+    for (const user of [group.join('Root', { isManager: true }), impostor])
       expect((await press(user, action)).isRejection).toBe(true);
     group.now += 10 * 60_000;
     await expectExpired(action);
@@ -428,61 +393,51 @@ it.each(Object.keys(WARNINGS))(
     // A canceled card refuses every press before its confirmation is looked at.
     const subject = name === 'mock:lobby-cancel' ? 'card' : 'confirmation';
     expect(toPlainText((await press(ana, action)).blocks)).toContain(`This ${subject} has expired`);
-    expect(group.site.errors).toEqual([]);
+    expect(group.errors).toEqual([]);
   },
 );
 
 it('refuses a confirmation that was declined, or whose owner has lost their role', async () => {
-  const group = await TestStudyGroup.open();
-  for (const step of ['/privacy erase', 'privacy:keep', '/daily post at=23:00', '/daily stop'])
-    await group.perform(ana, step);
+  await play(ana, '/privacy erase', 'Cancel', '/daily post at=23:00', '/daily stop');
   for (const name of ['privacy:erased', 'daily:stopped']) {
-    const control = group.controls.findLast((one) => getControlName(one) === name)!;
-    expect(await group.attempt(createGroupMember('Ana'), control)).toMatchObject({ isRejection: true });
+    const control = listShownControls(ana).findLast((one) => getControlName(one) === name)!;
+    expect(await group.join('Ana').forge(control)).toMatchObject({ isRejection: true });
   }
 });
 
 it("does not reveal a Discord user's progress to members of another server [AUTH-10]", async () => {
-  const group = await TestStudyGroup.open();
   const createDiscordMember = (workspaceId: string, id: string) =>
-    createGroupMember(id, {}, { platform: 'discord', workspaceId });
-  await group.earnPoints(createDiscordMember('G1', '1001'));
-  expect(await group.perform(createDiscordMember('G1', 'Ben'), '/progress member=<@1001>')).toContain(
+    group.join(id, {}, { platform: 'discord', workspaceId });
+  await earnPoints(createDiscordMember('G1', '1001'));
+  expect(await createDiscordMember('G1', 'Ben').run('/progress member=<@1001>')).toContain(
     '% of the 12 units',
   );
-  expect(await group.attempt(createDiscordMember('G2', 'Eve'), '/progress member=<@1001>')).toMatchObject({
+  expect(await createDiscordMember('G2', 'Eve').forge('/progress member=<@1001>')).toMatchObject({
     isRejection: true,
   });
 });
 
 it('accepts the answer to a question that was moved to a direct message, but only from a current member [AUTH-2]', async () => {
-  const group = await TestStudyGroup.open();
-  const { services } = group.site;
-  const generators = createQuestionGeneratorRegistry(
-    services.scenarios,
-    createWorkerQuestionGenerator(services.workers),
-  );
-  Object.assign(services, {
-    learning: createLearningService({ ...services, bank: services.learning.bank, generators }),
-  });
-  await group.perform(ana, '/daily post at=23:00 runs=100');
-  await group.perform(ana, '/daily now');
-  group.controls.push({ kind: 'press', action: 'daily:mine:1' });
-  await group.perform(ben, 'daily:mine');
-  const control = group.controls.findLast((one) => DAILY_ACTIONS.test(getControlName(one)))!;
-  group.nonMembers.add(directMessageUser.user.id);
+  await group.restart({ generators: undefined });
+  await ana.run('/daily post at=23:00 runs=100');
+  await ana.run('/daily now');
+  await ben.run('/daily');
+  const control = listShownControls(ben).findLast((one) => DAILY_ACTIONS.test(getControlName(one)))!;
+  group.chat.nonMembers.add(directMessageUser.user.id);
   for (const user of [directMessageUser, outsider])
-    expect(await group.attempt(user, control)).toMatchObject({ isRejection: true });
-  expect(await group.perform({ ...ben, channelRef: directMessageUser.channelRef }, control.action)).toContain(
-    'streak is 1 day',
-  );
+    expect(await user.forge(control)).toMatchObject({ isRejection: true });
+  expect(
+    await ben
+      .openDirectMessages()
+      .forge(control)
+      .then((reply) => toPlainText(reply!.blocks)),
+  ).toContain('streak is 1 day');
 });
 
 it('reopens a rejected form only for its author [AUTH-11]', async () => {
-  const group = await TestStudyGroup.open();
-  await group.perform(ana, '/settings');
-  const { action } = group.controls.find((control) => getControlName(control) === 'settings:save')!;
-  const lastBlock = (await group.attempt(ana, {
+  await ana.run('/settings');
+  const { action } = listShownControls(ana).find((control) => getControlName(control) === 'settings:save')!;
+  const lastBlock = (await ana.forge({
     kind: 'submit',
     action,
     fields: { timezone: PRIVATE_MARKER },
@@ -490,13 +445,13 @@ it('reopens a rejected form only for its author [AUTH-11]', async () => {
   const press = { kind: 'press', ...(lastBlock.kind === 'buttons' && lastBlock.buttons[0]) };
   expect(
     [ana, ben].map((user) =>
-      JSON.stringify(group.site.bot.getAckMode(group.createEvent(user, press))).includes(PRIVATE_MARKER),
+      JSON.stringify(group.bot.getAckMode(user.createEvent(press))).includes(PRIVATE_MARKER),
     ),
   ).toEqual([true, false]);
 });
 
 it('autocompletes without access to any user data [AUTH-11]', async () => {
-  const { services } = (await TestStudyGroup.open()).site;
+  const { services } = group;
   const errors: string[] = [];
   const log = createErrorCollectingLog(errors);
   const { bank, generators } = services.learning;
@@ -516,7 +471,6 @@ it('autocompletes without access to any user data [AUTH-11]', async () => {
 });
 
 it("does not treat Discord's Manage Channels permission as server-wide administration [AUTH-7]", async () => {
-  const group = await TestStudyGroup.open();
   const raw = {
     id: '1',
     type: 0,
@@ -534,18 +488,17 @@ it("does not treat Discord's Manage Channels permission as server-wide administr
       listAliasRoles: async () => [],
       getPermissions: async () => bits,
     });
-    return (await group.attempt(event!, { id: `${bits}`, text: raw.content, kind: 'message' }))?.isRejection;
+    return (await ana.forge({ ...event, id: `${bits}`, text: raw.content, kind: 'message' }))?.isRejection;
   });
   expect(await Promise.all(refused)).toEqual([true, undefined]);
 });
 
 it('omits the reply token from exports and deletes it once the reply is sent [DATA-6]', async () => {
-  const group = await TestStudyGroup.open();
-  const { store, services } = group.site;
-  const id = await group.getLearnerId(ana);
+  const { store, services } = group;
+  const id = await ana.getLearnerId();
   let exported = '';
   const { done } = createInbox({ ...services, log: silentLog }).accept(
-    group.createEvent(ana, { kind: 'message', text: 'hello' }),
+    ana.createEvent({ kind: 'message', text: 'hello' }),
     { type: 'update' },
     { token: PRIVATE_MARKER },
     async () => {

@@ -1,15 +1,24 @@
 import { once } from 'node:events';
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import * as z from 'zod';
 import { allowAll, defineCommand } from '../../../src/bot/command.ts';
 import { createBot } from '../../../src/bot/index.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../src/chat/cluster.ts';
 import { EMPTY_REPLY, reply, text } from '../../../src/chat/index.ts';
 import { getCurrentRequester } from '../../../src/chat/request-context.ts';
-import { allCommands, type GroupMember, TestStudyGroup } from '../../support/group.ts';
-import { ana, ben } from '../../support/group-flows.ts';
+import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
+import { play } from '../../support/group/steps.ts';
 import { createErrorCollectingLog } from '../../support/log.ts';
 import { storeOrphanedEvent } from '../../support/orphaned-event.ts';
+
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+beforeEach(async () => {
+  group = await openSampleGroup();
+  ana = group.join('Ana', { isManager: true });
+  ben = group.join('Ben');
+});
 
 /** Returns a function that adds a process to a cluster whose messages travel in memory. */
 function createCluster(): () => ClusterCoordination {
@@ -31,8 +40,7 @@ function createCluster(): () => ClusterCoordination {
 }
 
 it("cancels an erased learner's running and waiting requests in every process, and nobody else's [DATA-10]", async () => {
-  const group = await TestStudyGroup.open();
-  const { services, store, errors } = group.site;
+  const { services, store, errors } = group;
   const signals: AbortSignal[] = [];
   const slowCommand = defineCommand({
     name: 'slow',
@@ -55,8 +63,8 @@ it("cancels an erased learner's running and waiting requests in every process, a
       createErrorCollectingLog(errors),
     );
   const [first, second] = [startProcess(), startProcess()];
-  Object.assign(group.site, { bot: first });
-  const createSlowEvent = (user: GroupMember) => group.createEvent(user, { kind: 'message', text: '/slow' });
+  group.bot = first;
+  const createSlowEvent = (user: Member) => user.createEvent({ kind: 'message', text: '/slow' });
 
   const notices: unknown[] = [];
   const running = [first, second].map((bot) =>
@@ -68,8 +76,8 @@ it("cancels an erased learner's running and waiting requests in every process, a
   const waiting = createSlowEvent(ana);
   await storeOrphanedEvent(store, waiting, {});
 
-  await group.perform(ana, '/privacy erase');
-  expect(await group.perform(ana, 'privacy:erased')).toContain('Your data has been erased');
+  await ana.run('/privacy erase');
+  expect(await ana.press('Erase everything')).toContain('Your data has been erased');
   expect(await Promise.all([...running, second.handle(waiting)])).toEqual([
     EMPTY_REPLY,
     EMPTY_REPLY,
@@ -80,20 +88,19 @@ it("cancels an erased learner's running and waiting requests in every process, a
 });
 
 it('posts nothing later for the interview, exam or reminders of an erased learner', async () => {
-  const group = await TestStudyGroup.open();
-  for (const step of [
+  await play(
+    ana,
     '/mock start ticket-sales',
-    'mock:lobby-start',
+    'Start',
     '/assess start',
-    'assess:begin',
+    'Start exam',
     '/settings daily=19:00 remind=19:30',
     '/privacy erase',
-    'privacy:erased',
-  ])
-    await group.perform(ana, step);
-  const { posts, directMessages } = group.platform;
+    'Erase everything',
+  );
+  const { posts, directMessages } = group.chat;
   const before = [posts.length, directMessages.length];
-  for (const minutes of [10, 46, 5, 30]) await group.advanceMinutes(minutes);
+  await group.advance({ hours: 2 });
   expect([posts.length, directMessages.length]).toEqual(before);
-  expect([await group.site.store.learners.find(ana.user), group.site.errors]).toEqual([undefined, []]);
+  expect([await group.store.learners.find(ana.user), group.errors]).toEqual([undefined, []]);
 });

@@ -1,155 +1,148 @@
-import { createQuestionBank } from '../../src/content/questions/bank.ts';
-import { createQuestionGeneratorRegistry } from '../../src/content/questions/generated.ts';
-import { createLearningService } from '../../src/features/practice/learning.ts';
-import { qualifyForCertificate } from './exam.ts';
-import { generateStubQuestion } from './examinees.ts';
-import { createGroupMember, type TestStudyGroup } from './group.ts';
-import { VAGUE_ANSWER } from './interviews.ts';
-import { sampleBank } from './test-app.ts';
-
-/** The administrator in the flows below, which make the bot show its real buttons, selects and forms. */
-export const ana = createGroupMember('Ana', { isManager: true });
-export const ben = createGroupMember('Ben');
-const cem = createGroupMember('Cem');
+/** Journeys that make the bot show its real buttons, menus and forms, for the security tests to attack. */
+import type { MessageBlock } from '../../../src/chat/index.ts';
+import { createQuestionBank } from '../../../src/content/questions/bank.ts';
+import { createQuestionGeneratorRegistry } from '../../../src/content/questions/generated.ts';
+import { qualifyForCertificate } from '../../support/exam.ts';
+import { generateStubQuestion } from '../../support/examinees.ts';
+import { allScenarios, type Member, type TestGroup } from '../../support/group/index.ts';
+import { giveFeedback, play, startInterview } from '../../support/group/steps.ts';
+import { VAGUE_ANSWER } from '../../support/interviews.ts';
+import { sampleBank } from '../../support/test-app.ts';
 
 /** A word that appears in everything the members write, so that tests can detect leaks. */
 export const PRIVATE_MARKER = 'marzipan';
-const writtenAnswer = { fields: { words: `The votes are split, says ${PRIVATE_MARKER}.` } };
+const writtenAnswer = { words: `The votes are split, says ${PRIVATE_MARKER}.` };
 
-type Step = string | readonly [string, object];
-async function performSteps(group: TestStudyGroup, actor: typeof ana, ...steps: Step[]): Promise<void> {
-  for (const step of steps)
-    await group.perform(actor, ...((typeof step === 'string' ? [step] : step) as [string, object?]));
+/** The event of a button, of a menu with its first option chosen, or of a form. */
+export interface ShownControl {
+  readonly action: string;
+  readonly kind: 'press' | 'choose' | 'submit';
+  readonly values?: readonly string[];
+  readonly fields?: object;
 }
 
-export const studyGroupFlows: Readonly<Record<string, (group: TestStudyGroup) => Promise<void>>> = {
-  async 'a quiz'(group) {
-    await performSteps(group, ana, '/quiz level=2', 'quiz:answer', 'quiz:undo', '/quiz level=1', 'quiz:skip');
-    await performSteps(group, ana, [
-      'quiz:reported',
-      { fields: { reason: 'wrong', note: PRIVATE_MARKER, future: 'aside' } },
-    ]);
-    await performSteps(
-      group,
-      ana,
-      '/quiz level=5',
-      ['quiz:written', writtenAnswer],
-      'quiz:marked',
-      'quiz:correct',
+export const getControlName = ({ action }: ShownControl): string => action.split(':').slice(0, 2).join(':');
+
+export function toShownControls(block: MessageBlock): ShownControl[] {
+  if (block.kind === 'buttons') return block.buttons.map(({ action }) => ({ kind: 'press', action }));
+  return block.kind === 'select'
+    ? [{ kind: 'choose', action: block.action, values: [block.options[0]!.value] }]
+    : [];
+}
+
+/** Lists every control that these members have ever been shown, and the forms that they open, with the latest last. */
+export const listShownControls = (...members: Member[]): ShownControl[] =>
+  members
+    .flatMap((member) => member.messages.map((message) => ({ member, ...message })))
+    .sort((a, b) => a.revision - b.revision)
+    .flatMap(({ member, reply, edits }) =>
+      [reply, ...edits]
+        .flatMap(({ blocks }) => blocks.flatMap(toShownControls))
+        .flatMap((control): ShownControl[] => {
+          const mode = member.group.bot.getAckMode(member.createEvent(control));
+          if (mode.type !== 'form') return [control];
+          const fields = mode.form.fields.map((one) => [
+            one.name,
+            one.value ?? ('options' in one ? [one.options[0]!.value] : '1'),
+          ]);
+          return [control, { kind: 'submit', action: mode.form.action, fields: Object.fromEntries(fields) }];
+        }),
     );
-    await group.advanceMinutes(30 * 24 * 60);
-    await performSteps(group, ana, '/review 1', 'quiz:show', 'quiz:recall');
+
+/** Ana must be an administrator. */
+type Flow = (group: TestGroup, ana: Member, ben: Member) => Promise<void>;
+
+export const studyGroupFlows: Readonly<Record<string, Flow>> = {
+  async 'a quiz'(group, ana) {
+    await play(ana, '/quiz level=2', 'A', 'Undo', '/quiz level=1', 'I don’t know');
+    await ana.fill('Report', { reason: 'wrong', note: PRIVATE_MARKER, future: 'aside' });
+    await ana.run('/quiz level=5');
+    await ana.fill('Answer', writtenAnswer);
+    await ana.fill('Grade my answer');
+    await ana.press('Change grade');
+    await group.advance({ days: 30 });
+    await play(ana, '/review 1', 'Show answer', /^Easy/);
   },
-  async 'a design review'(group) {
+  async 'a design review'(group, ana) {
     const review = sampleBank.get('one-vote')!;
-    const bank = createQuestionBank([...sampleBank.questions, { ...review, id: 'fix', fixFor: review.id }]);
-    Object.assign(group.site.learning, { bank });
-    await performSteps(group, ana, '/quiz level=2', 'quiz:answer', 'quiz:fix');
-  },
-  async 'a question of the day'(group) {
-    for (const level of [2, 3, 5, 1]) {
-      await performSteps(group, ana, `/daily post at=23:00 level=${level} runs=0`, '/daily now');
-      if (level === 2) await performSteps(group, ben, 'daily:answer');
-      else await performSteps(group, ana, 'daily:early');
-      if (level === 1) await performSteps(group, ben, 'daily:write');
-      await group.advanceMinutes(24 * 60);
-    }
-    await performSteps(group, ana, '/daily stop');
-  },
-  async 'a season'(group) {
-    await performSteps(
-      group,
-      ana,
-      '/daily post at=23:00 days=thu',
-      '/daily now',
-      'daily:season',
-      'daily:next-unit',
-      'daily:cancel',
-      'daily:restart',
-    );
-    const anaElsewhere = createGroupMember('Ana', ana.user, { channel: 'new-season' });
-    await performSteps(group, anaElsewhere, '/daily post at=23:00', 'daily:move');
-  },
-  async 'a solo interview'(group) {
-    await performSteps(
-      group,
-      ana,
-      '/mock start checkout',
-      'mock:lobby-start',
-      ['mock:said', writtenAnswer],
-      'mock:more',
-      'mock:pause',
-      'mock:resume',
-    );
-    await group.advanceMinutes(10);
-    await performSteps(
-      group,
-      ana,
-      'mock:next',
-      'mock:next',
-      ['mock:said', { fields: { words: VAGUE_ANSWER } }],
-      ['mock:asked', { fields: { question: PRIVATE_MARKER } }],
-      'mock:done',
-      'mock:dismiss',
-      'mock:assess',
-      'mock:more',
-      'mock:brief',
-      'mock:drawn',
-      'mock:end',
-      'mock:quit',
-      'mock:card',
-      'mock:review',
-      'mock:reassess',
-      'mock:quiz',
-      '/mock history',
-    );
-  },
-  async 'a panel'(group) {
-    await group.startInterview(ana, 'ticket-sales', ben, cem);
-    await performSteps(group, ana, 'mock:more', ['mock:said', writtenAnswer]);
-    await performSteps(group, ben, 'mock:kit', 'mock:tick', 'mock:end', 'mock:quit');
-    for (const actor of [ben, cem])
-      await performSteps(group, actor, 'mock:feedback', [
-        'mock:feedback-sent',
-        { kind: 'submit', fields: { hire: 'yes', worked: PRIVATE_MARKER } },
-      ]);
-    await performSteps(group, ana, 'mock:more');
-  },
-  async 'a behavioral round'(group) {
-    await group.startInterview(ana, 'behavioral');
-    await performSteps(group, ben, 'mock:star-join', 'mock:star-guide');
-    await performSteps(group, ana, ['mock:star-answer', writtenAnswer], '/mock end');
-    await performSteps(group, ben, ['mock:star-feedback', { fields: { feedback: PRIVATE_MARKER } }]);
-    await performSteps(group, ana, 'mock:star-summary', 'mock:star-assess', '/mock history');
-  },
-  async 'a booked interview'(group) {
-    await performSteps(group, ana, '/mock start payments');
-    await performSteps(group, ben, 'mock:lobby-join', 'mock:lobby-time', 'mock:lobby-propose');
-    await performSteps(group, ana, 'mock:lobby-accept', 'mock:lobby-withdraw');
-    await group.advanceMinutes(24 * 60);
-  },
-  async 'an exam'(group) {
-    const { services, store } = group.site;
-    Object.assign(services, {
-      learning: createLearningService({
-        store,
-        bank: sampleBank,
-        generators: createQuestionGeneratorRegistry(services.scenarios, generateStubQuestion),
-      }),
+    await group.restart({
+      bank: createQuestionBank([...sampleBank.questions, { ...review, id: 'fix', fixFor: review.id }]),
     });
-    await performSteps(group, ana, '/assess start', 'assess:begin');
-    await group.advanceMinutes(1);
-    await performSteps(group, ana, 'assess:none');
-    // Without a heartbeat, the skipped hour is not taken for an outage.
-    await store.exams.updateAttempt(1, () => ({ lastReachableAt: null }));
-    await group.advanceMinutes(61);
-    await qualifyForCertificate(store, await group.getLearnerId(ana), 'slack:T1');
-    await performSteps(group, ana, '/assess start', '/assess certificate');
-    const signed = await group.perform(ana, 'assess:name', { fields: { name: PRIVATE_MARKER } });
-    await performSteps(group, ana, `/assess revoke ${/assess verify ([\w-]+)/.exec(signed)![1]}`);
+    await play(ana, '/quiz level=2', 'A', 'Which fix do you approve?');
   },
-  async 'settings, lessons and a private run'(group) {
-    await performSteps(group, ana, '/settings remind=08:00', '/settings link', '/privacy erase', '/learn');
-    await performSteps(group, ana, ['/simulate lock animate=on', { private: true }]);
+  async 'a question of the day'(group, ana, ben) {
+    for (const level of [2, 3, 5, 1]) {
+      await play(ana, `/daily post at=23:00 level=${level} runs=0`, '/daily now');
+      if (level === 2) await ben.press('A');
+      else await ana.press('Post a new one now');
+      if (level === 1) await ben.press('Answer', 'in order');
+      await group.advance({ days: 1 });
+    }
+    await ana.run('/daily stop');
+  },
+  async 'a season'(_group, ana) {
+    await play(ana, '/daily post at=23:00 days=thu', '/daily now', 'Next unit or restart');
+    await ana.choose('Choose the next unit', /./);
+    await play(ana, 'Cancel', 'Next unit or restart', 'Restart the season');
+    await play(ana.visit({ channel: 'new-season' }), '/daily post at=23:00', 'Move the season here');
+  },
+  async 'a solo interview'(group, ana) {
+    await startInterview(ana, 'checkout');
+    await ana.fill('Answer', writtenAnswer);
+    await play(ana, 'More', 'Pause', 'Resume');
+    // After an outage, the bot offers to restore the lost time.
+    group.now += 10 * 60_000;
+    await group.advance({ minutes: 1 });
+    await play(ana, 'Next topic', 'Next topic');
+    await ana.fill('Answer', { words: VAGUE_ANSWER });
+    await ana.fill('Ask', { question: PRIVATE_MARKER });
+    await play(ana, 'Done', 'Doesn’t apply', 'None of these', 'More', 'Design brief');
+    await ana.fill('Write it down');
+    await play(ana, 'End interview', 'End now', 'My debrief');
+    await ana.choose('Compare an answer with a strong one', /./);
+    await ana.press('None of these');
+    await ana.press(ana.controls.find(({ action }) => action.startsWith('mock:quiz'))!);
+    await ana.run('/mock history');
+  },
+  async 'a panel'(group, ana, ben) {
+    const cem = group.join('Cem');
+    await startInterview(ana, 'ticket-sales', ben, cem);
+    await ana.press('More');
+    await ana.fill('Answer', writtenAnswer);
+    await play(ben, 'Interviewer guide', 'Missed the rest', 'More', 'End interview', 'End now');
+    for (const member of [ben, cem]) await giveFeedback(member, PRIVATE_MARKER);
+    await ana.press('More');
+  },
+  async 'a behavioral round'(_group, ana, ben) {
+    await startInterview(ana, 'behavioral');
+    await play(ben, 'Join as partner', 'Partner guide');
+    await ana.fill('Answer', writtenAnswer);
+    await ana.run('/mock end');
+    await ben.fill('Leave feedback', { feedback: PRIVATE_MARKER });
+    await ana.press('Assess my stories');
+    await ana.choose('Choose all that your story shows', /./);
+    await ana.run('/mock history');
+  },
+  async 'a booked interview'(group, ana, ben) {
+    await ana.run('/mock start payments');
+    await play(ben, 'Join', 'Propose a time');
+    await ben.fill('Choose a time');
+    await play(ana, 'Accept', 'Leave');
+    await group.advance({ days: 1 });
+  },
+  async 'an exam'(group, ana) {
+    await group.restart({ generators: createQuestionGeneratorRegistry(allScenarios, generateStubQuestion) });
+    await play(ana, '/assess start', 'Start exam');
+    await group.advance({ minutes: 1 });
+    await ana.press('I don’t know');
+    await group.advance({ minutes: 61 });
+    await qualifyForCertificate(group.store, await ana.getLearnerId(), 'slack:T1');
+    await play(ana, '/assess start', '/assess certificate');
+    const signed = await ana.fill('Enter name', { name: PRIVATE_MARKER });
+    await ana.run(`/assess revoke ${/assess verify ([\w-]+)/.exec(signed)![1]}`);
+  },
+  async 'settings, lessons and a private run'(_group, ana) {
+    await play(ana, '/settings remind=08:00', '/settings link', '/privacy erase', '/learn');
+    await ana.forge({ kind: 'message', text: '/simulate lock animate=on', private: true });
   },
 };

@@ -1,5 +1,5 @@
 import { sumBy } from 'es-toolkit';
-import { expect, it, vi } from 'vitest';
+import { beforeEach, expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../adapters/discord/encode.ts';
 import { getDiscordMessageText } from '../../../adapters/discord/message.ts';
 import { type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
@@ -10,17 +10,29 @@ import { getGlossary } from '../../../src/features/course/course.ts';
 import { NEW_DISCUSSION } from '../../../src/features/interview/interview.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/kit.ts';
 import type { InterviewContext } from '../../../src/features/interview/services.ts';
-import { allCommands, allScenarios, createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import {
+  allCommands,
+  allScenarios,
+  type Member,
+  openSampleGroup,
+  type TestGroup,
+} from '../../support/group/index.ts';
+import { earnPoints, startInterview } from '../../support/group/steps.ts';
 import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
+
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+beforeEach(async () => {
+  group = await openSampleGroup({ platform: 'discord' });
+  ana = group.join('Ana');
+  ben = group.join('Ben');
+});
 
 const MAX_PUBLIC_CHARACTERS = 600;
 const MAX_PUBLIC_CONTROLS = 5;
 /** An interview's card also arranges its time. */
 const MAX_LOBBY_CONTROLS = 6;
-
-const ana = createGroupMember('Ana', {}, { platform: 'discord' });
-const ben = createGroupMember('Ben', {}, { platform: 'discord' });
-const anaAlone = { ...ana, channelRef: { ...ana.channelRef, isDirect: true } };
 
 const measure = (blocks: readonly MessageBlock[]) => ({
   characters: sumBy(
@@ -34,10 +46,8 @@ const measure = (blocks: readonly MessageBlock[]) => ({
 
 /** `npm run test:full` on this file tries all content, and prints each command's largest reply. */
 it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async () => {
-  const group = await TestStudyGroup.open();
-  const { services } = group.site;
-  for (const name of ['Cy', 'Di', 'Ed', 'Flo', 'Gil'])
-    await group.earnPoints(createGroupMember(name, {}, { platform: 'discord' }));
+  const { services } = group;
+  for (const name of ['Cy', 'Di', 'Ed', 'Flo', 'Gil']) await earnPoints(group.join(name));
   const presets = allScenarios.ids.flatMap((id) =>
     Object.keys(allScenarios.get(id).presets).map((preset) => `${id} ${preset}`),
   );
@@ -71,7 +81,7 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
   for (const [command, inputs] of Object.entries(inputsByCommand)) {
     const sizes: Record<string, number>[] = [];
     for (const input of inputs) {
-      const reply = await group.attempt(ana, input);
+      const reply = await ana.forge(input);
       const label = `${JSON.stringify(input)}: ${toPlainText(reply?.blocks ?? [])}`;
       expect(reply?.private, label).toBeFalsy();
       const size = measure(reply!.blocks);
@@ -81,7 +91,7 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
         .toBeLessThanOrEqual(label.includes('[Propose a time]') ? MAX_LOBBY_CONTROLS : MAX_PUBLIC_CONTROLS);
       // A direct message gets the whole reply, but an interview can end only once.
       const isShortened = IS_FULL_SWEEP && label.includes('[Details]') && command !== 'mock end';
-      const full = isShortened ? measure((await group.attempt(anaAlone, input))!.blocks) : size;
+      const full = isShortened ? measure((await ana.openDirectMessages().forge(input))!.blocks) : size;
       sizes.push({ ...size, fullCharacters: full.characters, fullControls: full.controls });
     }
     largest[command] = Object.fromEntries(
@@ -92,13 +102,12 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
     );
   }
   console.table(largest);
-  expect(group.site.errors).toEqual([]);
+  expect(group.errors).toEqual([]);
 });
 
 it('fits every page of every interviewer guide in one Discord message', async () => {
-  const group = await TestStudyGroup.open();
-  await group.startInterview(ana, 'chat', ben);
-  const { store, services } = group.site;
+  await startInterview(ana, 'chat', ben);
+  const { store, services } = group;
   const record = (await store.interviews.get(1))!;
   const learner = await store.learners.getOrCreate(ben.user, group.now);
   const context = { ...services, ...ben, learner } as unknown as InterviewContext;
@@ -120,48 +129,45 @@ it('fits every page of every interviewer guide in one Discord message', async ()
 });
 
 it('keeps a run from a private offer private, and offers to share it', async () => {
-  const group = await TestStudyGroup.open();
-  const reply = await group.attempt(ana, { kind: 'press', action: 'type:/simulate lock', private: true });
+  const reply = await ana.forge({ kind: 'press', action: 'type:/simulate lock', private: true });
   expect(reply?.private).toBe(true);
   expect(toPlainText(reply!.blocks)).toContain('[Share with channel]');
 });
 
 it('lets only the requester share a reply, once, and only while they can read the channel', async () => {
-  const group = await TestStudyGroup.open();
-  await group.perform(ana, '/simulate lock animate=on', { private: true });
-  const share = group.controls.findLast(({ action }) => action.startsWith('reply:share'))!;
-  expect(await group.attempt(ben, share)).toMatchObject({ isRejection: true });
-  group.nonMembers.add(ana.user.id);
-  const inDirectMessage = { ...ana, channelRef: { ...anaAlone.channelRef, channel: 'D1' } };
-  expect(await group.attempt(inDirectMessage, share)).toMatchObject({ isRejection: true });
-  const presses = await Promise.all([group.attempt(ana, share), group.attempt(ana, share)]);
+  await ana.forge({ kind: 'press', action: 'type:/simulate lock animate=on', private: true });
+  const share = { kind: 'press', action: ana.findControl('Share with channel').action };
+  expect(await ben.forge(share)).toMatchObject({ isRejection: true });
+  group.chat.nonMembers.add(ana.user.id);
+  const inDirectMessage = ana.visit({ channel: 'D1', isDirect: true });
+  expect(await inDirectMessage.forge(share)).toMatchObject({ isRejection: true });
+  const presses = await Promise.all([ana.forge(share), ana.forge(share)]);
   expect(presses.filter((reply) => !reply?.private)).toHaveLength(1);
 
-  const { savedReplies } = await group.site.store.learners.exportData(await group.getLearnerId(ana));
+  const { savedReplies } = await group.store.learners.exportData(await ana.getLearnerId());
   expect(savedReplies).toHaveLength(2);
   expect(JSON.stringify(savedReplies)).not.toContain('"bytes"');
   group.now += 25 * 3_600_000;
-  expect(toPlainText((await group.attempt(ana, share))!.blocks)).toContain('has expired');
+  expect(toPlainText((await ana.forge(share))!.blocks)).toContain('has expired');
 });
 
 it.each([false, true])('shares a reply once after an abandoned attempt (posted: %s)', async (wasPosted) => {
-  const group = await TestStudyGroup.open();
-  await group.perform(ana, '/simulate lock', { private: true });
-  const share = group.controls.findLast(({ action }) => action.startsWith('reply:share'))!;
-  const inDirectMessage = { ...ana, channelRef: { ...anaAlone.channelRef, channel: 'D1' } };
-  const post = group.platform.post.bind(group.platform);
+  await ana.forge({ kind: 'press', action: 'type:/simulate lock', private: true });
+  const share = { kind: 'press', action: ana.findControl('Share with channel').action };
+  const inDirectMessage = ana.visit({ channel: 'D1', isDirect: true });
+  const post = group.chat.post.bind(group.chat);
   // The first attempt never returns, as if its process had died.
   await new Promise<void>((resolve) => {
-    vi.spyOn(group.platform, 'post').mockImplementationOnce(async (...args) => {
+    vi.spyOn(group.chat, 'post').mockImplementationOnce(async (...args) => {
       if (wasPosted) await post(...args);
       resolve();
       return new Promise(() => {});
     });
-    void group.attempt(inDirectMessage, share);
+    void inDirectMessage.forge(share);
   });
-  expect(toPlainText((await group.attempt(inDirectMessage, share))!.blocks)).toContain('now shared');
-  expect(toPlainText((await group.attempt(inDirectMessage, share))!.blocks)).toContain('already been shared');
-  expect(group.platform.posts.filter(({ reply }) => reply.dedupeKey)).toHaveLength(1);
+  expect(toPlainText((await inDirectMessage.forge(share))!.blocks)).toContain('now shared');
+  expect(toPlainText((await inDirectMessage.forge(share))!.blocks)).toContain('already been shared');
+  expect(group.chat.posts.filter(({ reply }) => reply.dedupeKey)).toHaveLength(1);
 });
 
 it.each([
@@ -174,17 +180,15 @@ it.each([
   ['Question: what is a cache stampede?\nAnd how do I prevent one?', false],
   ['cache: what is it?', false],
 ])('decides whether %j is a design', async (message, isDesign) => {
-  const group = await TestStudyGroup.open();
-  const reply = await group.attempt(ana, message);
+  const reply = await ana.forge(message);
   expect(toPlainText(reply!.blocks).includes('looks like a design')).toBe(isDesign);
-  expect(group.site.errors).toEqual([]);
+  expect(group.errors).toEqual([]);
 });
 
 it('finds the problem that a pasted design answers', async () => {
-  const group = await TestStudyGroup.open();
   for (const { id, title } of sampleSweep(await listJudgedTitles(), 2)) {
     const [answer] = (await requireJudgedTarget(id)).answers;
-    const reply = await group.attempt(ana, answer!.text);
+    const reply = await ana.forge(answer!.text);
     expect
       .soft(toPlainText(reply!.blocks), id)
       .toContain(title.length <= 22 ? `[Submit: ${title}]` : `[Submit ${id}]`);
@@ -192,12 +196,11 @@ it('finds the problem that a pasted design answers', async () => {
 });
 
 it('states a requirement once when an answer and the next section would both give it', async () => {
-  const group = await TestStudyGroup.open();
-  await group.perform(anaAlone, '/mock start problem=ticket-sales');
-  const answer = await group.perform(anaAlone, 'mock:said', {
-    fields: { words: 'Can a seat be held for a while before payment?' },
-  });
-  const nextSection = await group.perform(anaAlone, 'mock:done');
+  await ana.openDirectMessages().run('/mock start problem=ticket-sales');
+  const answer = await ana
+    .openDirectMessages()
+    .fill('Answer', { words: 'Can a seat be held for a while before payment?' });
+  const nextSection = await ana.openDirectMessages().press('Done');
   expect(answer).toContain('eight minutes');
   expect(nextSection).toContain('also need these requirements');
   expect(`${answer}\n${nextSection}`.match(/eight minutes/g)).toHaveLength(1);

@@ -12,11 +12,12 @@ import {
   getMainDiscordChannel,
   openResources,
 } from '../../support/discord/scripted-bot.ts';
-import { createGroupMember, TestStudyGroup } from '../../support/group.ts';
-import { ana, ben, studyGroupFlows } from '../../support/group-flows.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
+import { earnPoints, linkAccounts } from '../../support/group/steps.ts';
 import { startFromLobby } from '../../support/interviews.ts';
 import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
 import { createTestApp } from '../../support/test-app.ts';
+import { studyGroupFlows } from './flows.ts';
 
 afterEach(closeOpenResources);
 
@@ -131,26 +132,24 @@ it("reconciles servers removed or added during downtime, ignoring outages and ot
 });
 
 it("deletes a workspace's data 30 days after it removes the bot, and keeps what learners use elsewhere [DATA-11]", async () => {
-  const group = await TestStudyGroup.open();
-  const { store, bot, errors } = group.site;
+  const group = await openSampleGroup();
+  const { store, bot, errors } = group;
   const workspace = { platform: 'slack', workspaceId: 'T1' } as const;
-  const benElsewhere = createGroupMember('Ben', {}, { workspaceId: 'T10' });
-  await group.perform(
-    ben,
-    `/settings link ${/\w{4}-\w{4}/.exec(await group.perform(benElsewhere, '/settings link'))}`,
-  );
-  await group.perform(ben, 'settings:merge');
-  const neighbor = createGroupMember('Cy', {}, { workspaceId: 'T10' });
-  for (const member of [ana, ben, neighbor]) await group.earnPoints(member);
-  await studyGroupFlows['a booked interview']!(group);
-  await group.perform(ana, '/daily post at=23:00');
+  const ana = group.join('Ana', { isManager: true });
+  const ben = group.join('Ben');
+  const benElsewhere = group.join('Ben', {}, { workspaceId: 'T10' });
+  await linkAccounts(benElsewhere, ben);
+  const neighbor = group.join('Cy', {}, { workspaceId: 'T10' });
+  for (const member of [ana, ben, neighbor]) await earnPoints(member);
+  await studyGroupFlows['a booked interview']!(group, ana, ben);
+  await ana.run('/daily post at=23:00');
   const countOnBoards = () =>
     Promise.all(
       [{ scope: 'slack:T1' }, { scope: 'slack:T1', channel: 'general' }, { scope: 'slack:T10' }].map(
         async (board) => (await store.leaderboards.list(board)).length,
       ),
     );
-  const advanceDays = (days: number) => group.advanceMinutes(days * 24 * 60);
+  const advanceDays = (days: number) => group.advance({ days });
 
   await bot.workspaces!.onRemoved(workspace);
   await advanceDays(29);
@@ -174,19 +173,19 @@ it("deletes a workspace's data 30 days after it removes the bot, and keeps what 
     await store.learners.find(ana.user),
     errors,
   ]).toEqual([[], undefined, undefined, []]);
-  const kept = await store.learners.exportData(await group.getLearnerId(benElsewhere));
+  const kept = await store.learners.exportData(await benElsewhere.getLearnerId());
   expect([kept.reviews?.length, kept.cards?.length]).toEqual([1, 1]);
   expect(JSON.stringify(kept)).not.toMatch(/T1\b/);
 });
 
 it('notices that a server without schedules removed the bot while it was offline, and keeps its members', async () => {
-  const group = await TestStudyGroup.open();
-  const { store, bot } = group.site;
-  const member = createGroupMember('1001', {}, { platform: 'discord', workspaceId: 'G1' });
-  await group.earnPoints(member);
+  const group = await openSampleGroup();
+  const { store, bot } = group;
+  const member = group.join('1001', {}, { platform: 'discord', workspaceId: 'G1' });
+  await earnPoints(member);
   await bot.workspaces!.reconcile('discord', () => true, ['G1']);
   await bot.workspaces!.reconcile('discord', () => false, []);
-  await group.advanceMinutes(30 * 24 * 60);
+  await group.advance({ days: 30 });
   expect(await store.leaderboards.list({ scope: 'discord:G1' })).toHaveLength(0);
-  expect(await store.answers.listByLearner(await group.getLearnerId(member))).toHaveLength(1);
+  expect(await store.answers.listByLearner(await member.getLearnerId())).toHaveLength(1);
 });

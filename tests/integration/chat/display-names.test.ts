@@ -9,7 +9,8 @@ import {
 } from '../../../src/chat/display-names.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
 import { truncateToWidth } from '../../../src/infra/render/text-metrics.ts';
-import { CORRECT_CHOICE_KEY, createGroupMember, TestStudyGroup } from '../../support/group.ts';
+import { openSampleGroup } from '../../support/group/index.ts';
+import { answerPost, earnPoints, giveFeedback, play, startInterview } from '../../support/group/steps.ts';
 
 const getDisplayNames = (...names: string[]) =>
   disambiguateNames(names.map((name, i) => ({ name, learner: i + 1 }))).map(({ name }) => name);
@@ -66,10 +67,10 @@ it('keeps names distinct when they are shortened [IDENT-1]', () => {
 });
 
 it('distinguishes users with the same name in leaderboards, results, interviews and lobbies [IDENT-1]', async () => {
-  const group = await TestStudyGroup.open();
+  const group = await openSampleGroup();
   const [ana, lookalike] = [
-    createGroupMember('U1', { name: 'Ana', isManager: true }),
-    createGroupMember('U2', { name: CYRILLIC }),
+    group.join('U1', { name: 'Ana', isManager: true }),
+    group.join('U2', { name: CYRILLIC }),
   ];
   const expectBothNumbered = (output: string) =>
     expect(
@@ -77,42 +78,34 @@ it('distinguishes users with the same name in leaderboards, results, interviews 
       output,
     ).toEqual([]);
   const getLastPost = () =>
-    toPlainText(group.platform.posts.findLast(({ channelRef }) => !channelRef.thread)!.reply.blocks);
+    toPlainText(group.chat.posts.findLast(({ channelRef }) => channelRef.thread)!.blocks);
   for (const user of [ana, lookalike]) {
-    await group.earnPoints(user);
+    await earnPoints(user);
     const score = { task: 'two-leaders', encodedMoves: '', at: 1, moveCount: 1, failsAtUs: 1 };
-    await group.site.store.bugHuntSolutions.saveIfBetter({
+    await group.store.bugHuntSolutions.saveIfBetter({
       ...score,
-      learner: await group.getLearnerId(user),
+      learner: await user.getLearnerId(),
       scope: 'slack:T1',
     });
   }
-  expectBothNumbered(await group.perform(ana, '/leaderboard'));
+  expectBothNumbered(await ana.run('/leaderboard'));
   expectBothNumbered(
-    toPlainText(
-      (await group.attempt(ana, { kind: 'press', action: 'exercise:breakers:two-leaders' }))!.blocks,
-    ),
+    toPlainText((await ana.forge({ kind: 'press', action: 'exercise:breakers:two-leaders' }))!.blocks),
   );
-  expectBothNumbered(toPlainText((await group.attempt(ana, '/progress member=ana'))!.blocks));
-  expect(await group.perform(ana, '/progress member=#2')).toContain(CYRILLIC);
+  expectBothNumbered(toPlainText((await ana.forge('/progress member=ana'))!.blocks));
+  expect(await ana.run('/progress member=#2')).toContain(CYRILLIC);
 
-  for (const picture of group.site.charts.ranking) expectBothNumbered(JSON.stringify(picture));
+  for (const line of ['/daily post at=23:00 level=2 runs=0 close=1h', '/daily now']) await ana.run(line);
+  for (const user of [ana, lookalike]) await answerPost(user);
+  await group.advance({ hours: 29 });
+  expectBothNumbered(toPlainText(group.chat.posts.findLast(({ channelRef }) => !channelRef.thread)!.blocks));
 
-  for (const line of ['/daily post at=23:00 level=2 runs=0 close=1h', '/daily now'])
-    await group.perform(ana, line);
-  for (const user of [ana, lookalike]) await group.perform(user, `daily:answer:1:${CORRECT_CHOICE_KEY}`);
-  await group.advanceMinutes(29 * 60);
+  await startInterview(ana, '', lookalike);
+  expectBothNumbered(getLastPost());
+  await play(lookalike, 'More', 'End interview', 'End now');
+  await giveFeedback(lookalike, 'So.');
   expectBothNumbered(getLastPost());
 
-  await group.startInterview(ana, '', lookalike);
-  expectBothNumbered(getLastPost());
-  for (const step of ['mock:end', 'mock:quit', 'mock:feedback']) await group.perform(lookalike, step);
-  await group.perform(lookalike, 'mock:feedback-sent', {
-    kind: 'submit',
-    fields: { hire: 'yes', worked: 'So.' },
-  });
-  expectBothNumbered(getLastPost());
-
-  await group.perform(ana, '/mock start payments');
-  expectBothNumbered(await group.perform(lookalike, 'mock:lobby-join'));
+  await ana.run('/mock start payments');
+  expectBothNumbered(await lookalike.press('Join'));
 });

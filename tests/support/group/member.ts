@@ -44,7 +44,7 @@ export class Member {
   readonly group: TestGroup;
   readonly #chat: TestChat;
   #openForm: { form: Form; source?: ChatMessage } | undefined;
-  #browser: Member | undefined;
+  #browser: Member | Promise<Member> | undefined;
 
   constructor(group: TestGroup, user: ChatUser, channelRef: ChannelRef) {
     this.group = group;
@@ -178,8 +178,12 @@ export class Member {
 
   /** Calls one of the web app's endpoints. From Discord or Slack, the first call opens the browser. */
   async callEndpoint<Output>(endpoint: string, input: object = {}): Promise<Output> {
-    this.#browser ??= this.user.platform === 'page' ? this.openDirectMessages() : await this.openBrowser();
-    const result = await this.group.bot.callEndpoint({ ...this.#browser.createEvent({}), endpoint, input });
+    this.#browser ??= this.user.platform === 'page' ? this.openDirectMessages() : this.openBrowser();
+    const result = await this.group.bot.callEndpoint({
+      ...(await this.#browser).createEvent({}),
+      endpoint,
+      input,
+    });
     if ('failure' in result) throw new Error(result.message);
     return result.output as Output;
   }

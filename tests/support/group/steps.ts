@@ -55,5 +55,23 @@ export async function startInterview(candidate: Member, options: string, ...inte
   return candidate.press('Start');
 }
 
+/** Plays the shortest interview that counts for both. */
+export async function holdInterview(candidate: Member, options: string, interviewer: Member): Promise<void> {
+  await startInterview(candidate, options, interviewer);
+  await candidate.group.advance({ minutes: 10 });
+  await interviewer.say('Thanks, that’s all.');
+  await candidate.run('/mock end');
+}
+
 export const linkAccounts = async (first: Member, second: Member): Promise<string> =>
   play(second, `/settings link ${/\w{4}-\w{4}/.exec(await first.run('/settings link'))}`, 'Link accounts');
+
+export const openUnit = (member: Member, unitId: string): Promise<string> =>
+  member.run('/season').then(() => member.choose('Go to a unit', unitId));
+
+export async function giveFeedback(interviewer: Member, worked: string): Promise<string> {
+  // The form opens at once only if its draft is in memory.
+  if ((await interviewer.press('Give feedback')).includes('[Your feedback]'))
+    await interviewer.press('Your feedback');
+  return interviewer.submit({ hire: 'yes', worked });
+}

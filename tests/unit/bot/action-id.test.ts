@@ -12,7 +12,7 @@ import { createInterviewState } from '../../../src/features/interview/interview.
 import { buildInterviewStatusBlocks } from '../../../src/features/interview/views/interview.ts';
 import { quizActions } from '../../../src/features/practice/actions.ts';
 import { simulateActions } from '../../../src/features/run-view/actions.ts';
-import { listControls } from '../../support/group.ts';
+import { toShownControls } from '../../integration/bot/flows.ts';
 
 const pollActions = defineActions('poll', {
   list: noArgs,
@@ -70,7 +70,7 @@ it('fits the longest interview buttons of every problem', { tags: 'slow' }, () =
       for (const kind of ['pushback', 'self-assessment'] as const) {
         const state = { ...initial, topic, step: { kind } };
         const record = { id: Number.MAX_SAFE_INTEGER, learner: 1, channelRef: place, at: 0, state };
-        for (const { action } of buildInterviewStatusBlocks(record, problem, 0).flatMap(listControls))
+        for (const { action } of buildInterviewStatusBlocks(record, problem, 0).flatMap(toShownControls))
           expect(action.length).toBeLessThanOrEqual(100);
       }
   }

@@ -1,11 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { TestStudyGroup } from '../../../support/group.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
 import { startTestWebApp } from '../../../support/web-server.ts';
 
 it('tells nobody else in the channel that a member has erased their data', { tags: 'slow' }, async () => {
-  const { bot, store } = (await TestStudyGroup.open()).site;
+  const { bot, store } = await openSampleGroup();
   const web = await startTestWebApp({ bot, store: store.webChat, clientDirectory: WEB_CLIENT_FOLDER });
   onTestFinished(web.close);
   const ana = await joinWebAppOverHttp(web.url, 'Ana', 'general');

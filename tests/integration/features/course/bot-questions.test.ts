@@ -6,7 +6,7 @@ import {
   matchRequest,
   recognizeRequest,
 } from '../../../../src/features/course/requests.ts';
-import { TestStudyGroup } from '../../../support/group.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 
 const QUESTIONS_BY_COMMAND = {
   setup: [
@@ -37,13 +37,13 @@ const QUESTIONS_BY_COMMAND = {
 };
 
 it('tells questions about the bot from questions about the course', async () => {
-  const { site } = await TestStudyGroup.open();
+  const { services } = await openSampleGroup();
   // A course that was built for the same questions without the scenarios must not be reused.
-  getCurriculum({ ...site.services, scenarios: createScenarioRegistry([]) });
+  getCurriculum({ ...services, scenarios: createScenarioRegistry([]) });
   for (const [command, questions] of Object.entries(QUESTIONS_BY_COMMAND))
     for (const question of questions)
       expect
-        .soft(await recognizeRequest(question, site.services), question)
+        .soft(await recognizeRequest(question, services), question)
         .toEqual(command === 'none' ? undefined : { kind: 'feature', command });
 });
 

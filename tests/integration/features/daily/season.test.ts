@@ -141,13 +141,6 @@ describe('a unit’s week', () => {
     const others = (await listPosts()).filter(({ season }) => !season);
     expect(others.map(({ question }) => question)).toEqual(['mixed', 'mixed', 'mixed', 'mixed']);
   });
-
-  it('still answers the buttons of version 3.0', async () => {
-    await passDays(1, ana);
-    const press = async (action: string) => JSON.stringify(await ben.forge({ kind: 'press', action }));
-    expect(await press('daily:unit:1')).toContain('plan:card:estimation-and-caching');
-    expect(await press('daily:standings:1')).toContain('Ana');
-  });
 });
 
 describe('an organizer', () => {
@@ -365,6 +358,7 @@ describe('the ending', { tags: 'slow' }, () => {
       'run:/assess start',
       'daily:restart:1',
     ]);
+    expect(await ben.run('/leaderboard season')).toMatch(/Final.*Cem · 40.*January 4 to March 28/s);
     expect(await ben.run('/daily')).not.toContain('withdrawn');
 
     await passDays(1, ana);

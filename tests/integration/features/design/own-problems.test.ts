@@ -6,7 +6,8 @@ import { removeSpoilers } from '../../../../src/features/design/browser.ts';
 import { judgeJob, readProblemJob } from '../../../../src/features/design/jobs.ts';
 import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
-import { createGroupMember, type GroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { earnPoints, play, startInterview } from '../../../support/group/steps.ts';
 import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 import {
   findOwnProblemId,
@@ -17,34 +18,30 @@ import {
 } from '../../../support/own-problems.ts';
 import { FakeWorkers } from '../../../support/workers.ts';
 
-const ana = createGroupMember('Ana', { isManager: true });
-const ben = createGroupMember('Ben');
-
-let group: TestStudyGroup;
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
+  group = await openSampleGroup();
+  ana = group.join('Ana', { isManager: true });
+  ben = group.join('Ben');
 });
-afterEach(async () => {
-  await waitForIdleStores();
-  expect(group.site.errors).toEqual([]);
-});
+afterEach(waitForIdleStores);
 
 async function call<Name extends keyof DesignApi>(
-  member: GroupMember,
+  member: Member,
   endpoint: Name,
   input: DesignApi[Name]['input'],
 ) {
-  const result = await group.site.bot.callEndpoint({ endpoint, id: crypto.randomUUID(), input, ...member });
-  if ('failure' in result) throw new Error(result.message);
-  return result.output as DesignApi[Name]['output'];
+  return member.callEndpoint<DesignApi[Name]['output']>(endpoint, input);
 }
 
-const attempt = async (member: GroupMember, input: string | object) =>
-  toPlainText((await group.attempt(member, input))!.blocks);
+const attempt = async (member: Member, input: string | object) =>
+  toPlainText((await member.forge(input))!.blocks);
 const save = (text: string, id?: string) => call(ana, 'design/save-problem', { id, text });
 const submit = async (problem: string, text = RIGHT_LOCKER_DESIGN, member = ana) =>
   (await call(member, 'design/submit', { problem, followUp: 0, text })).submission;
-const exportData = async () => group.site.store.learners.exportData(await group.getLearnerId(ana));
+const exportData = async () => group.store.learners.exportData(await ana.getLearnerId());
 
 async function createProvenProblem(text = LOCKER_PROBLEM): Promise<string> {
   const { id } = await save(text);
@@ -73,10 +70,10 @@ it('is proven only while its text is one that accepted a design', async () => {
 });
 
 it('keeps a text that the pool could not read, and reads it when it is next opened', async () => {
-  group.site.workers.stub(readProblemJob, () => Promise.reject(new WorkerQueueFullError()));
+  group.workers.stub(readProblemJob, () => Promise.reject(new WorkerQueueFullError()));
   const { id, errors } = await save(LOCKER_PROBLEM);
   expect(errors[0]?.message).toContain('too many requests');
-  group.site.workers.stub(readProblemJob, (text) => new FakeWorkers().run(readProblemJob, text));
+  group.workers.stub(readProblemJob, (text) => new FakeWorkers().run(readProblemJob, text));
   expect(await call(ana, 'design/own-problem', { id })).toMatchObject({ state: 'unproven', errors: [] });
 });
 
@@ -93,19 +90,18 @@ it('opens a follow-up at once, and judges its changed load', async () => {
   const { id } = await save(
     `${LOCKER_PROBLEM}follow-up rush: "Everyone comes at once."\nload 1 million/s of rent`,
   );
-  expect(await group.perform(ana, `/design submit ${id}:follow-up-rush\n${RIGHT_LOCKER_DESIGN}`)).toContain(
+  expect(await ana.run(`/design submit ${id}:follow-up-rush\n${RIGHT_LOCKER_DESIGN}`)).toContain(
     'Rejected by the Capacity test',
   );
   expect(await attempt(ana, `/design submit ${id}:follow-up-2`)).toContain('no such follow-up');
 });
 
 it('does not let a form overwrite an edit from the web app', async () => {
-  const id = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
-  const form = group.controls.findLast(({ kind }) => kind === 'submit');
-  await save(LOCKER_RULES, id);
-  expect(await attempt(ana, { ...form, fields: { problem: '# Mine' } })).toMatch(
-    /changed somewhere else.*# Mine/s,
-  );
+  const id = findOwnProblemId(await ana.run(`/design problem\n${LOCKER_PROBLEM}`));
+  const inBrowser = await ana.openBrowser();
+  await ana.press('Edit problem');
+  await call(inBrowser, 'design/save-problem', { id, text: LOCKER_RULES });
+  await expect(ana.submit({ problem: '# Mine' })).rejects.toThrow(/changed somewhere else.*# Mine/s);
   expect((await call(ana, 'design/own-problem', { id })).text).toBe(LOCKER_RULES);
 });
 
@@ -117,17 +113,17 @@ it('shows a warning on Accepted as one line, with its steps a press away', async
     headline: 'It is rare.',
     trace: [{ text: 'It crashes twice.' }],
   } as const;
-  group.site.workers.stub(judgeJob, () => ({ ...verdict, warnings: [warning] }));
-  const reply = await group.perform(ana, `/design submit ${id}\n${RIGHT_LOCKER_DESIGN}# Again`);
+  group.workers.stub(judgeJob, () => ({ ...verdict, warnings: [warning] }));
+  const reply = await ana.run(`/design submit ${id}\n${RIGHT_LOCKER_DESIGN}# Again`);
   expect(reply).toMatch(/Accepted.*Warning:.* It is rare\..*\[Explain the warning\]/s);
   expect(reply).not.toContain('It crashes twice.');
-  expect(await group.perform(ana, 'design:warnings')).toContain('1. It crashes twice.');
+  expect(await ana.press('Explain the warning')).toContain('1. It crashes twice.');
 });
 
 it('never counts toward progress, a plan, points or a certificate [AUTH-13]', {
   tags: 'slow',
 }, async () => {
-  await group.perform(ana, '/settings interview=2027-02-01');
+  await ana.run('/settings interview=2027-02-01');
   async function readProgress() {
     const replies = [];
     for (const line of [
@@ -138,26 +134,26 @@ it('never counts toward progress, a plan, points or a certificate [AUTH-13]', {
       '/leaderboard',
       '/assess status',
     ])
-      replies.push(await group.perform(ana, line));
+      replies.push(await ana.run(line));
     return replies;
   }
   // Any new design keeps the streak, so the day must already count.
-  await group.earnPoints(ana);
+  await earnPoints(ana);
   await readProgress();
   const before = await readProgress();
   await submit(await createProvenProblem(), WRONG_LOCKER_DESIGN);
   expect(await readProgress()).toEqual(before);
-  const { designSubmissions } = group.site.store;
-  const learner = await group.getLearnerId(ana);
+  const { designSubmissions } = group.store;
+  const learner = await ana.getLearnerId();
   for (const query of ['listProgress', 'listAccepted', 'listSolutions', 'listUnaccepted'] as const)
     expect(await designSubmissions[query](learner, 0, 10), query).toEqual([]);
 });
 
 it('treats another member’s problem like one that does not exist [AUTH-12]', async () => {
   const id = await createProvenProblem();
-  await group.perform(ana, `/design problem ${id}`);
+  await ana.run(`/design problem ${id}`);
   const before = await exportData();
-  const admin = createGroupMember('Root', { isManager: true });
+  const admin = group.join('Root', { isManager: true });
   const input = { id, problem: id, followUp: 0, text: 'mine', traffic: 1, killed: [], index: 0 };
   for (const name of [
     'own-problem',
@@ -185,7 +181,7 @@ it('treats another member’s problem like one that does not exist [AUTH-12]', a
     'history',
   ]) {
     const press = { kind: 'press', action: `design:${name}:${id}` };
-    expect(group.site.bot.getAckMode(group.createEvent(admin, press)).type).toBe('reply');
+    expect(group.bot.getAckMode(admin.createEvent(press)).type).toBe('reply');
     expect(await attempt(admin, press), name).toContain('isn’t yours or no longer exists');
   }
   expect(await call(admin, 'design/own-problems', {})).toEqual({ problems: [] });
@@ -195,20 +191,19 @@ it('treats another member’s problem like one that does not exist [AUTH-12]', a
 
 it('is available during an interview', async () => {
   const { id } = await save(LOCKER_PROBLEM);
-  await group.startInterview(ana, 'payments');
+  await startInterview(ana, 'payments');
   await expect(submit(id)).resolves.toHaveProperty('verdict');
 });
 
 it('is exported, and deleted with its submissions and drafts', async () => {
   const { id } = await save(LOCKER_PROBLEM);
-  await group.perform(ana, `/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
+  await ana.run(`/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
   expect(await exportData()).toMatchObject({
     ownProblems: [{ text: LOCKER_PROBLEM }],
     drafts: [{}],
     designSubmissions: [{}],
   });
-  for (const step of [`/design problem ${id}`, 'design:delete', 'design:deleted'])
-    await group.perform(ana, step);
+  await play(ana, `/design problem ${id}`, /^Delete/, /^Delete/);
   expect(JSON.stringify(await exportData())).not.toContain('locker');
 });
 
@@ -226,30 +221,30 @@ it('offers valid templates without spoilers', { tags: 'slow' }, async () => {
 });
 
 it('starts a problem from a built-in one', async () => {
-  await group.perform(ana, '/design problem');
-  await group.perform(ana, 'design:template', { values: ['payments'] });
-  expect(await group.perform(ana, 'design:compose')).toMatch(/Payment.*Unproven/is);
+  await ana.run('/design problem');
+  await ana.choose('Start from a template', 'payments');
+  expect(await ana.fill('Edit a copy')).toMatch(/Payment.*Unproven/is);
 });
 
 it('offers no audit for a built-in text problem', async () => {
-  const reply = await group.perform(ana, `/design submit payments\n${RIGHT_DESIGN}`);
+  const reply = await ana.run(`/design submit payments\n${RIGHT_DESIGN}`);
   expect(reply).toContain('Accepted');
   expect(reply).not.toContain('Audit');
 });
 
 it('is shared by passing on its text, and the copy outlives its author’s data', async () => {
   const { text } = await call(ana, 'design/own-problem', { id: await createProvenProblem() });
-  const id = findOwnProblemId(await group.perform(ben, `/design problem\n${text}`));
-  for (const step of ['/privacy erase', 'privacy:erased']) await group.perform(ana, step);
+  const id = findOwnProblemId(await ben.run(`/design problem\n${text}`));
+  await play(ana, '/privacy erase', 'Erase everything');
   expect((await submit(id, RIGHT_LOCKER_DESIGN, ben)).verdict.verdict).toBe('accepted');
-  expect(await group.site.store.answers.listByLearner(await group.getLearnerId(ben))).toEqual([]);
+  expect(await group.store.answers.listByLearner(await ben.getLearnerId())).toEqual([]);
 });
 
 it('lets no tag from a problem into a message [INPUT-4]', async () => {
   const { id } = await save(LOCKER_PROBLEM.replace(/marzipan/gi, '*a* {channel:1} {time:1} `/help`'));
-  const verdict = await group.perform(ana, `/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
+  const verdict = await ana.run(`/design submit ${id}\n${WRONG_LOCKER_DESIGN}`);
   expect(verdict).toContain('\\*a\\*');
-  for (const shown of [verdict, await group.perform(ana, `/design submit ${id}`)]) {
+  for (const shown of [verdict, await ana.run(`/design submit ${id}`)]) {
     expect(shown).toContain('{\u200bchannel:1}');
     expect(shown).not.toMatch(/#1|1970|`\/help/);
   }

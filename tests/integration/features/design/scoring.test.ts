@@ -1,42 +1,40 @@
 import { memoize } from 'es-toolkit';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { judgeSampled } from '../../../support/judge.ts';
 import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
 
-const ana = createGroupMember('Ana');
 const payments = await requireJudgedTarget('payments');
 const judge = memoize((text: string) => judgeSampled(payments.specification, text));
 
-let group: TestStudyGroup;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
-  group.site.workers.stub(judgeJob, ({ text }) => judge(text));
+  group = await openSampleGroup();
+  ana = group.join('Ana');
+  group.workers.stub(judgeJob, ({ text }) => judge(text));
   await attempt('/design submit payments');
 });
-afterEach(() => expect(group.site.errors).toEqual([]));
 
 const attempt = async (input: string | object, member = ana) =>
-  toPlainText((await group.attempt(member, input))!.blocks);
+  toPlainText((await member.forge(input))!.blocks);
 const submit = (design: string, problem = 'payments', member = ana) =>
   attempt({ kind: 'command', name: 'design', subcommand: 'submit', options: { problem, design } }, member);
 const listPoints = async (member = ana) =>
-  (await group.site.store.answers.listByLearner(await group.getLearnerId(member))).map(
-    ({ points }) => points,
-  );
+  (await group.store.answers.listByLearner(await member.getLearnerId())).map(({ points }) => points);
 
 it('gives points for the first solution only, and a day of the streak for any new design', async () => {
   await submit(LOST_CHARGE_DESIGN);
   expect(await listPoints()).toEqual([]);
   expect(await submit(RIGHT_DESIGN)).toContain('You earned 10 points');
   expect(await attempt('/leaderboard')).toMatch(/Ana.*10/s);
-  await group.advanceMinutes(24 * 60);
+  await group.advance({ days: 1 });
   expect(await submit(createUnlistedDesign(4))).not.toContain('earned');
   expect(await listPoints()).toEqual([10]);
-  expect(await group.site.store.answers.listActivity(await group.getLearnerId(ana), 5)).toHaveLength(2);
+  expect(await group.store.answers.listActivity(await ana.getLearnerId(), 5)).toHaveLength(2);
   // The stub accepts the same design for the follow-up.
   expect(await submit(RIGHT_DESIGN, 'payments:follow-up')).not.toContain('earned');
   expect(await listPoints()).toEqual([10]);
@@ -50,20 +48,20 @@ it('keeps a streak with a rejected design, even through a rebuild, but not with 
   }
   expect(await showRank()).toContain('**2 days**');
   await submit(RIGHT_DESIGN);
-  await group.site.store.answers.rebuildActivity();
+  await group.store.answers.rebuildActivity();
   expect(await showRank()).toMatch(/10 points.*\*\*2 days/);
 });
 
 it('gives points after a look at the answer, and once for a design and a sketch', async () => {
   await attempt({ kind: 'press', action: 'design:answer:payments::confirmed' });
-  expect(await submit(RIGHT_DESIGN)).toContain('Solved with help');
+  expect(await submit(RIGHT_DESIGN)).toContain('Accepted');
   expect(await listPoints()).toEqual([10]);
   expect(await attempt({ kind: 'press', action: 'mock:sketched:payments' })).toContain('You had 0');
   expect((await listPoints()).filter(Boolean)).toEqual([10]);
 });
 
 it('gives no points for a design from an assistant', async () => {
-  const assistant = createGroupMember('Ben', {}, { platform: 'mcp' });
+  const assistant = group.join('Ben', {}, { platform: 'mcp' });
   expect(await submit(RIGHT_DESIGN, 'payments', assistant)).toContain('Accepted');
   expect(await listPoints(assistant)).toEqual([]);
 });

@@ -4,8 +4,7 @@ import { expect, it } from 'vitest';
 import { listPuzzles } from '../../../../src/content/puzzles.ts';
 import { evaluateCertificateRequirements } from '../../../../src/features/exam/requirements.ts';
 import { recordPractice } from '../../../../src/features/practice/index.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
-import { TestUser } from '../../../support/test-app.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 
 const puzzle = listPuzzles()[0]!;
 const BROKEN = { isCalled: false, movesOverPar: 2, isFixed: false };
@@ -17,11 +16,11 @@ it.each([
   ['ignores an attack that was given up', { ...BROKEN, movesOverPar: null }, 0.5, true, false],
   ['ignores an assistant’s attack', { ...BROKEN, usedAssistant: true as const }, 0.5, true, false],
 ])('%s, beside a protocol puzzle', async (_name, score, hoursLater, isMember, counts) => {
-  const group = await TestStudyGroup.open();
+  const group = await openSampleGroup();
   const { now } = group;
-  const { store } = group.site;
-  const manager = createGroupMember('Mia', { isManager: true }, { workspaceId: 'g1' });
-  await group.perform(manager, '/daily post at=23:00 content=puzzles');
+  const { store } = group;
+  const manager = group.join('Mia', { isManager: true });
+  await manager.run('/daily post at=23:00 content=puzzles');
   const post = {
     schedule: 1,
     day: '2026-01-01',
@@ -33,9 +32,9 @@ it.each([
   const [claimed] = await store.dailyPosts.claim([{ post, nextDueAt: undefined }]);
   await store.dailyPosts.markPosted(claimed!.id, 'm1');
 
-  const ana = new TestUser(() => group.site, 'Ana', 'slack');
-  await ana.runCommand('/assess');
-  const learner = await ana.learner();
+  const ana = group.join('Ana');
+  await ana.run('/assess');
+  const learner = await ana.loadLearner();
   const finishedAt = now + hoursLater * HOUR_MS;
   // Joining the workspace afterward must not take a puzzle away.
   await recordPractice({ learner, channelRef: manager.channelRef, store }, isMember ? now : finishedAt + 1);

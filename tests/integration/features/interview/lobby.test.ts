@@ -109,6 +109,7 @@ async function readAnswersExcept(member: Member, ...ids: string[]) {
 
 it('swaps roles once, on a problem whose guide and answer the new candidate hasn’t read', async () => {
   await startInterview(ana, 'url-shortener', ben);
+  await ben.say('Let’s begin.');
   await play(cho, 'More', 'Join as observer');
   await ana.run('/mock end');
   const unseen = 'stock-exchange';

@@ -10,7 +10,7 @@ import {
   NO_VETTED_ANSWER_TEXT,
 } from '../../../../src/features/interview/general-problems.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
   loadOwnInterview,
@@ -24,7 +24,6 @@ import { createTestApp, type TestApp, TestUser } from '../../../support/test-app
 
 const NOW = 1_800_000_000_000;
 const QUESTION = 'Design online chess';
-const [cho, ben] = [createGroupMember('Cho'), createGroupMember('Ben')];
 let site: TestApp;
 let ana: TestUser;
 beforeEach(async () => {
@@ -35,12 +34,6 @@ afterEach(async () => {
   await site.store.close();
   expect(site.errors).toEqual([]);
 });
-
-async function openGroup(): Promise<TestStudyGroup> {
-  const group = await TestStudyGroup.open([mock]);
-  Object.assign(group.platform, { findMember: async (id: string) => ({ id, name: id }) });
-  return group;
-}
 
 it.each([
   ['inventory management system', { round: 'design', problem: 'inventory' }, 0],
@@ -57,9 +50,11 @@ it.each([
   ['top 5 songs level=5 @Ben', { question: 'top 5 songs', isUndecided: true, level: 5 }, 1],
   [`question=${QUESTION} with @Ben`, { question: QUESTION }, 1],
 ])('reads /mock start %s', async (options, setup, seatCount) => {
-  const group = await openGroup();
-  await group.perform(cho, `/mock start ${options}`);
-  expect(await group.site.store.lobbies.get(1)).toMatchObject({ setup, interviewers: { length: seatCount } });
+  const group = await openSampleGroup();
+  const cho = group.join('Cho');
+  for (const id of ['Ben', '1']) group.join(id);
+  await cho.run(`/mock start ${options}`);
+  expect(await group.store.lobbies.get(1)).toMatchObject({ setup, interviewers: { length: seatCount } });
 });
 
 it('offers the nearest problems as buttons, and takes a question from a form', async () => {
@@ -119,15 +114,16 @@ it.each([
 });
 
 it('lets a partner prepare and lead the candidate’s question', async () => {
-  const group = await openGroup();
-  await group.perform(cho, '/mock start online chess with @Ben');
-  await group.perform(cho, 'mock:lobby-pick:1:my-question');
-  expect(await group.perform(ben, 'mock:lobby-sheet')).toContain(NO_VETTED_ANSWER_TEXT);
-  await group.perform(cho, 'mock:lobby-start');
-  const guides = [await group.perform(ben, 'mock:kit')];
-  for (let i = 0; i < 10; i++) guides.push(await group.perform(ben, 'mock:advance'));
+  const group = await openSampleGroup();
+  const [cho, ben] = [group.join('Cho'), group.join('Ben')];
+  await cho.run('/mock start online chess with @Ben');
+  await cho.press(/my question/);
+  expect(await ben.press('Prep sheet')).toContain(NO_VETTED_ANSWER_TEXT);
+  await cho.press('Start');
+  const guides = [await ben.press('Interviewer guide')];
+  for (let i = 0; i < 10; i++) guides.push(await ben.press(/^(Next topic|Finish)$/));
   expect(guides.join('\n')).toMatch(/ten times.*do without.*Give feedback/s);
-  expect((await group.site.store.interviews.get(1))?.state).toMatchObject({
+  expect((await group.store.interviews.get(1))?.state).toMatchObject({
     question: 'online chess',
     interviewer: { kind: 'pair' },
     clock: { status: 'over' },

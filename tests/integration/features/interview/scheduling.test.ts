@@ -52,6 +52,7 @@ it('gives the unit’s problem only to a candidate who hasn’t seen it', async 
   await pairUp(ana, ben);
   await expect(ben.press('Start')).rejects.toThrow('Propose a time');
   await ana.press('Start');
+  await ben.say('Let’s begin.');
   await pairUp(ben);
   expect((await loadLobby()).setup.problem).toBe('autocomplete');
   expect((await loadLobby(2)).setup.problem).not.toBe('autocomplete');

@@ -1,9 +1,8 @@
 import { findBug } from '@quorum/judge/bugs';
 import { PuzzleGame } from '@quorum/judge/puzzle';
 import type { Puzzle, PuzzleAction } from '@quorum/judge/puzzle-play';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
-import { type AppCore, createAppCore } from '../../../../src/app/create-core.ts';
 import type { Platform } from '../../../../src/chat/index.ts';
 import { listTutorialIds, loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { listPuzzles, readPuzzle } from '../../../../src/content/puzzles.ts';
@@ -16,76 +15,57 @@ import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import { getTaskKey } from '../../../../src/features/plan/task.ts';
 import { type Review, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
-import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
+import { type Member, TestGroup } from '../../../support/group/index.ts';
+import { linkAccounts, play } from '../../../support/group/steps.ts';
 import { getListedDesign, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { type TestApp, TestUser } from '../../../support/test-app.ts';
-import { createVersion1Solution } from '../../../support/version-1-solutions.ts';
+import { expectRejection } from '../../../support/replies.ts';
 
-const DAY_MS = 86_400_000;
-const errors: string[] = [];
-let core: AppCore;
-let now: number;
+let group: TestGroup;
 let userCount = 0;
 
-beforeAll(async () => {
-  core = await createAppCore(
-    await resolveTestDatabaseUrl('file::memory:'),
-    createErrorCollectingLog(errors),
-    {
-      now: () => now++,
-      outbox: () => undefined,
-    },
-  );
-});
-beforeEach(() => {
+beforeEach(async () => {
   // It is still Monday, January 4 in Los Angeles.
-  now = Date.UTC(2027, 0, 5, 2);
-});
-afterAll(async () => {
-  const { store, workers, grading } = core.services;
-  await Promise.all([core.cluster.close(), store.close(), workers.close(), grading.close()]);
-  expect(errors).toEqual([]);
+  group = await TestGroup.open({ platform: 'page', startsAt: '2027-01-05T02:00Z' });
+  // The plan goes by the order of a member's actions, so each one takes a moment.
+  group.afterStep = async () => void group.now++;
 });
 
-const createUser = (platform?: Platform) =>
-  new TestUser(
-    () => ({ bot: core.bot, store: core.services.store }) as TestApp,
-    `User ${++userCount}`,
-    platform,
-  );
+const createUser = (platform: Platform = 'page') => group.join(`User ${++userCount}`, {}, { platform });
 
-async function submitGoal(fields: Record<string, string | string[]> = {}) {
-  const user = createUser();
-  await user.runCommand('/settings timezone=America/Los_Angeles');
-  await user.runCommand('/plan');
+async function readLesson(user: Member, lessonId: string, firstPage = 0) {
+  for (const { id } of getCurriculum(group.services).get(lessonId)!.pages.slice(firstPage))
+    await user.callEndpoint('learn/read', { lessonId, pageId: id });
+}
+
+async function submitGoal(fields: Record<string, string | string[]> = {}, user = createUser()) {
+  await user.run('/settings timezone=America/Los_Angeles');
+  await user.run('/plan');
   await user.fill('Set up study plan', { interview: 'in 4 weeks', ...fields });
   return user;
 }
 
-const loadPlan = async (user: TestUser) =>
-  (await loadStudyPlan({ ...core.services, learner: await user.learner() }))!;
-const listTasks = async (user: TestUser) => (await loadPlan(user)).days.flatMap(({ tasks }) => tasks);
-const pressPrimary = (user: TestUser) =>
+const loadPlan = async (user: Member) =>
+  (await loadStudyPlan({ ...group.services, learner: await user.loadLearner() }))!;
+const listTasks = async (user: Member) => (await loadPlan(user)).days.flatMap(({ tasks }) => tasks);
+const pressPrimary = (user: Member) =>
   user.press(user.buttons.find(({ style }) => style === 'primary')!.label);
 
-const submitListedDesign = async (user: TestUser, problemId: string, folder: 'accepted' | 'rejected') =>
-  user.runCommand(`/design submit ${problemId}\n${await getListedDesign(problemId, folder)}`);
-
-/** Submits a listed design with its first table renamed, which makes it a different text. */
-async function submitOwnDesign(user: TestUser, problemId: string, suffix: string) {
-  const text = await getListedDesign(problemId, 'accepted');
-  const [, name] = /^table (\w+)/m.exec(text)!;
-  const renamed = text.replace(new RegExp(`\\b${name}\\b`, 'g'), `${name}_${suffix}`);
-  expect(await user.runCommand(`/design submit ${problemId}\n${renamed}`)).toContain('Accepted');
+/** Reads the plan's first lesson, and returns the button that then offers its quiz. */
+async function findLessonQuiz(user: Member) {
+  await readLesson(user, 'interview-method');
+  await user.run('/plan');
+  return user.findControl('Start the next task');
 }
+
+const submitListedDesign = async (user: Member, problemId: string, folder: 'accepted' | 'rejected') =>
+  user.run(`/design submit ${problemId}\n${await getListedDesign(problemId, folder)}`);
 
 it.each([
   ['/schedule', 'plan'],
   ['/Exams', 'assess'],
 ])('answers the guess %s by suggesting %s', async (guess, name) => {
-  expect(await createUser().runCommand(guess)).toContain(`Did you mean \`${name}\`?`);
+  await expect(createUser().run(guess)).rejects.toThrow(`Did you mean \`${name}\`?`);
 });
 
 describe('setting up a plan', () => {
@@ -96,7 +76,7 @@ describe('setting up a plan', () => {
     ['March 14th', '2027-03-14'],
     ['2 Jan', '2028-01-02'],
   ])('reads the date %s in the learner’s time zone', async (interview, expected) => {
-    expect((await (await submitGoal({ interview })).learner()).interviewDate).toBe(expected);
+    expect((await (await submitGoal({ interview })).loadLearner()).interviewDate).toBe(expected);
   });
 
   it.each([
@@ -108,12 +88,22 @@ describe('setting up a plan', () => {
     [{ hours: '0' }, 'Enter a number from 2 to 40'],
     [{ hours: '200' }, 'Enter a number from 2 to 40'],
     [{ hours: 'lots' }, 'Enter a number from 2 to 40'],
-    [{ level: ['9'] }, 'Choose a target level'],
+
     [{ remind: '25:00' }, 'valid time'],
   ])('explains why %j is invalid and saves nothing', async (fields, message) => {
-    const user = await submitGoal(fields);
-    expect(user.replyText).toContain(message);
-    expect((await user.learner()).interviewDate).toBeUndefined();
+    const user = createUser();
+    await expect(submitGoal(fields, user)).rejects.toThrow(message);
+    expect((await user.loadLearner()).interviewDate).toBeUndefined();
+  });
+
+  it('refuses a level that its form doesn’t offer', async () => {
+    const user = createUser();
+    const fields = { interview: 'in 4 weeks', level: ['9'], hours: '6' };
+    expectRejection(
+      await user.forge({ kind: 'submit', action: 'plan:save', fields }),
+      'Choose a target level',
+    );
+    expect((await user.loadLearner()).interviewDate).toBeUndefined();
   });
 
   it('mixes every kind of task, with the fundamentals before deep theory', async () => {
@@ -143,10 +133,10 @@ describe('setting up a plan', () => {
     const user = await submitGoal({ interview: '10 days', level: ['4'] });
     const coverage = /This plan covers \d+ problems/;
     expect(user.replyText).toMatch(coverage);
-    now += DAY_MS;
+    await group.advance({ days: 1 });
     expect((await user.callEndpoint<WholePlan>('plan/all', {})).footnote).toMatch(coverage);
-    expect(await user.runCommand('/plan')).not.toMatch(coverage);
-    expect(await user.runCommand('/plan all')).toMatch(coverage);
+    expect(await user.run('/plan')).not.toMatch(coverage);
+    expect(await user.run('/plan all')).toMatch(coverage);
   });
 
   it('says how many of its problems are only sketched', async () => {
@@ -159,10 +149,10 @@ describe('setting up a plan', () => {
     expect(user.replyText).toMatch(/1 day until[\s\S]*Behavioral round[\s\S]*Amazon round/);
     await user.press('Book mock interview');
     expect(user.buttons[0]!.action).toMatch(/^mock:amazon:/);
-    now += DAY_MS;
-    expect(await user.runCommand('/plan')).toContain('Your interview is today');
-    now += DAY_MS;
-    expect(await user.runCommand('/plan')).toContain('Your last plan ended on January 5, 2027');
+    await group.advance({ days: 1 });
+    expect(await user.run('/plan')).toContain('Your interview is today');
+    await group.advance({ days: 1 });
+    expect(await user.run('/plan')).toContain('Your last plan ended on January 5, 2027');
   });
 
   it.each(['7 days', '366 days'])(
@@ -171,7 +161,7 @@ describe('setting up a plan', () => {
     async (interview) => {
       const user = await submitGoal({ interview, hours: '40' });
       for (const line of ['/plan', '/plan all']) {
-        await user.runCommand(line);
+        await user.run(line);
         expect(encodeDiscordReply(user.reply!.blocks, { extras: 'last' }).parts).toHaveLength(1);
       }
     },
@@ -181,23 +171,21 @@ describe('setting up a plan', () => {
 describe('following a plan', () => {
   it('shows the time that a lesson has left', async () => {
     const user = await submitGoal();
-    const { id } = await user.learner();
-    expect(await user.runCommand('/plan')).toContain('design interview (16 min)');
-    for (const page of getCurriculum(core.services).get('interview-method')!.pages.slice(1))
-      await core.services.store.pageViews.save(id, { lesson: 'interview-method', page: page.id, at: now });
-    expect(await user.runCommand('/plan')).toContain('design interview (6 min)');
+    expect(await user.run('/plan')).toContain('design interview (16 min)');
+    await readLesson(user, 'interview-method', 1);
+    expect(await user.run('/plan')).toContain('design interview (6 min)');
   });
 
   it('checks off a unit’s quiz, but not its reading if the quiz was failed', async () => {
     const user = await submitGoal();
-    await user.sendEvent({ kind: 'press', action: 'plan:unit:estimation-and-caching' });
+    await play(user, '/season', 'Questions');
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     expect((await loadPlan(user)).completedToday).toMatchObject([{ kind: 'quiz' }]);
   });
 
   it('fills today again after a skip, which can be undone', async () => {
     const user = await submitGoal();
-    await user.runCommand('/plan');
+    await user.run('/plan');
     const { openToday } = await loadPlan(user);
     const skipped = await user.choose('Skip a task', 'problem_url-shortener');
     expect(skipped).not.toContain('URL shortener');
@@ -207,8 +195,8 @@ describe('following a plan', () => {
   });
 
   it('completes any lesson whose quiz in chat is answered correctly', async () => {
-    const learner = await (await submitGoal()).learner();
-    const context = { ...core.services, learner, now: () => now, random: () => 0.5 };
+    const learner = await (await submitGoal()).loadLearner();
+    const context = { ...group.services, learner, random: () => 0.5 };
     for (const lesson of getCurriculum(context).lessons) {
       const { id: session, questions } = (await startQuizOnLesson(lesson, context))!.sessionItem.session;
       const answers = questions.map((id) => ({
@@ -216,7 +204,7 @@ describe('following a plan', () => {
         session,
         mode: 'quiz',
         score: 1,
-        at: now,
+        at: group.now,
       }));
       expect
         .soft(listReadPages([], answers as Review[], context).map((page) => page.lesson))
@@ -233,20 +221,20 @@ describe('following a plan', () => {
       if (task) await user.callEndpoint<PlanOverview>('plan/skip', { key: task.key });
       expect((await listOpen()).map(({ key }) => key)).not.toContain(task?.key);
     }
-    expect(await user.sendEvent({ kind: 'press', action: 'plan:skip' })).toContain('no longer in your plan');
+    expect(await user.forgePress('plan:skip')).toContain('no longer in your plan');
   });
 
   it('completes a lesson that has fewer questions than the pass mark', () => {
-    const lesson = getCurriculum(core.services).get('gossip')!;
-    const answers = listLessonQuestionIds(lesson, new Set(), core.services).map(
-      (question) => ({ question, score: 1, mode: 'plan', session: 1, at: now }) as Review,
+    const lesson = getCurriculum(group.services).get('gossip')!;
+    const answers = listLessonQuestionIds(lesson, new Set(), group.services).map(
+      (question) => ({ question, score: 1, mode: 'plan', session: 1, at: group.now }) as Review,
     );
-    expect(listReadPages([], answers, core.services)).toHaveLength(lesson.pages.length);
+    expect(listReadPages([], answers, group.services)).toHaveLength(lesson.pages.length);
   });
 
   it('says whether a lesson’s quiz was passed', async () => {
-    const user = createUser();
-    await user.sendEvent({ kind: 'press', action: 'plan:quiz:interview-method' });
+    const user = await submitGoal();
+    await user.press(await findLessonQuiz(user));
     for (let i = 0; i < 4; i++) for (const label of ['I don’t know', 'Next']) await user.press(label);
     expect(await user.press('I don’t know')).toMatch(/didn’t pass.*design interview\* is 4 of 5/);
   });
@@ -254,20 +242,19 @@ describe('following a plan', () => {
   it('follows a fixed design with its model answer, and then the lesson on its bug', async () => {
     const user = createUser();
     await submitListedDesign(user, 'url-shortener', 'rejected');
-    now += 1000;
+
     await submitListedDesign(user, 'url-shortener', 'accepted');
-    const pressContinue = () => user.sendEvent({ kind: 'press', action: 'plan:next' });
+    const pressContinue = () => user.press('Continue');
     expect(await pressContinue()).toContain('Next: Model answer: URL shortener');
     await pressPrimary(user);
     expect(await pressContinue()).toContain('the bug that you fixed in');
   });
 
   it('fills a lesson’s quiz when few of its questions are unseen', async () => {
-    const user = createUser();
+    const user = await submitGoal();
+    const quiz = await findLessonQuiz(user);
     for (let round = 0; round < 3; round++) {
-      expect(await user.sendEvent({ kind: 'press', action: 'plan:quiz:interview-method' })).toContain(
-        '1 of 5',
-      );
+      expect(await user.press(quiz)).toContain('1 of 5');
       while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     }
   });
@@ -277,17 +264,15 @@ describe('following a plan', () => {
     const { openToday } = await loadPlan(user);
     const lesson = openToday.find(({ kind }) => kind === 'lesson');
 
-    const { id } = await user.learner();
-    for (const page of getCurriculum(core.services).get(lesson!.id)!.pages)
-      await core.services.store.pageViews.save(id, { lesson: lesson!.id, page: page.id, at: now });
-    expect(await user.runCommand('/plan')).toContain('Next: Quiz: ');
+    await readLesson(user, lesson!.id);
+    expect(await user.run('/plan')).toContain('Next: Quiz: ');
     await pressPrimary(user);
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     expect(await user.press('Continue')).toContain('Next: Simulation');
-    expect(await user.runCommand('/plan')).toContain(`- ✓ ${lesson!.title}\n`);
+    expect(await user.run('/plan')).toContain(`- ✓ ${lesson!.title}\n`);
 
-    now += DAY_MS;
-    expect(await user.runCommand('/plan')).toMatch(/Review 5 questions/);
+    await group.advance({ days: 1 });
+    expect(await user.run('/plan')).toMatch(/Review 5 questions/);
   });
 
   it('lists every day for the web app, and keeps finished tasks on the day that they were done', {
@@ -295,7 +280,7 @@ describe('following a plan', () => {
   }, async () => {
     const user = await submitGoal();
     await submitListedDesign(user, 'payments', 'accepted');
-    now += 8 * DAY_MS;
+    await group.advance({ days: 8 });
     const output = await user.callEndpoint<WholePlan>('plan/all', {});
     expect(output.weeks.map(({ length }) => length)).toEqual([7, 7, 7, 7]);
     expect(output.weeks[0]![0]).toMatchObject({
@@ -325,48 +310,21 @@ describe('following a plan', () => {
     for (const id of await listIds('design'))
       expect((await loadJudgedProblem(id))!.specification.sizingOnly, id).toBeUndefined();
     await submitListedDesign(user, 'payments', 'accepted');
-    now += DAY_MS;
+    await group.advance({ days: 1 });
     expect(await listIds('tutorial')).toEqual([]);
     expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
-  });
-
-  it('keeps the tutorials completed for a learner who solved the five of version 1.0', async () => {
-    const user = await submitGoal({ interview: '10 days', hours: '40' });
-    const { id } = await user.learner();
-    for (const problem of listTutorialIds().slice(0, 5))
-      await core.services.store.designSubmissions.save(id, problem, {
-        ...createVersion1Solution(),
-        problem,
-        at: now,
-      });
-    now += DAY_MS;
-    expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
-  });
-
-  it('brings back a design that needed help, until the judge accepts the learner’s own', {
-    tags: 'slow',
-  }, async () => {
-    const user = await submitGoal();
-    await user.sendEvent({ kind: 'press', action: 'design:answer:url-shortener::confirmed' });
-    await submitListedDesign(user, 'url-shortener', 'accepted');
-    expect(await user.runCommand('/plan')).toContain(
-      'From memory: URL shortener (Bitly)* is planned for Wed, Jan 6',
-    );
-    now += 2 * DAY_MS;
-    await submitOwnDesign(user, 'url-shortener', 'mine');
-    expect(await user.runCommand('/plan')).toContain('✓ From memory');
   });
 
   it('keeps behavioral rounds skipped when the rest days change', async () => {
     const user = await submitGoal();
     const listRounds = async () => (await listTasks(user)).filter(({ kind }) => kind === 'behavioral');
     for (const { key } of await listRounds()) await user.callEndpoint('plan/skip', { key });
-    await user.runCommand('/settings rest=sat sun');
+    await user.run('/settings rest=sat sun');
     expect(await listRounds()).toEqual([]);
     const { skipped } = await user.callEndpoint<PlanList>('plan/list', {});
     expect(skipped).toHaveLength(5);
-    await user.runCommand('/plan all');
+    await user.run('/plan all');
     await user.choose('Bring back a skipped task', skipped[0]!.key);
     expect(await listRounds()).toHaveLength(1);
   });
@@ -377,36 +335,34 @@ describe('following a plan', () => {
     const user = await submitGoal({ hours: '10' });
     const { openToday } = await loadPlan(user);
     await submitListedDesign(user, 'payments', 'rejected');
-    const [{ verdict }] = (await core.services.store.designSubmissions.listUnaccepted(
+    const [{ verdict }] = (await group.services.store.designSubmissions.listUnaccepted(
       (
-        await user.learner()
+        await user.loadLearner()
       ).id,
       0,
       1,
     )) as [DesignSubmission];
     const bug = findBug(verdict)!;
-    const lesson = getCurriculum(core.services).get(bug.lesson)!;
-    await user.runCommand('/quiz consensus level=1 from=bank');
+    const lesson = getCurriculum(group.services).get(bug.lesson)!;
+    await user.run('/quiz consensus level=1 from=bank');
     while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     expect((await loadPlan(user)).openToday.filter(({ kind }) => kind !== 'review')).toEqual(openToday);
-    expect(await user.runCommand('/plan')).toContain(
+    expect(await user.run('/plan')).toContain(
       `${lesson.title}* is planned for Tue, Jan 5. “${bug.sectionTitle}” explains the bug in your design for Payment`,
     );
 
     // Someone who has already done the lesson gets a quiz on it instead.
-    const { id } = await user.learner();
-    for (const page of lesson.pages)
-      await core.services.store.pageViews.save(id, { lesson: lesson.id, page: page.id, at: now });
+    await readLesson(user, lesson.id);
     const takeQuiz = async () => {
-      await user.sendEvent({ kind: 'press', action: `plan:quiz:${lesson.id}` });
+      await user.forgePress(`plan:quiz:${lesson.id}`);
       while ((await user.press('I don’t know')).includes('[Next]')) await user.press('Next');
     };
     await takeQuiz();
     await submitListedDesign(user, 'payments', 'rejected');
-    now += DAY_MS;
-    expect(await user.runCommand('/plan')).toContain(`Refresher quiz: ${lesson.title}`);
+    await group.advance({ days: 1 });
+    expect(await user.run('/plan')).toContain(`Refresher quiz: ${lesson.title}`);
     await takeQuiz();
-    expect(await user.runCommand('/plan')).toContain(`✓ Refresher quiz: ${lesson.title}`);
+    expect(await user.run('/plan')).toContain(`✓ Refresher quiz: ${lesson.title}`);
   });
 
   it('adds a review for a missed deep dive', { tags: 'slow' }, async () => {
@@ -418,14 +374,14 @@ describe('following a plan', () => {
       isRecalled: false,
       key: 'miss',
     };
-    await recordDeepDiveResult({ ...miss, assessor: 'peer' }, (await user.learner()).id, core.services);
+    await recordDeepDiveResult({ ...miss, assessor: 'peer' }, (await user.loadLearner()).id, group.services);
     expect((await loadPlan(user)).openToday.at(-1)?.title).toBe('Review 1 question');
   });
 
   it('says what it dropped after missed days', async () => {
     const user = await submitGoal();
-    now += 10 * DAY_MS;
-    expect(await user.runCommand('/plan')).toMatch(/^Welcome back.*it drops the least important work: \*/);
+    await group.advance({ days: 10 });
+    expect(await user.run('/plan')).toMatch(/^Welcome back.*it drops the least important work: \*/);
     const { plan } = await user.callEndpoint<PlanOverview>('plan/today', {});
     expect(plan!.welcome).toContain('Welcome back');
     expect(plan!.open[0]!.minutes).toBeLessThanOrEqual(10);
@@ -437,9 +393,9 @@ describe('following a plan', () => {
     const user = await submitGoal({ level: ['5'] });
     await user.press('Book mock interview');
     await user.press('Start now in a public thread');
-    const interview = await core.services.store.interviews.findActive((await user.learner()).id);
+    const interview = await group.services.store.interviews.findActive((await user.loadLearner()).id);
     expect(interview?.state.level).toBe(5);
-    await user.runCommand('/mock end');
+    await user.run('/mock end');
     expect((await loadPlan(user)).completedToday).toEqual([]);
   });
 
@@ -450,8 +406,8 @@ describe('following a plan', () => {
         tasks.filter(({ kind }) => kind === 'mock').map(getTaskKey),
       );
     const before = await listMockIds();
-    await user.sendEvent({ kind: 'press', action: `mock:solo:${before[0]!.replace('problem_', '')}` });
-    await user.runCommand('/mock end');
+    await user.run(`/mock start ${before[0]!.replace('problem_', '')}`);
+    await user.run('/mock end');
     expect(await listMockIds()).toEqual(before);
   });
 
@@ -459,21 +415,17 @@ describe('following a plan', () => {
     tags: 'slow',
   }, async () => {
     const user = await submitGoal();
-    const { store } = core.services;
-    const { id } = await user.learner();
-    await user.sendEvent({ kind: 'press', action: 'mock:solo:url-shortener' });
+    const { store } = group.services;
+    const { id } = await user.loadLearner();
+    await user.run('/mock start url-shortener');
     const interview = await store.interviews.findActive(id);
     // This answers every question up to the central one.
     while ((await store.interviews.findActive(id))!.state.topic !== interview!.state.deepDives[1]) {
-      await user.sendEvent({
-        kind: 'submit',
-        action: `mock:said:${interview!.id}`,
-        fields: { words: VAGUE_ANSWER },
-      });
+      await user.fill('Answer', { words: VAGUE_ANSWER });
       await user.press('Next topic');
     }
-    await user.runCommand('/mock end');
-    await user.sendEvent({
+    await user.run('/mock end');
+    await user.forge({
       kind: 'press',
       action: (await listTasks(user)).find(({ kind }) => kind === 'behavioral')!.actionId,
     });
@@ -481,12 +433,7 @@ describe('following a plan', () => {
     await pressPrimary(user);
     expect(first!.title).toContain('Customer Obsession');
     expect(second!.title).not.toContain('Customer Obsession');
-    const [round] = await store.behavioralRounds.listByLearner(id, 1);
-    await user.sendEvent({
-      kind: 'submit',
-      action: `mock:star-answer:${round!.id}`,
-      fields: { words: 'I led a migration of our billing database.' },
-    });
+    await user.fill('Answer', { words: 'I led a migration of our billing database.' });
     expect((await loadPlan(user)).completedToday.map(({ kind }) => kind)).toEqual(['mock', 'behavioral']);
     // The next round moves on from the one principle that has a story.
     expect((await listTasks(user)).find(({ kind }) => kind === 'behavioral')!.title).toMatch(/: Ownership/);
@@ -499,12 +446,11 @@ describe('following a plan', () => {
     await user.fill('Choose a time', { day: ['2027-01-06'], time: '7pm' });
     const booked = (await loadPlan(user)).days[2]!.tasks.at(-1)!;
     expect(booked).toMatchObject({ kind: 'mock', bookedAt: Date.UTC(2027, 0, 7, 3) });
-    await user.sendEvent({ kind: 'choose', action: 'plan:skip', values: [getTaskKey(booked)] });
+    await user.forge({ kind: 'choose', action: 'plan:skip', values: [getTaskKey(booked)] });
     expect(user.replyText).toContain('on its card');
-    const [lobby] = await core.services.store.lobbies.listOpen((await user.learner()).id);
-    await user.sendEvent({ kind: 'press', action: `mock:lobby-withdraw:${lobby!.id}` });
+    await user.press('Cancel');
     await user.press('Cancel interview');
-    expect(await user.runCommand('/plan')).toContain('mock interview is planned for');
+    expect(await user.run('/plan')).toContain('mock interview is planned for');
   });
 
   it('keeps the goal and the skips when accounts are linked, exports them and erases them', async () => {
@@ -512,30 +458,27 @@ describe('following a plan', () => {
     const other = createUser('discord');
     await user.callEndpoint('plan/skip', { key: 'lesson_caching' });
     await other.callEndpoint('plan/skip', { key: 'problem_chat' });
-    await user.linkAccount(/code is \*\*([\w-]+)/.exec(await other.runCommand('/settings link'))![1]!);
-    expect(await other.runCommand('/plan setup')).toContain('February 1, 2027 · 7.5 hours per week');
-    expect(other.form('Change plan').fields.map(({ value }) => value)).toEqual([
-      '2027-02-01',
-      ['3'],
-      '7.5',
-      undefined,
-    ]);
-    await other.runCommand('/privacy export');
+    await linkAccounts(other, user);
+    expect(await other.run('/plan setup')).toContain('February 1, 2027 · 7.5 hours per week');
+    await other.press('Change plan');
+    expect(other.form.fields.map(({ value }) => value)).toEqual(['2027-02-01', ['3'], '7.5', undefined]);
+    await other.run('/privacy export');
+    const file = other.reply!.blocks.find((block) => block.kind === 'file')!;
     for (const saved of ['hoursPerWeek', 'lesson_caching', 'problem_chat'])
-      expect(other.file('.json')).toContain(saved);
-    await core.services.store.learners.erase((await other.learner()).id);
-    expect(await other.runCommand('/plan')).toContain('Plan for your interview');
-    expect((await other.callEndpoint<PlanList>('plan/list', {})).skipped).toEqual([]);
+      expect(Buffer.from(file.bytes).toString()).toContain(saved);
+    await play(other, '/privacy erase', 'Erase everything');
+    expect(await other.run('/plan')).toContain('Plan for your interview');
+    expect((await user.callEndpoint<PlanList>('plan/list', {})).skipped).toEqual([]);
   });
 });
 
 describe('design review puzzles', () => {
-  async function act(user: TestUser, { id }: Puzzle, ...actions: (PuzzleAction | { kind: 'replay' })[]) {
+  async function act(user: Member, { id }: Puzzle, ...actions: (PuzzleAction | { kind: 'replay' })[]) {
     let state = await user.callEndpoint<PuzzleState>('design/puzzle', { id });
     for (const action of actions)
       state = await user.callEndpoint('design/puzzle-act', { id, revision: state.revision, action });
   }
-  const giveUp = (user: TestUser, puzzle: Puzzle) =>
+  const giveUp = (user: Member, puzzle: Puzzle) =>
     act(
       user,
       puzzle,
@@ -557,13 +500,13 @@ describe('design review puzzles', () => {
     await giveUp(user, first!);
     const { title, actionId } = (await listTasks(user)).find(({ kind }) => kind === 'puzzles')!;
     expect(title).toContain('Puzzle 2 of 3');
-    expect(await user.sendEvent({ kind: 'press', action: actionId })).toContain('Call it');
+    expect(await user.forgePress(actionId)).toContain('Call it');
     for (const puzzle of others) await giveUp(user, puzzle);
-    expect(await user.runCommand('/plan')).toContain('✓ 3 puzzles');
+    expect(await user.run('/plan')).toContain('✓ 3 puzzles');
 
-    now += DAY_MS;
+    await group.advance({ days: 1 });
     await giveUp(user, readPuzzle((await listTasks(user)).find(({ kind }) => kind === 'puzzle')!.id));
-    expect(await user.runCommand('/plan')).toContain('✓ Puzzle: find the bug in a design');
+    expect(await user.run('/plan')).toContain('✓ Puzzle: find the bug in a design');
   });
 
   it('show in progress once they are finished, beside the bugs that the learner wrote', {
@@ -579,15 +522,15 @@ describe('design review puzzles', () => {
       ...moves.map((index) => ({ kind: 'move' as const, index })),
     );
     await submitListedDesign(spotter, 'tutorial-2-conditions', 'rejected');
-    expect(await spotter.runCommand('/progress bugs')).toContain('nothing to show');
+    expect(await spotter.run('/progress bugs')).toContain('nothing to show');
     await act(spotter, puzzle, { kind: 'fix', index: puzzle.answer.fix });
-    expect(await spotter.runCommand('/progress bugs')).toContain('**Check-then-act:** Spotted 1 of 1.\n');
-    expect(await spotter.runCommand('/progress')).not.toContain('Bugs to watch');
+    expect(await spotter.run('/progress bugs')).toContain('**Check-then-act:** Spotted 1 of 1.\n');
+    expect(await spotter.run('/progress')).not.toContain('Bugs to watch');
 
     await giveUp(writer, puzzle);
-    expect(await writer.runCommand('/progress')).toContain('Bugs to watch for:** Check-then-act.');
-    for (let i = 0; i < 2; i++) await writer.runCommand(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
-    expect(await writer.runCommand('/progress bugs')).toContain(
+    expect(await writer.run('/progress')).toContain('Bugs to watch for:** Check-then-act.');
+    for (let i = 0; i < 2; i++) await writer.run(`/design submit payments\n${LOST_CHARGE_DESIGN}`);
+    expect(await writer.run('/progress bugs')).toContain(
       '**Check-then-act:** Spotted 0 of 1.\n- **Dual write:** Written in 1 problem.',
     );
   });

@@ -8,9 +8,7 @@ import {
   numericQuestionHandler,
 } from '../../../../src/content/questions/kinds/number.ts';
 import surveyed from '../../../../src/features/exam/generators.json' with { type: 'json' };
-import { createLearningService } from '../../../../src/features/practice/learning.ts';
-import { allScenarios, createGroupMember, TestStudyGroup } from '../../../support/group.ts';
-import { sampleBank } from '../../../support/test-app.ts';
+import { allScenarios, openSampleGroup } from '../../../support/group/index.ts';
 
 const generators = createQuestionGeneratorRegistry(allScenarios, async (scenario, id, seed) =>
   generateRunQuestion(allScenarios.get(scenario), id, seed),
@@ -57,18 +55,16 @@ it('generates no question when the run contradicts the calculation', () => {
 });
 
 it('is answered through a form in quizzes and daily questions, without showing the run first', async () => {
-  const group = await TestStudyGroup.open();
-  const { services, store } = group.site;
-  Object.assign(services, { learning: createLearningService({ store, bank: sampleBank, generators }) });
-  const ana = createGroupMember('Ana', { isManager: true });
-  const prompt = await group.perform(ana, '/quiz consensus level=1 from=runs count=1');
+  const group = await openSampleGroup({ generators });
+  const ana = group.join('Ana', { isManager: true });
+  const prompt = await ana.run('/quiz consensus level=1 from=runs count=1');
   expect(prompt).not.toContain('up to');
   const fields = { number: String(Math.floor(Number(/cluster of (\d)/.exec(prompt)![1]) / 2) + 1) };
-  expect(await group.perform(ana, 'quiz:written', { fields })).toContain('Correct.');
+  expect(await ana.fill('Answer', fields)).toContain('Correct.');
 
-  await group.perform(ana, '/daily post at=23:00 topic=consensus level=1 runs=100');
-  await group.perform(ana, '/daily now');
-  expect(await group.perform(ana, 'daily:written', { fields })).toMatch(
+  await ana.run('/daily post at=23:00 topic=consensus level=1 runs=100');
+  await ana.run('/daily now');
+  expect(await ana.fill('Answer', fields)).toMatch(
     new RegExp(`(The answer is \\*\\*|You answered )${fields.number}`),
   );
 });

@@ -3,6 +3,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { buildExamItemPool } from '../../../../src/features/exam/items.ts';
 import { fullBank, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { answerQuestion } from '../../../support/group/steps.ts';
 
 const bank = fullBank;
 let group: TestGroup;
@@ -20,7 +21,7 @@ it.each(['daily-users-to-rate', 'caching-hourly-spike'])(
   async (id) => {
     await drill(id);
     for (const question of [bank.get(id)!, bank.getTwin(id)!, bank.get(id)!]) {
-      const verdict = await ana.press('I don’t know');
+      const verdict = await answerQuestion(ana, false);
       expect(verdict).toContain(question.followUp);
       expect(verdict).toContain('[Read: ');
       await group.advance({ days: 1 });

@@ -5,33 +5,33 @@ import { attackJob } from '../../../../src/features/design/jobs.ts';
 import type { PuzzleRequest, PuzzleState, PuzzlesApi } from '../../../../src/features/puzzles/api.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { waitForIdleStores } from '../../../support/engine.ts';
-import { createGroupMember, TestStudyGroup } from '../../../support/group.ts';
+import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
+import { startInterview } from '../../../support/group/steps.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { findOwnProblemId, LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
 
 const puzzle = readPuzzle('shelter-adoption');
 const { id, answer } = puzzle;
-const ana = createGroupMember('Ana');
 
-let group: TestStudyGroup;
+let group: TestGroup;
+let ana: Member;
 beforeEach(async () => {
-  group = await TestStudyGroup.open();
+  group = await openSampleGroup();
+  ana = group.join('Ana');
 });
-afterEach(async () => {
-  await waitForIdleStores();
-  expect(group.site.errors).toEqual([]);
-});
+afterEach(waitForIdleStores);
 
 async function call<Output = PuzzleState>(endpoint: string, input: object, member = ana): Promise<Output> {
-  const result = await group.site.bot.callEndpoint({ endpoint, id: crypto.randomUUID(), input, ...member });
-  if ('failure' in result) throw new Error(result.message);
-  return result.output as Output;
+  return member.callEndpoint<Output>(endpoint, input);
 }
 
 const open = (member = ana) => call('design/puzzle', { id }, member);
 const act = async (action: PuzzleRequest['action'], member = ana) =>
   call('design/puzzle-act', { id, revision: (await open(member)).revision, action }, member);
-const getRow = async () => (await group.site.store.puzzlePlays.get(await group.getLearnerId(ana), id))!;
+const getRow = async () => (await group.store.puzzlePlays.get(await ana.getLearnerId(), id))!;
+
+const findAction = (prefix: string) =>
+  ana.controls.find(({ action }) => `${action}:`.startsWith(`${prefix}:`))!;
 
 const AT_PAR = [
   { kind: 'call', index: answer.requirement },
@@ -67,21 +67,21 @@ it('takes only one of several answers that are sent at once', async () => {
 
 it('resumes an unfinished puzzle, and resets only the moves if it has changed', async () => {
   for (const action of AT_PAR.slice(0, 2)) await act(action);
-  expect(await group.perform(ana, '/design review easy')).toMatch(/Adopt a dog.*Move 2/s);
-  await group.site.store.puzzlePlays.save({ ...(await getRow()), revision: 3, fingerprint: 'older' });
-  expect(await group.perform(ana, '/design review')).toMatch(/has been updated.*Good call.*Move 1/s);
+  expect(await ana.run('/design review easy')).toMatch(/Adopt a dog.*Move 2/s);
+  await group.store.puzzlePlays.save({ ...(await getRow()), revision: 3, fingerprint: 'older' });
+  expect(await ana.run('/design review')).toMatch(/has been updated.*Good call.*Move 1/s);
 });
 
 it('keeps an attack that still wins after the puzzle has changed', async () => {
   for (const action of AT_PAR.slice(0, 3)) await act(action);
-  await group.site.store.puzzlePlays.save({ ...(await getRow()), revision: 4, fingerprint: 'older' });
+  await group.store.puzzlePlays.save({ ...(await getRow()), revision: 4, fingerprint: 'older' });
   expect((await act(AT_PAR[3])).score).toEqual({ isCalled: true, movesOverPar: 0, isFixed: true });
 });
 
 it('lists protocol puzzles among the design puzzles, and opens them', async () => {
   await open();
-  await group.site.store.bugHuntSolutions.saveIfBetter({
-    learner: await group.getLearnerId(ana),
+  await group.store.bugHuntSolutions.saveIfBetter({
+    learner: await ana.getLearnerId(),
     scope: 'any',
     task: 'same-token',
     moveCount: 1,
@@ -95,32 +95,32 @@ it('lists protocol puzzles among the design puzzles, and opens them', async () =
     { type: 'design', level: 'easy', status: 'not-started', path: `/puzzles/${id}` },
     { type: 'protocol', level: 'easy', status: 'finished', path: '/puzzles/protocol/same-token' },
   ]);
-  expect(await group.perform(ana, '/puzzle list')).toMatch(/Easy puzzles.*finished \*\*1 of/s);
-  expect(await group.perform(ana, 'design:puzzle:0', { values: ['same-token'] })).toContain(
+  expect(await ana.run('/puzzle list')).toMatch(/Easy puzzles.*finished \*\*1 of/s);
+  expect(await ana.choose(ana.controls.find(({ options }) => options)!, 'same-token')).toContain(
     'issue a token twice',
   );
-  expect(await group.perform(ana, '/puzzle two-leaders')).toContain('Raft: two leaders');
+  expect(await ana.run('/puzzle two-leaders')).toContain('Raft: two leaders');
 });
 
 it('exports and erases a player’s progress', async () => {
   await act(AT_PAR[0]);
-  const { learners, puzzlePlays } = group.site.store;
-  const learner = await group.getLearnerId(ana);
+  const { learners, puzzlePlays } = group.store;
+  const learner = await ana.getLearnerId();
   expect((await learners.exportData(learner)).puzzlePlays).toMatchObject([{ puzzle: id }]);
   await learners.erase(learner);
   expect(await puzzlePlays.list(learner)).toEqual([]);
 });
 
 it('lets a learner break their own rejected design', async () => {
-  const problem = findOwnProblemId(await group.perform(ana, `/design problem\n${LOCKER_PROBLEM}`));
-  const rejection = await group.perform(ana, `/design submit ${problem}\n${WRONG_LOCKER_DESIGN}`);
+  const problem = findOwnProblemId(await ana.run(`/design problem\n${LOCKER_PROBLEM}`));
+  const rejection = await ana.run(`/design submit ${problem}\n${WRONG_LOCKER_DESIGN}`);
   expect(rejection).toMatch(/where it goes wrong.*\[Try to break it yourself\]/s);
   expect(rejection).not.toContain('\n1. ');
-  expect(await group.perform(ana, 'design:attack')).toContain('Move 1');
-  expect(await group.perform(ana, 'design:move:1:AA')).toContain('Move 2');
-  expect(await group.perform(ana, 'design:move:1:AAE')).toContain('You broke it in 2 moves');
-  expect(await group.perform(ana, 'design:steps')).toContain('**Decisive steps** (7 of 10)');
-  expect(await group.perform(ana, 'design:trace')).toContain('\n1. ');
+  expect(await ana.press('Try to break it yourself')).toContain('Move 1');
+  expect(await ana.press(findAction('design:move:1:AA'))).toContain('Move 2');
+  expect(await ana.press(findAction('design:move:1:AAE'))).toContain('You broke it in 2 moves');
+  expect(await ana.press(findAction('design:steps'))).toContain('**Decisive steps** (7 of 10)');
+  expect(await ana.press(findAction('design:trace'))).toContain('\n1. ');
   expect(await call('design/attack', { id: 1, moves: [0, 1] })).toMatchObject({
     attack: { status: 'broken' },
   });
@@ -129,10 +129,10 @@ it('lets a learner break their own rejected design', async () => {
 
 it('offers no attack to an assistant, during an interview, or if the attack is too large', async () => {
   const submit = async (member = ana) =>
-    toPlainText((await group.attempt(member, `/design submit payments\n${LOST_CHARGE_DESIGN}`))!.blocks);
-  expect(await submit(createGroupMember('Max', {}, { platform: 'mcp' }))).not.toContain('Try to break it');
-  await group.startInterview(ana, 'ticket-sales');
+    toPlainText((await member.forge(`/design submit payments\n${LOST_CHARGE_DESIGN}`))!.blocks);
+  expect(await submit(group.join('Max', {}, { platform: 'mcp' }))).not.toContain('Try to break it');
+  await startInterview(ana, 'ticket-sales');
   expect(await submit()).not.toContain('Try to break it');
-  group.site.workers.stub(attackJob, () => Promise.reject(new JobTimeoutError(10_000)));
-  expect(await submit(createGroupMember('Ben'))).not.toContain('Try to break it');
+  group.workers.stub(attackJob, () => Promise.reject(new JobTimeoutError(10_000)));
+  expect(await submit(group.join('Ben'))).not.toContain('Try to break it');
 });

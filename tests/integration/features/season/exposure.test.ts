@@ -110,6 +110,7 @@ it('counts both of a pair as seen, and a problem in any role, with its guide as 
     bank.getTwin('daily-users-to-rate')!.id,
   ]);
   await startInterview(ana, 'chat', ben);
+  await play(ben, 'More', 'Add 5 minutes');
   const listSeen = async (member = ben) => [...(await (await load(member)).listSeenProblems())];
   for (const member of [ana, ben]) expect(await listSeen(member)).toEqual([['chat', group.now]]);
   group.now += 1000;

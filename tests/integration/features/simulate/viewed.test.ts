@@ -1,27 +1,24 @@
 import { expect, it } from 'vitest';
-import { TestStudyGroup } from '../../../support/group.ts';
-import { TestUser } from '../../../support/test-app.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 
 it('records the first view of a unit’s simulation, with any seed, in chat or the browser', async () => {
-  const group = await TestStudyGroup.open();
-  const { store } = group.site;
-  const ana = new TestUser(() => group.site, 'Ana');
+  const group = await openSampleGroup();
+  const { store } = group;
+  const ana = group.join('Ana');
   const at = group.now;
-  expect(await ana.runCommand('/simulate lock')).not.toContain('[Continue]');
-  await ana.sendEvent({ kind: 'press', action: 'learn:open:rate-limiting:fixed-windows' });
+  expect(await ana.run('/simulate lock')).not.toContain('[Continue]');
+  await ana.forgePress('learn:open:rate-limiting:fixed-windows');
   expect(await ana.callEndpoint('simulate/viewed', { scenarioId: 'raft', preset: 'forged' })).toEqual({});
-  const { id } = await ana.learner();
+  const { id } = await ana.loadLearner();
   expect(await store.simulationViews.listByLearner(id)).toEqual([]);
 
   await ana.press('Step through');
-  expect(await ana.runCommand('/simulate cache preset=stampede seed=99')).toContain('[Continue]');
+  expect(await ana.run('/simulate cache preset=stampede seed=99')).toContain('[Continue]');
   expect(await ana.callEndpoint('simulate/viewed', { scenarioId: 'quorum', preset: 'sloppy' })).toEqual({
     unitId: 'quorums-and-hashing',
   });
   group.now++;
-  expect(await ana.sendEvent({ kind: 'press', action: 'simulate:watch:cache:stampede' })).toContain(
-    '[Continue]',
-  );
+  expect(await ana.forgePress('simulate:watch:cache:stampede')).toContain('[Continue]');
   expect(await store.simulationViews.listByLearner(id)).toEqual([
     { scenario: 'cache', preset: 'stampede', at },
     { scenario: 'quorum', preset: 'sloppy', at },
