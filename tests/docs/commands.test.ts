@@ -24,10 +24,11 @@ import { type ChatEvent, type Reply, toPlainText } from '../../src/chat/index.ts
 import { getCredentialDetails } from '../../src/features/exam/certificate/credential.ts';
 import { buildIssuerKeysAndRevocations } from '../../src/features/exam/certificate/publication.ts';
 import { getWorkspaceScope } from '../../src/infra/db/index.ts';
-import { createRecordingLog, FakePlatform } from '../support/daily.ts';
+import { createRecordingLog } from '../support/daily.ts';
 import { isProjectCommand, listDocumentedCommands } from '../support/doc-commands.ts';
 import { BOOKING_DRAWING } from '../support/drawings.ts';
 import { qualifyForCertificate } from '../support/exam.ts';
+import { FakePlatform } from '../support/group/chat.ts';
 import { findFreePort } from '../support/process.ts';
 
 const WORKSPACE = { platform: 'slack', workspaceId: 'T1' } as const;

@@ -20,7 +20,7 @@ import review from '../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../src/features/practice/learning.ts';
 import { loadScenarios } from '../../src/infra/content-loader.ts';
 import { PIXEL_PNG } from '../contracts/echo.ts';
-import { FakePlatform } from './daily.ts';
+import { FakePlatform } from './group/chat.ts';
 import { createTestApp, TestUser } from './test-app.ts';
 import { PIXEL_PICTURE } from './workers.ts';
 

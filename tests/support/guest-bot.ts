@@ -10,7 +10,7 @@ import { createNonDurableInbox, type Inbox } from '../../src/chat/inbox.ts';
 import type { Reply } from '../../src/chat/index.ts';
 import type { TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
 import { startFakeDiscord } from './discord/index.ts';
-import { allCommands } from './group.ts';
+import { allCommands } from './group/index.ts';
 import { createErrorCollectingLog } from './log.ts';
 import { MAIN_SLACK_CHANNEL_ID } from './slack/driver.ts';
 import { buildMemberJoinedEvent } from './slack/payloads.ts';

@@ -6,7 +6,7 @@ import { getProblemCatalog, type Problem } from '../../src/content/problems/inde
 import { type ListedDesign, loadJudgedProblem } from '../../src/content/problems/judged.ts';
 import { getTopic } from '../../src/features/interview/agenda.ts';
 import type { TestChatUser, VisibleMessage } from '../contracts/adapter.ts';
-import type { FakePlatform } from './daily.ts';
+import type { FakePlatform } from './group/chat.ts';
 import { TestUser } from './test-app.ts';
 
 export const getProblem = (id: string): Problem =>

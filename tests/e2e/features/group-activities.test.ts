@@ -12,7 +12,8 @@ import { createWorkerQuestionGenerator } from '../../../src/content/questions/jo
 import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
 import { createLearningService } from '../../../src/features/practice/learning.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createDailySchedule, createRecordingLog, FakePlatform } from '../../support/daily.ts';
+import { createDailySchedule, createRecordingLog } from '../../support/daily.ts';
+import { FakePlatform } from '../../support/group/chat.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { expandReply } from '../../support/replies.ts';
 import { sampleSweep } from '../../support/sweep.ts';

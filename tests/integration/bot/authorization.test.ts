@@ -375,7 +375,7 @@ it('has a warning for every action that requires confirmation', () => {
 it.each(Object.keys(WARNINGS))(
   'runs %s once, in time, and only for the person who saw its warning [AUTH-6]',
   async (name) => {
-    const showWarning = await WARNINGS[name]!(group, ana, ben);
+    const showWarning = await WARNINGS[name]!();
     await showWarning();
     const { action } = listShownControls(ana).findLast((control) => getControlName(control) === name)!;
     const press = async (user: Member, id: string) => (await user.forge({ kind: 'press', action: id }))!;

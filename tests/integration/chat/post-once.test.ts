@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { text, toPlainText } from '../../../src/chat/index.ts';
 import { postOnce } from '../../../src/chat/post-once.ts';
-import { FakePlatform } from '../../support/daily.ts';
+import { FakePlatform } from '../../support/group/chat.ts';
 
 it.each(['before', 'after'])(
   'starts a thread once if posting is interrupted %s its first message',

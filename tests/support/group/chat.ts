@@ -47,6 +47,11 @@ export const listControls = (message: ChatMessage): Control[] =>
       : [];
   });
 
+export const listMentions = ({ blocks }: Reply): string[] =>
+  blocks.flatMap((block) =>
+    block.kind === 'mention' ? block.users.map(({ id }) => id).concat(block.group ?? []) : [],
+  );
+
 export const isSameChannel = (a: ChannelRef, b: ChannelRef): boolean =>
   a.workspaceId === b.workspaceId && a.channel === b.channel;
 
@@ -59,7 +64,7 @@ export const getDirectChannel = ({ platform, workspaceId, id }: ChatUser): Chann
 });
 
 /** One platform's messages, placed by the same rules as its adapter's. It outlives restarts of the bot. */
-export class TestChat implements Outbox {
+export class FakePlatform implements Outbox {
   readonly platform: Platform;
   /** Oldest first. */
   readonly messages: ChatMessage[] = [];
@@ -160,9 +165,7 @@ export class TestChat implements Outbox {
     details: Partial<ChatMessage> = {},
   ): Promise<PostedMessage> {
     const { blocks, dedupeKey } = reply;
-    const notified = blocks.flatMap((block) =>
-      block.kind === 'mention' ? block.users.map(({ id }) => id).concat(block.group ?? []) : [],
-    );
+    const notified = listMentions(reply);
     const revision = ++this.revision;
     const posted = { channelRef, messageId: `m${revision}` };
     const content = { reply, edits: [], blocks, dedupeKey, notified };

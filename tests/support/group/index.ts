@@ -18,7 +18,7 @@ import { createErrorCollectingLog } from '../log.ts';
 import { SAMPLE_CONTENT } from '../test-app.ts';
 import { createErrorList } from '../unexpected-errors.ts';
 import { createFakeWorkers } from '../workers.ts';
-import { TestChat } from './chat.ts';
+import { FakePlatform } from './chat.ts';
 import { Member } from './member.ts';
 import { formatTranscript } from './transcript.ts';
 
@@ -38,6 +38,7 @@ export interface GroupOptions extends Partial<Omit<AppCoreOptions, 'now'>> {
   /** The members' time zone, which every platform but Discord reports. The default is UTC. */
   readonly timezone?: string;
   readonly seed?: number;
+  readonly ticksEveryMinute?: boolean;
 }
 
 /** Opens a Slack group with only the five sample questions, at 18:00 in Lisbon on Thursday, December 17, 2026. */
@@ -56,9 +57,9 @@ export class TestGroup {
   /** In epoch milliseconds. Setting it skips the ticks in between, as an outage would. */
   now: number;
   readonly timezone: string;
-  readonly chats: Readonly<Record<Platform, TestChat>>;
+  readonly chats: Readonly<Record<Platform, FakePlatform>>;
   /** The chat of the group's own platform. */
-  readonly chat: TestChat;
+  readonly chat: FakePlatform;
   readonly store: Store;
   readonly workers = createFakeWorkers(allScenarios);
   /** The internal errors that were logged. Any that a test leaves here fails it. */
@@ -68,7 +69,7 @@ export class TestGroup {
   bot!: AppCore['bot'];
   services!: AppCore['services'];
   #scheduler!: DailyScheduler;
-  #options: AppCoreOptions;
+  #options: AppCoreOptions & GroupOptions;
   #eventCount = 0;
   #eventCountAtTick = -1;
 
@@ -89,7 +90,7 @@ export class TestGroup {
 
   private constructor(store: Store, { platform, startsAt, timezone, seed, ...options }: GroupOptions) {
     const now = () => this.now;
-    const open = (name: Platform) => new TestChat(now, name);
+    const open = (name: Platform) => new FakePlatform(now, name);
     this.now = Date.parse(startsAt ?? '2027-03-01T08:00:00Z');
     this.timezone = timezone ?? 'UTC';
     this.store = store;
@@ -166,6 +167,7 @@ export class TestGroup {
   async #findDueTime(): Promise<number> {
     const { store, now } = this;
     const isBusy =
+      this.#options.ticksEveryMinute ||
       this.#eventCount !== this.#eventCountAtTick ||
       (await store.interviews.listActive()).length > 0 ||
       (await store.behavioralRounds.listActive()).some(({ state }) => state.activeAt >= now - HOUR_MS) ||
@@ -177,13 +179,16 @@ export class TestGroup {
       ...(await store.dailyPosts.listDueToClose(this.chat.platform, limit, 100)).map(
         ({ closesAt }) => closesAt,
       ),
-      ...(await store.interviews.listDueFollowUps(limit)).map(({ followUpAt }) => followUpAt),
       ...(await store.lobbies.listOpen()).flatMap((lobby) => [
         (lobby.startsAt ?? 0) - HOUR_MS,
         lobby.startsAt,
         getClosingTime(lobby),
       ]),
     ];
-    return Math.min(limit, ...dueTimes.map(Number).filter((time) => time > now));
+    let due = Math.min(limit, ...dueTimes.map(Number).filter((time) => time > now));
+    // The store says only whether a follow-up is due by some time, so the clock closes in on it.
+    while (due - now > MINUTE_MS && (await store.interviews.listDueFollowUps(due)).length > 0)
+      due = Math.floor((now + due) / 2);
+    return due;
   }
 }

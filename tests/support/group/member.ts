@@ -14,10 +14,10 @@ import {
 import {
   type ChatMessage,
   type Control,
+  type FakePlatform,
   getDirectChannel,
   isSameChannel,
   listControls,
-  type TestChat,
 } from './chat.ts';
 import type { TestGroup } from './index.ts';
 
@@ -42,7 +42,7 @@ export class Member {
   /** The bot's reply to their latest action. */
   reply: Reply | undefined;
   readonly group: TestGroup;
-  readonly #chat: TestChat;
+  readonly #chat: FakePlatform;
   #openForm: { form: Form; source?: ChatMessage } | undefined;
   #browser: Member | Promise<Member> | undefined;
 

@@ -1,19 +1,20 @@
 import { formatUtcDateTime, type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
 import type { ChatMessage } from './chat.ts';
+import { listMentions } from './chat.ts';
 import type { Member } from './member.ts';
 
 /** Formats a member's channel, with each thread indented under its message, and then their direct messages. */
 export function formatTranscript({ user, channelRef: home, messages }: Member): string {
   const formatMessage = (message: ChatMessage): string => {
     const { at, author, onlyFor, edits, notified, blocks, threadTitle, messageId } = message;
+    const missed = [message.reply, ...edits].flatMap(listMentions).filter((id) => !notified.includes(id));
     const header = [
       author ?? 'Quorum',
       `${new Date(at).toUTCString().slice(0, 3)} ${formatUtcDateTime(at)}`,
       onlyFor && 'only you can see this',
       edits.length > 0 && 'edited',
-      notified.length > 0
-        ? `notified ${notified.join(', ')}`
-        : blocks.some(({ kind }) => kind === 'mention') && 'notified nobody',
+      notified.length > 0 && `notified ${notified.join(', ')}`,
+      missed.length > 0 && `mentioned ${[...new Set(missed)].join(', ')} without a notification`,
     ];
     const replies = messages.filter((one) => one.channelRef.thread === messageId).map(formatMessage);
     const thread = [threadTitle ? `Thread: ${threadTitle}` : 'Thread', ...replies]

@@ -8,7 +8,7 @@ import { NO_QUESTION_GENERATORS } from '../../../../src/content/questions/genera
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { startPersonalSchedule } from '../../../../src/features/daily/personal.ts';
 import { createWebChannelRef } from '../../../support/daily.ts';
-import { type Control, listControls, type TestChat } from '../../../support/group/chat.ts';
+import { type Control, type FakePlatform, listControls } from '../../../support/group/chat.ts';
 import { fullBank, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerQuestion } from '../../../support/group/steps.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
@@ -24,7 +24,7 @@ const bank = sampleBank;
 
 let group: TestGroup;
 let store: Store;
-let platform: TestChat;
+let platform: FakePlatform;
 beforeEach(async () => {
   group = await openSampleGroup({
     platform: 'page',

@@ -12,13 +12,9 @@ import { DAILY_POST_LEASE_MS } from '../../../../src/features/daily/post.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import { localTimeToEpochMs } from '../../../../src/lib/time/index.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
-import {
-  createDailySchedule,
-  createRecordingLog,
-  createTestScheduler,
-  FakePlatform,
-} from '../../../support/daily.ts';
+import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 
 /**
@@ -130,7 +126,7 @@ async function runWithCrashes(
   expect(getPostsOfKind('d')[1]!.edits, description).toEqual([]);
   expect(await store.answers.listByLearner(players[0]!.id), description).toHaveLength(1);
   expect((await store.dailyPosts.findByDay(1, DAYS[1]))?.messageId, description).toBe(
-    getPostsOfKind('d')[1]!.id,
+    getPostsOfKind('d')[1]!.messageId,
   );
   await store.close();
   return incarnations[0]!.steps;

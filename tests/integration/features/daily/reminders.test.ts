@@ -6,9 +6,10 @@ import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
 import type { TestChatUser } from '../../../contracts/adapter.ts';
-import { createRecordingLog, FakePlatform } from '../../../support/daily.ts';
+import { createRecordingLog } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { platformStarters } from '../../../support/platforms.ts';
 import { type TestApp, TestUser } from '../../../support/test-app.ts';
 

@@ -15,9 +15,9 @@ import {
   createRecordingLog,
   createTestScheduler,
   createWebChannelRef,
-  FakePlatform,
 } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 import { createErrorList } from '../../../support/unexpected-errors.ts';

@@ -16,12 +16,8 @@ import {
   toLocalTimeMs,
 } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
-import {
-  createDailySchedule,
-  createRecordingLog,
-  createTestScheduler,
-  FakePlatform,
-} from '../../../support/daily.ts';
+import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 import { chooseSweepSize } from '../../../support/sweep.ts';
 

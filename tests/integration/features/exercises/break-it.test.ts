@@ -22,7 +22,7 @@ import {
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
 import { replayBreakItAnswer } from '../../../support/break-it.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/workers.ts';

@@ -3,8 +3,8 @@ import { createBot } from '../../../../src/bot/index.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/daily.ts';
 import type { DiscordTestUser } from '../../../support/discord/users.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   answerAndFinish,
   confirmEnd,

@@ -3,7 +3,7 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { mockInterviewActions } from '../../../../src/features/interview/actions.ts';
 import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   answerAndFinish,
   getProblem,

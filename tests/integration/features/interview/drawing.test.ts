@@ -12,7 +12,7 @@ import { tickActiveInterviews } from '../../../../src/features/interview/timekee
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   skipToTopic,
   startMockInterview,

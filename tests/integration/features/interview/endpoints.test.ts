@@ -8,7 +8,7 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getListedDesign,
   getProblem,

@@ -3,7 +3,7 @@ import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getTopic, listHints } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getProblem,
   getRequirement,

@@ -4,7 +4,7 @@ import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getProblem,
   loadOwnInterview,

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/daily.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getLiveCard,
   getProblem,

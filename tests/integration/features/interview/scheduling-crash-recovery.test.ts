@@ -6,8 +6,8 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts';
 import { createCrashInjector } from '../../../support/crash-injector.ts';
-import { FakePlatform } from '../../../support/daily.ts';
 import { openStore } from '../../../support/engine.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 
 const MINUTE_MS = 60_000;
 /** This is a Thursday. The two partners meet a day later. */

@@ -1,0 +1,119 @@
+/** Each journey saves what its members find afterward. After a change, run this file with `-u` and read the diff. */
+import { expect, it } from 'vitest';
+import type { ProgressOverview } from '../../src/features/plan/api.ts';
+import { type Member, TestGroup } from '../support/group/index.ts';
+import { answerPost, answerQuestion, giveFeedback, play } from '../support/group/steps.ts';
+import { IS_FULL_SWEEP } from '../support/sweep.ts';
+
+/** The full sweep proves that the minutes which the clock otherwise skips change nothing. */
+const openGroup = (platform: 'discord' | 'slack') =>
+  TestGroup.open({ platform, ticksEveryMinute: IS_FULL_SWEEP });
+
+type Outcome = readonly [Member, { readonly points: number; readonly interviewCount: number }];
+
+/** Saves the transcripts, and then checks that every place that reports a member's work says the same. */
+async function finishJourney(name: string, ...outcomes: Outcome[]): Promise<void> {
+  for (const [member] of outcomes)
+    await expect(member.group.formatAsSeenBy(member)).toMatchFileSnapshot(
+      `${name}.${member.user.name.toLowerCase()}.txt`,
+    );
+  for (const [member, { points, interviewCount }] of outcomes) {
+    const readNumber = async (command: string, pattern: RegExp) =>
+      Number(pattern.exec(await member.run(command))?.[1] ?? 0);
+    const { units, points: inBrowser } = await member.callEndpoint<ProgressOverview>('progress/overview');
+    expect(
+      {
+        board: await readNumber('/leaderboard all', new RegExp(`${member.user.name} · (\\d+)`)),
+        progress: await readNumber('/progress', /\*\*(\d+)\*\* total/),
+        browser: inBrowser.all,
+        marks: units
+          .flatMap(({ marks }) => marks)
+          .filter(({ kind, share }) => kind === 'interview' && share === 1).length,
+        history: (await member.run('/mock history')).match(/^.*\*\*.* completed$/gm)?.length ?? 0,
+      },
+      member.user.name,
+    ).toEqual({
+      board: points,
+      progress: points,
+      browser: points,
+      marks: interviewCount,
+      history: interviewCount,
+    });
+  }
+}
+
+const INTERVIEWED = { points: 30, interviewCount: 1 };
+
+it('plays a season’s week', async () => {
+  const group = await openGroup('discord');
+  const [mia, ben] = [group.join('Mia', { isManager: true }), group.join('Ben')];
+  await mia.run('/setup');
+  await mia.submit({ at: '09:00', timezone: 'UTC' });
+  await group.advance({ hours: 2 });
+  for (const day of ['Mon', 'Tue', 'Wed', 'Thu', 'Fri']) {
+    await answerPost(mia);
+    if (day !== 'Wed') await answerPost(ben, day !== 'Mon');
+    // Monday's miss comes back under Tuesday's verdict.
+    if (day === 'Tue') await answerQuestion(ben);
+    await group.advance({ days: 1 });
+  }
+  expect(await ben.press('Study this unit')).toContain('4 of 5 answered, 3 right');
+  await group.advance({ days: 2 });
+  await finishJourney(
+    'season-week',
+    [mia, { points: 100, interviewCount: 0 }],
+    [ben, { points: 67, interviewCount: 0 }],
+  );
+});
+
+it('plays a pair’s interview on a call', async () => {
+  const group = await openGroup('discord');
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await ana.run('/mock start url-shortener @Ben');
+  await ana.press('Start');
+  await ana.say('I’m in the voice channel.');
+  await ben.press('Interviewer guide');
+  while (!ben.controls.some(({ label }) => label === 'Finish')) {
+    await group.advance({ minutes: 4 });
+    await ben.press('Next topic');
+  }
+  await ben.press('Finish');
+  await giveFeedback(ben, 'You compared two ways to generate codes before you chose one.');
+  await ana.press('My debrief');
+  await finishJourney('pair-on-a-call', [ana, INTERVIEWED], [ben, INTERVIEWED]);
+});
+
+it('plays a booked pair', async () => {
+  const group = await openGroup('slack');
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await ana.run('/mock start chat');
+  await play(ben, 'Join', 'Propose a time');
+  await ben.fill('Choose a time', { day: '2027-03-02', time: '10:00' });
+  await ana.press('Accept');
+  await group.advance({ hours: 26 });
+  await ana.press('Start');
+  await ana.say('How large can a group chat be?');
+  await group.advance({ minutes: 12 });
+  await ben.say('I’ve been paged, so let’s stop here.');
+  await play(ben, 'More', 'End interview', 'End now');
+  // Ben never gives his feedback.
+  await group.advance({ days: 2 });
+  await finishJourney('booked-pair', [ana, INTERVIEWED], [ben, INTERVIEWED]);
+});
+
+it('plays a simulation and the leaderboard', async () => {
+  const group = await openGroup('discord');
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await ana.run('/simulate cache preset=stampede');
+  await play(ben, 'Key moment ⏭', 'Key moment ⏭');
+  expect(await ana.run('/season')).toContain('✓ **Simulation');
+  await ana.press('Questions');
+  await answerQuestion(ana);
+  await ben.run('/leaderboard');
+  await ana.press('My rank');
+  await finishJourney(
+    'simulation-and-leaderboard',
+    [ana, { points: 2, interviewCount: 0 }],
+    [ben, { points: 0, interviewCount: 0 }],
+  );
+});
