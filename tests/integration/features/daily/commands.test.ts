@@ -236,7 +236,7 @@ describe('/daily', () => {
     const markButton = listButtons(ana.reply!.blocks).find((b) => b.label === 'Grade my answer')!;
     await ana.forge({
       kind: 'submit',
-      action: markButton.action.replace('mark', 'written'),
+      action: markButton.action.replace('mark', 'written').split(':', 4).join(':'),
       fields: { words: 'A better one.' },
     });
     expect(ana.replyText).toContain('first answer');

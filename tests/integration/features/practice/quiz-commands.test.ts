@@ -137,7 +137,8 @@ describe('/quiz', () => {
     await user.press(/^Easy ·/);
     expect(user.replyText).toMatch(inOrder('*Easy*', '8 days'));
     const { id } = await user.loadLearner();
-    expect((await group.store.cards.get(id, 'one-vote'))?.due).toBe(NOON + 8 * DAY_MS);
+    // Reviews become due at 04:00 in the learner's time zone.
+    expect((await group.store.cards.get(id, 'one-vote'))?.due).toBe(Date.parse('2026-11-30T04:00Z'));
     await user.press('Undo');
     expect((await loadReviewLog(user))[0]?.undoneAt).toBe(group.now);
     expect(await group.store.cards.listByLearner(id)).toEqual([]);
