@@ -190,7 +190,7 @@ export class Member {
 
   /**
    * The escape hatch, for what no screen offers, such as an attack or a button from an older version. It sends a
-   * command line or an event's fields, and returns the reply, even if that is a refusal.
+   * command line, a mention or an event's fields, and returns the reply, even if that is a refusal.
    */
   forge(input: string | object): Promise<Reply | undefined> {
     return this.#send(this.createEvent(typeof input === 'string' ? parseCommand(input) : input));
