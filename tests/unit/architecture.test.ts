@@ -5,8 +5,8 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { findFilesInImportCycles, listLocalImports } from '../support/import-graph.ts';
 import { toPosixPath } from '../support/paths.ts';
+import { findFilesInImportCycles, listLocalImports } from './import-graph.ts';
 
 const root = join(import.meta.dirname, '../..');
 const read = (file: string) => readFileSync(join(root, file), 'utf8');

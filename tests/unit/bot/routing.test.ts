@@ -5,7 +5,7 @@ import { createBot } from '../../../src/bot/index.ts';
 import { type ChatEvent, privateReply, type Reply, text, toPlainText } from '../../../src/chat/index.ts';
 import { createConversationQueue } from '../../../src/chat/ordering.ts';
 import help from '../../../src/features/help/commands/index.ts';
-import { recordedSayInputs, sampleDailyCommand, sayCommand } from '../../support/sample-commands.ts';
+import { recordedSayInputs, sampleDailyCommand, sayCommand } from './sample-commands.ts';
 
 function createTestBot(finished = new Set<string>()) {
   const logged: unknown[] = [];

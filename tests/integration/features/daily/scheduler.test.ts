@@ -21,8 +21,8 @@ import { FakePlatform } from '../../../support/group/chat.ts';
 import { createErrorCollectingLog } from '../../../support/log.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 import { createErrorList } from '../../../support/unexpected-errors.ts';
-import { unusedServices } from '../../../support/unused-services.ts';
 import { createFakeWorkers } from '../../../support/workers.ts';
+import { unusedServices } from './unused-services.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

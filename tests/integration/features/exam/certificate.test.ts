@@ -17,10 +17,10 @@ import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/r
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
 import { qualifyForCertificate } from '../../../support/exam.ts';
 import { createExamFixture } from '../../../support/examinees.ts';
-import { verifyCredentialIndependently } from '../../../support/independent-verifier.ts';
 import { QUORUM_MAIN } from '../../../support/process.ts';
 import { expectRejection, inOrder } from '../../../support/replies.ts';
 import { sampleSweep } from '../../../support/sweep.ts';
+import { verifyCredentialIndependently } from './independent-verifier.ts';
 
 async function awardCertificate() {
   const hall = await createExamFixture();

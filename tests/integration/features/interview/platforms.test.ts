@@ -16,12 +16,12 @@ import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contract
 import { createRecordingLog } from '../../../support/daily.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import { BOOKING_DRAWING } from '../../../support/drawings.ts';
-import { signInAsGuest } from '../../../support/guests.ts';
 import { getListedDesign, getProblem, getRequirement, startFromLobby } from '../../../support/interviews.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
 import { createTestApp } from '../../../support/test-app.ts';
 import { PIXEL_PICTURE } from '../../../support/workers.ts';
+import { signInAsGuest } from './guests.ts';
 
 const START = '/mock start problem=ticket-sales';
 const OPENING = /interview takes 45 minutes/;

@@ -20,6 +20,7 @@ import { linkAccounts, play } from '../../../support/group/steps.ts';
 import { getListedDesign, VAGUE_ANSWER } from '../../../support/interviews.ts';
 import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
 import { expectRejection } from '../../../support/replies.ts';
+import { createVersion1Solution } from '../../../support/version-1-solutions.ts';
 
 let group: TestGroup;
 let userCount = 0;
@@ -314,6 +315,19 @@ describe('following a plan', () => {
     expect(await listIds('tutorial')).toEqual([]);
     expect(await listIds('puzzles')).toEqual([]);
     expect(await listIds('design')).not.toContain('payments');
+  });
+
+  it('keeps the tutorials completed for a learner who solved the five of version 1.0', async () => {
+    const user = await submitGoal({ interview: '10 days', hours: '40' });
+    const id = await user.getLearnerId();
+    for (const problem of listTutorialIds().slice(0, 5))
+      await group.store.designSubmissions.save(id, problem, {
+        ...createVersion1Solution(),
+        problem,
+        at: group.now,
+      });
+    await group.advance({ days: 1 });
+    expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
   });
 
   it('keeps behavioral rounds skipped when the rest days change', async () => {

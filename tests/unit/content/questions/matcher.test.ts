@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createRubricPhraseMatcher } from '../../../../src/content/questions/matching/index.ts';
-import { computePrecisionAndRecall, matchLabeledAnswers } from '../../../support/labeled-answers.ts';
+import { computePrecisionAndRecall, matchLabeledAnswers } from './labeled-answers.ts';
 
 /**
  * Returns the quote that matches a single rubric point with these wordings, or undefined if the text does not

@@ -1,5 +1,5 @@
-import type { AppServices } from '../../src/app/services.ts';
-import { createGradingService } from '../../src/grader/index.ts';
+import type { AppServices } from '../../../../src/app/services.ts';
+import { createGradingService } from '../../../../src/grader/index.ts';
 
 /** Placeholder services for a bot that does not use study plans or grading. */
 export const unusedServices = {

@@ -1,7 +1,7 @@
-import type { AppServices } from '../../src/app/services.ts';
-import { toGuestUser } from '../../src/chat/guest-sessions.ts';
-import type { ChannelRef, ChatEvent, ChatUser } from '../../src/chat/index.ts';
-import { createGuestSessions } from '../../src/features/account/index.ts';
+import type { AppServices } from '../../../../src/app/services.ts';
+import { toGuestUser } from '../../../../src/chat/guest-sessions.ts';
+import type { ChannelRef, ChatEvent, ChatUser } from '../../../../src/chat/index.ts';
+import { createGuestSessions } from '../../../../src/features/account/index.ts';
 
 const createTestGuestSessions = (services: AppServices) =>
   createGuestSessions({ publicUrl: 'https://quorum.test', accessToken: 'token' }, services);

@@ -2,17 +2,17 @@
 
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
-import { bindActionHandlers } from '../../src/bot/action-handlers.ts';
-import { defineActions, integerArg, noArgs } from '../../src/bot/action-id.ts';
+import { bindActionHandlers } from '../../../src/bot/action-handlers.ts';
+import { defineActions, integerArg, noArgs } from '../../../src/bot/action-id.ts';
 import {
   allowAll,
   defineCommand,
   defineCommandGroup,
   defineSubcommand,
   UserError,
-} from '../../src/bot/command.ts';
-import { privateReply, reply, text } from '../../src/chat/index.ts';
-import { getCurrentRequester } from '../../src/chat/request-context.ts';
+} from '../../../src/bot/command.ts';
+import { privateReply, reply, text } from '../../../src/chat/index.ts';
+import { getCurrentRequester } from '../../../src/chat/request-context.ts';
 
 const modeArgs = z.object({ mode: z.string().optional() });
 const sayActions = defineActions('say', {

@@ -1,10 +1,10 @@
 /** Runs the rubric matcher on the answers in `tests/fixtures/free-text-answers`. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createRubricPhraseMatcher } from '../../src/content/questions/matching/index.ts';
-import { parseQuestion } from '../../src/content/questions/parse.ts';
-import { projectRoot } from '../../src/infra/content-loader.ts';
-import { toPosixPath } from './paths.ts';
+import { createRubricPhraseMatcher } from '../../../../src/content/questions/matching/index.ts';
+import { parseQuestion } from '../../../../src/content/questions/parse.ts';
+import { projectRoot } from '../../../../src/infra/content-loader.ts';
+import { toPosixPath } from '../../../support/paths.ts';
 
 /** The development (`open`) or held-out (`apart`) answers. See tests/fixtures/free-text-answers/README.md. */
 export type AnswerSplit = 'open' | 'apart';

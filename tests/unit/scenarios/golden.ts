@@ -10,7 +10,7 @@ import {
   TraceNarrator,
 } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
-import { tokenizeArguments } from '../../src/bot/argument-parser.ts';
+import { tokenizeArguments } from '../../../src/bot/argument-parser.ts';
 
 /**
  * Reruns the commands in a golden file and returns the file with fresh output. The file consists of comments,
