@@ -10,7 +10,7 @@ import { createDailyScheduler } from '../../../src/features/daily/index.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { createRecordingLog } from '../../support/daily.ts';
 import { getMoveButton, getPuzzleSolution } from '../../support/daily-puzzles.ts';
-import { allCommands } from '../../support/group.ts';
+import { allCommands } from '../../support/group/index.ts';
 import { platformStarters } from '../../support/platforms.ts';
 import { createTestApp } from '../../support/test-app.ts';
 
@@ -63,7 +63,12 @@ it.each(['Discord', 'Slack'])(
       rmSync(folder, { recursive: true });
     });
     const tick = () =>
-      createDailyScheduler({ ...app.services, log, getPlatforms: () => [chat.adapter.platform] }).tick();
+      createDailyScheduler({
+        ...app.services,
+        cluster: undefined,
+        log,
+        getPlatforms: () => [chat.adapter.platform],
+      }).tick();
     const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
     await waitForChange(ana, /alternating puzzles and questions/, () =>
       ana.command('/daily post at=09:00 timezone=UTC level=2 runs=0 close=8h content=alternate'),
