@@ -112,7 +112,7 @@ export function createStore(opened: Database) {
     seasons: createSeasonRepository(database),
     dailyPosts: { ...createDailyPostRepository(database), ...createDailyAnswerRepository(database) },
     deliveries,
-    accountLinks: createAccountLinkRepository(database, answerQueue.flush),
+    accountLinks: createAccountLinkRepository(database, allTables, answerQueue.flush),
     answers: createAnswerRepository(database, answerQueue, {
       selectUngraded: (db, learner) => selectUngradedDailyAnswers(db, { learner }),
       selectGroupDaysOff,

@@ -6,6 +6,7 @@ import {
   defineTables,
   fetchFirstRow,
   hasRows,
+  type TableGroup,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { revokeUnearnedCertificates } from '../../exam/store/certificates.ts';
@@ -48,8 +49,15 @@ const LOCK_NAME = 'links';
 
 export type AccountLinkRepository = ReturnType<typeof createAccountLinkRepository>;
 
-/** @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it. */
-export function createAccountLinkRepository(database: Database, flushAnswers: () => Promise<void>) {
+/**
+ * @param allTables Every table in the database, so that a merge cannot miss one.
+ * @param flushAnswers Waits for queued answers, which must be in the review log before a merge rewrites it.
+ */
+export function createAccountLinkRepository(
+  database: Database,
+  allTables: TableGroup,
+  flushAnswers: () => Promise<void>,
+) {
   const { linkCodes, linkCodeGuesses } = accountLinkTables(database);
 
   async function lockAndFindOwner(
@@ -124,8 +132,8 @@ export function createAccountLinkRepository(database: Database, flushAnswers: ()
         if (typeof owner === 'string') return owner;
         // The older ID survives, because leaderboards break ties in favor of the learner who joined first.
         const pair = { targetId: Math.min(learner, owner), sourceId: Math.max(learner, owner) };
-        if (!(await mergeLearners(tx, pair, replay, toLocalDate))) return 'unknown';
-        // The code has served its purpose. The other learner's code was deleted with that learner.
+        if (!(await mergeLearners(tx, allTables, pair, replay, toLocalDate))) return 'unknown';
+        // Both accounts' codes now belong to the merged learner, and neither may be used again.
         await tx.delete(linkCodes).where(eq(linkCodes.learner, pair.targetId));
         await revokeUnearnedCertificates(tx, pair.targetId, now);
         return pair.targetId;

@@ -1,46 +1,29 @@
-import { and, eq, inArray, ne, sql } from 'drizzle-orm';
+import { and, eq, getTableColumns, inArray, ne, sql } from 'drizzle-orm';
 import type { PgTable } from 'drizzle-orm/pg-core';
-import { draftTables } from '../../../infra/db/repositories/drafts.ts';
 import {
   type LearnerRow,
   learnerTables,
   selectLearner,
   updateLearner,
 } from '../../../infra/db/repositories/learners.ts';
-import { ratingTables } from '../../../infra/db/repositories/ratings.ts';
-import { savedReplyTables } from '../../../infra/db/repositories/saved-replies.ts';
-import { threadTables } from '../../../infra/db/repositories/threads.ts';
 import {
   fetchFirstRow,
-  getPrimaryKey,
+  listUniqueKeys,
   lockRowsForDelete,
   pipelineQueries,
+  type TableGroup,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { dailyAnswerTables, markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
+import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
 import { scheduleTables } from '../../daily/store/schedules.ts';
-import { designTables } from '../../design/store/designs.ts';
-import { ownProblemTables } from '../../design/store/own-problems.ts';
-import { designSubmissionTables, mergeDesignAnswerViews } from '../../design/store/submissions.ts';
-import { designTranslationTables } from '../../design/store/translations.ts';
-import { certificateTables } from '../../exam/store/certificates.ts';
-import { examTables } from '../../exam/store/exams.ts';
-import { examNoticeTables } from '../../exam/store/notices.ts';
+import { mergeDesignAnswerViews } from '../../design/store/submissions.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
-import { exerciseAttemptTables } from '../../exercises/store/exercise-attempts.ts';
-import { behavioralTables } from '../../interview/store/behavioral-rounds.ts';
-import { interviewTables } from '../../interview/store/interviews.ts';
-import { lobbyTables } from '../../interview/store/lobbies.ts';
-import { sketchTables } from '../../interview/store/sketches.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
 import { cardTables, deleteCard, saveCards } from '../../practice/store/cards.ts';
-import { questionReportTables } from '../../practice/store/question-reports.ts';
 import type { ReplayedCardHistory, Review } from '../../practice/store/reviews.ts';
 import { reviewTables, rowToReview } from '../../practice/store/reviews.ts';
-import { sessionTables } from '../../practice/store/sessions.ts';
-import { preparePuzzlePlayMerge, puzzlePlayTables } from '../../puzzles/store/plays.ts';
-import { simulationViewTables } from '../../run-view/store/simulation-views.ts';
+import { preparePuzzlePlayMerge } from '../../puzzles/store/plays.ts';
 import { assistantTokenTables } from './assistant-tokens.ts';
 import { guestSessionTables } from './guest-sessions.ts';
 import { recomputeAnswerDates } from './recount.ts';
@@ -55,12 +38,14 @@ interface LearnerMergePair {
 type Replay = (reviews: readonly Review[]) => ReplayedCardHistory;
 
 /**
- * Merges two learners, with all of their data, into one.
+ * Merges two learners, with all of their data, into one. Every table with a `learner` column goes through
+ * `reassignRows`, so only one that needs another rule is named here.
  *
  * @returns False if either of them no longer exists.
  */
 export async function mergeLearners(
   tx: Transaction,
+  allTables: TableGroup,
   pair: LearnerMergePair,
   replay: Replay,
   toLocalDate: (timezone: string, at: number) => string,
@@ -94,7 +79,6 @@ export async function mergeLearners(
     where other."postId" = daily_answers."postId" and other.learner in ${ids} and other.learner <> daily_answers.learner
       and (other.session is null, other.at, other.learner) < (daily_answers.session is null, daily_answers.at, daily_answers.learner))`);
   await preparePuzzlePlayMerge(tx, targetId, sourceId);
-  for (const table of listReassignedTables(tx)) await reassignRows(tx, table, pair);
   await mergeBugHuntSolutions(tx, targetId, sourceId);
   await mergeDesignAnswerViews(tx, targetId, sourceId);
   await tx.execute(sql`insert into page_views (learner, lesson, page, at)
@@ -104,6 +88,9 @@ export async function mergeLearners(
     select ${targetId}, counter, tokens, "noticeEvent", at from learner_model_usage where learner = ${sourceId}
     on conflict (learner, counter) do update set tokens = learner_model_usage.tokens + excluded.tokens`);
   await mergeSchedules(tx, pair);
+
+  for (const table of Object.values(allTables(tx)))
+    if ('learner' in getTableColumns(table)) await reassignRows(tx, table, pair);
   await rebuildDailyActivity(tx, targetId);
 
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
@@ -111,64 +98,22 @@ export async function mergeLearners(
   return true;
 }
 
-/** Lists the tables whose rows only need a new owner. */
-function listReassignedTables(tx: Transaction): PgTable[] {
-  const { interviews, transcriptLines, participants, interviewDrawings } = interviewTables(tx);
-  const { behavioralRounds, behavioralPartners } = behavioralTables(tx);
-  const { examAttempts, examDesignSubmissions, examAccommodations } = examTables(tx);
-  const { certificateHolders } = certificateTables(tx);
-  const { examNotices } = examNoticeTables(tx);
-  return [
-    learnerTables(tx).identities,
-    learnerTables(tx).nicknames,
-    sessionTables(tx).practiceSessions,
-    threadTables(tx).threads,
-    savedReplyTables(tx).savedReplies,
-    interviews,
-    transcriptLines,
-    interviewDrawings,
-    behavioralRounds,
-    behavioralPartners,
-    lobbyTables(tx).lobbies,
-    lobbyTables(tx).lobbyInterviewers,
-    sketchTables(tx).sketches,
-    simulationViewTables(tx).simulationViews,
-    lobbyTables(tx).lobbyNotices,
-    exerciseAttemptTables(tx).exerciseAttempts,
-    designSubmissionTables(tx).designSubmissions,
-    designTranslationTables(tx).designTranslations,
-    ownProblemTables(tx).ownProblems,
-    puzzlePlayTables(tx).puzzlePlays,
-    draftTables(tx).drafts,
-    examAttempts,
-    examDesignSubmissions,
-    certificateHolders,
-    examAccommodations,
-    examNotices,
-    participants,
-    ratingTables(tx).ratings,
-    questionReportTables(tx).questionReports,
-    designTables(tx).designs,
-    dailyAnswerTables(tx).dailyAnswers,
-  ];
-}
-
-/** Gives the source's rows to the target. Where the target already has a row with the same key, that row wins. */
+/** Gives the source's rows to the target. Where the target already has a row with the same unique key, that row wins. */
 async function reassignRows(
   tx: Transaction,
   table: PgTable,
   { targetId, sourceId }: LearnerMergePair,
 ): Promise<void> {
-  const key = getPrimaryKey(tx, table);
-  const hasSameKey = key.map(
-    (column) =>
-      sql`existing.${sql.identifier(column.name)} = ${column.name === 'learner' ? targetId : column}`,
-  );
-  const isKeyFree = key.some(({ name }) => name === 'learner')
-    ? sql`not exists (select 1 from ${table} existing where ${and(...hasSameKey)})`
-    : sql`true`;
+  const freeKeyConditions = listUniqueKeys(tx, table)
+    .filter(({ columns }) => columns.includes('learner'))
+    .map(({ columns, where = sql`true` }) => {
+      const key = columns.map((name) => (name === 'learner' ? sql`0` : sql.identifier(name)));
+      const takenKeys = sql`select ${sql.join(key, sql`, `)} from ${table} where learner = ${targetId} and (${where})`;
+      // A key with a null in it conflicts with nothing, and comparing it gives null rather than false.
+      return sql`((${where}) and ${key} in (${takenKeys})) is not true`;
+    });
   await tx.execute(
-    sql`update ${table} set learner = ${targetId} where learner = ${sourceId} and ${isKeyFree}`,
+    sql`update ${table} set learner = ${targetId} where ${and(sql`learner = ${sourceId}`, ...freeKeyConditions)}`,
   );
 }
 

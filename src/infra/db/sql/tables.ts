@@ -1,3 +1,4 @@
+import type { SQL } from 'drizzle-orm';
 import type { PgColumn, PgTable } from 'drizzle-orm/pg-core';
 import type { SchemaBuilder } from '../postgres/schema-builder.ts';
 
@@ -44,4 +45,26 @@ export function getPrimaryKey({ schema }: { readonly schema: SchemaBuilder }, ta
   return compositeKey
     ? compositeKey.flatMap(({ name }) => columns.filter((column) => column.name === name))
     : columns.filter((column) => column.primary);
+}
+
+/**
+ * Lists a table's primary key, unique columns and unique indexes, except for indexes on expressions.
+ *
+ * @returns The names of each key's `columns`, and for a partial index, `where` it applies.
+ */
+export function listUniqueKeys(
+  source: { readonly schema: SchemaBuilder },
+  table: PgTable,
+): { columns: string[]; where?: SQL }[] {
+  const { columns, indexes } = source.schema.getTableConfig(table);
+  const keys: { columns: readonly object[]; where?: SQL }[] = [
+    { columns: getPrimaryKey(source, table) },
+    ...columns.filter(({ isUnique }) => isUnique).map((column) => ({ columns: [column] })),
+    ...indexes.map(({ config }) => config).filter(({ unique }) => unique),
+  ];
+  return keys.flatMap(({ columns: parts, where }) =>
+    parts.length > 0 && parts.every((part) => 'name' in part)
+      ? { columns: parts.map(({ name }) => String(name)), where }
+      : [],
+  );
 }
