@@ -33,9 +33,7 @@ export const crossFeatureActions = {
   judge: defineActions('design', {
     /** Shows a problem that can be submitted to the judge, or without one the list. A select supplies the problem as its value instead. */
     brief: judgedProblemArgs.partial(),
-    /** Shows a problem to solve again from the starter, without the learner's earlier design. */
-    recall: judgedProblemArgs,
-    /** Shows a problem's listed designs. Until it is `confirmed`, it may only warn that they count as help. */
+    /** Shows a problem's listed designs. Until it is `confirmed`, it asks first if the problem is reserved. */
     answer: judgedProblemArgs.extend({ step: z.literal('confirmed').optional() }),
     dispute: z.object({ submissionId: integerArg }),
     /** A select supplies the topic. */
@@ -73,11 +71,13 @@ export const crossFeatureActions = {
     /**
      * Shows a model answer, by default its summary. `index` is from `getAnswerSectionIndex`, and 0 is the requirements.
      * A select supplies it as its value instead. `page` counts within the section.
+     * Until it is `confirmed`, it asks first if the problem is reserved.
      */
     section: z.object({
       problemId: z.string(),
       index: integerArg.optional(),
       page: integerArg.optional(),
+      step: z.literal('confirmed').optional(),
     }),
     /** Lists the model answers. */
     answers: noArgs,
@@ -115,7 +115,7 @@ export const crossFeatureActions = {
     hour: noArgs,
     /** Creates a link that signs in and opens a page of the web app. A forged id can't name another site. */
     browser: z.object({
-      path: z.string().regex(/^[a-z]+(\/[\w-]+)?(\?follow-up(=\d)?|\?from-memory|#[\w-]+)?$/),
+      path: z.string().regex(/^[a-z]+(\/[\w-]+)?(\?follow-up(=\d)?|#[\w-]+)?$/),
     }),
     /** Opens the form for rest days, holidays and the review limit. */
     pace: noArgs,

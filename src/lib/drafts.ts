@@ -2,7 +2,7 @@
  * The unsubmitted work that follows a learner's account. The server and the browser share these types and limits.
  *
  * A draft is named after what it is for: `judge/<problem>`, `judge/<problem>/follow-up`, `judge/<problem>/follow-up-2`,
- * `judge/<problem>/from-memory`, `problem-text/<problem>`, `exam/design`, `sketch/<problem>`,
+ * `problem-text/<problem>`, `exam/design`, `sketch/<problem>`,
  * `exercise/<id>/<language>` or `whiteboard/interview/<id>`. Only the last is ever shown to other people,
  * in the interview's room.
  *

@@ -16,7 +16,6 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       at: TEST_NOON_MS + n,
       text: `design ${n}`,
       verdict: { verdict, judgeVersion: n } as Verdict,
-      isAssisted: false,
       ...overrides,
     });
 
@@ -85,13 +84,13 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
     it('counts a request once, and derives a separate status for a problem and its follow-up', async () => {
       const { designSubmissions } = getFixture().store;
       const ana = await createLearner('Ana');
-      const first = await submit(ana, 1, 'accepted', { isAssisted: true });
+      const first = await submit(ana, 1, 'accepted');
       expect(await submit(ana, 1, 'rejected')).toEqual(first);
       await submit(ana, 2, 'not-judged', { followUp: 1 });
       expect(await designSubmissions.listProgress(ana)).toEqual([
         {
           ...PAYMENTS,
-          status: 'solved-with-help',
+          status: 'solved',
           solvedAt: TEST_NOON_MS + 1,
         },
         { ...PAYMENTS, followUp: 1, status: 'attempted' },
@@ -103,7 +102,7 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       const ana = await createLearner('Ana');
       await submit(ana, 1, 'rejected');
       await designSubmissions.dispute(ana, (await submit(ana, 2, 'rejected')).id, '');
-      await submit(ana, 3, 'accepted', { isAssisted: true });
+      await submit(ana, 3, 'accepted');
       await submit(ana, 4, 'accepted');
       for (let n = 5; n <= 5 + MAX_KEPT_SUBMISSIONS; n++) await submit(ana, n, 'rejected');
       const older = (await designSubmissions.list(ana, PAYMENTS)).slice(MAX_KEPT_SUBMISSIONS);
@@ -150,7 +149,10 @@ export function describeDesignSubmissionsContract(getFixture: () => StoreFixture
       const replay = () => ({ card: createCardState({}), reviews: [] });
       await accountLinks.redeemCode(ana, 'AAAA', TEST_NOON_MS, replay, getLocalDate);
       expect(await designSubmissions.listProgress(ana)).toMatchObject([{ status: 'solved' }]);
-      expect(await designSubmissions.findLastAnswerView(ana, PAYMENTS)).toBe(TEST_NOON_MS + 3);
+      expect(await designSubmissions.listSeenProblems(ana)).toContainEqual({
+        problem: 'payments',
+        at: TEST_NOON_MS + 3,
+      });
       expect(await getFixture().store.ownProblems.list(ana)).toMatchObject([{ id }]);
     });
   });

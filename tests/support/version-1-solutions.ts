@@ -37,5 +37,4 @@ export const createVersion1Solution = (text = ASYNC_REPLICA_DESIGN) => ({
   at: 1_798_000_000_000,
   text,
   verdict: VERSION_1_VERDICT,
-  isAssisted: false,
 });

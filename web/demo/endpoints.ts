@@ -8,7 +8,7 @@ import type { PlanApi } from '../../src/features/plan/api.ts';
 import type { SimulateApi } from '../../src/features/simulate/api.ts';
 import type { LocalEndpoints } from '../lib/api.ts';
 import { embedFonts, readPublished } from './files.ts';
-import { readSectionIds, readSketches, recordAnswerView, writeSectionIds, writeSketch } from './progress.ts';
+import { readSectionIds, readSketches, writeSectionIds, writeSketch } from './progress.ts';
 
 type PublishedApi = CourseApi & InterviewApi & PlanApi & SimulateApi;
 
@@ -40,11 +40,6 @@ const endpoints: Partial<LocalEndpoints<PublishedApi>> = {
       recording: { ...recording, image: await embedFonts(recording.image) },
       simulation: { ...simulation, image: await embedFonts(simulation.image) },
     };
-  },
-  async 'mock/model-answer'(input) {
-    const answer = await readOutput('mock/model-answer', input);
-    recordAnswerView({ ...input, followUp: 0 });
-    return answer;
   },
   'mock/sketches': async () => ({ sketches: readSketches() }),
   async 'mock/finish-sketch'({ problem, pointIds }) {

@@ -13,15 +13,11 @@ import type {
   ProblemStatus,
 } from '../../src/features/design/api.ts';
 import {
-  addSharedHashes,
   buildProblemDetails,
-  deriveStatus,
   explainSharedRefusal,
   findSolution,
   getRecheckState,
   getShownVerdict,
-  hashDesign,
-  isAssisted,
   isOwnProblemId,
   type ProblemContent,
   selectKeptSubmissions,
@@ -32,15 +28,7 @@ import type { LocalEndpoints } from '../lib/api.ts';
 import { getTheme } from '../lib/theme.ts';
 import { embedFonts, readPublished } from './files.ts';
 import { describeOwnership, getSource, ownProblemEndpoints, readOwnContent } from './own-problems.ts';
-import {
-  readAnswerView,
-  readOwnProblems,
-  readSharedHashes,
-  readSubmissions,
-  recordAnswerView,
-  writeSharedHashes,
-  writeSubmissions,
-} from './progress.ts';
+import { readOwnProblems, readSubmissions, writeSubmissions } from './progress.ts';
 import { puzzleEndpoints } from './puzzle-endpoints.ts';
 import { loadSpecification } from './specification.ts';
 import { runInWorker } from './worker-client.ts';
@@ -80,7 +68,7 @@ export const judgeEndpoints: LocalEndpoints<
   },
   async 'design/submit'({ text, ...target }, onProgress) {
     const problemVersion = describeOwnership(target)?.version;
-    const [{ answers }, verdict] = await Promise.all([readContent(target), judge(target, text, onProgress)]);
+    const verdict = await judge(target, text, onProgress);
     const submissions = readSubmissions(target);
     const at = Date.now();
     const submission: DesignSubmission = {
@@ -91,12 +79,6 @@ export const judgeEndpoints: LocalEndpoints<
       text,
       verdict,
       problemVersion,
-      isAssisted: isAssisted(
-        text,
-        answers,
-        { answerViewedAt: readAnswerView(target), submissions, sharedHashes: readSharedHashes(target) },
-        at,
-      ),
       isDisputed: false,
     };
     const kept = selectKeptSubmissions([submission, ...submissions].reverse(), (one) => ({
@@ -145,11 +127,9 @@ export const judgeEndpoints: LocalEndpoints<
       index,
     ),
   }),
-  async 'design/answer'(target) {
-    const { answers } = await readContent(target);
-    recordAnswerView(target);
-    return { designs: answers };
-  },
+  // The demo has no group.
+  'design/reserved': async () => ({ isReserved: false }),
+  'design/answer': async (target) => ({ designs: (await readContent(target)).answers }),
   async 'design/shared'({ text: sharedText, needsUpgrade, ...target }) {
     const { followUpNames } = await readContent({ ...target, followUp: 0 });
     if (target.followUp > followUpNames.length) throw new Error('This problem has no such follow-up.');
@@ -158,11 +138,8 @@ export const judgeEndpoints: LocalEndpoints<
     const verdict = await judge(target, text);
     const refusal = explainSharedRefusal(verdict);
     if (refusal) throw new Error(refusal);
-    recordAnswerView(target);
-    writeSharedHashes(target, addSharedHashes(readSharedHashes(target), [hashDesign(text)]));
     return { text, verdict, diagram: await drawCounterexample(verdict) };
   },
-  // Only the model answer shows these, and opening it has already counted as help.
   async 'design/listed'(input) {
     const design = await readPublished<ProblemContent['answers'][number]>('design/listed', input);
     const verdict = await judge({ problem: input.problem, followUp: 0 }, design.text);
@@ -202,11 +179,7 @@ const isAccepted = ({ verdict }: DesignSubmission) => verdict.verdict === 'accep
 function getStatus(target: JudgeTarget): ProblemStatus {
   const submissions = readSubmissions(target);
   if (submissions.length === 0 || isOwnProblemId(target.problem)) return 'not-started';
-  const accepted = submissions.filter(isAccepted);
-  return deriveStatus({
-    isAccepted: accepted.length > 0,
-    isAcceptedUnaided: accepted.some((one) => !one.isAssisted),
-  });
+  return submissions.some(isAccepted) ? 'solved' : 'attempted';
 }
 
 const judge = async (

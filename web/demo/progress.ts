@@ -121,7 +121,6 @@ const submissionSchema: z.ZodMiniType<Omit<DesignSubmission, keyof JudgeTarget>>
   id: z.int(),
   at: z.number().check(z.refine((at) => !Number.isNaN(new Date(at).getTime()))),
   text: z.string(),
-  isAssisted: z.boolean(),
   isDisputed: z.boolean(),
   verdict: verdictSchema,
   problemVersion: optionalText,
@@ -167,13 +166,6 @@ export function deleteOwnProblem(id: string): void {
   for (const key of listStoredKeys('')) if (key.split('/').includes(id)) writeStoredText(key, undefined);
 }
 
-/** Returns when the visitor last saw an answer, in epoch milliseconds. */
-export const readAnswerView = (target: JudgeTarget) =>
-  read(`answer-view/${formatTarget(target)}`, z.number());
-
-export const recordAnswerView = (target: JudgeTarget): void =>
-  void write(`answer-view/${formatTarget(target)}`, Date.now());
-
 export const readSketches = () =>
   read('sketches', z.array(z.object({ problem: z.string(), pointIds: z.array(z.string()) }))) ?? [];
 
@@ -181,13 +173,6 @@ export function writeSketch(problem: string, pointIds: readonly string[]): void 
   const others = readSketches().filter((sketch) => sketch.problem !== problem);
   if (!write('sketches', [{ problem, pointIds }, ...others])) warnOfUnsavedProgress();
 }
-
-/** Returns the hashes of the designs that the visitor opened from links. */
-export const readSharedHashes = (target: JudgeTarget): string[] =>
-  read(`shared/${formatTarget(target)}`, z.array(z.string())) ?? [];
-
-export const writeSharedHashes = (target: JudgeTarget, hashes: readonly string[]): void =>
-  void write(`shared/${formatTarget(target)}`, hashes);
 
 export const readSectionIds = (lessonId: string): string[] =>
   read(`sections/${lessonId}`, z.array(z.string())) ?? [];

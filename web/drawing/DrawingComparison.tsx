@@ -1,15 +1,13 @@
 import './comparison.css';
-import { useState } from 'react';
 import { Link } from 'wouter';
 import type { ProblemAnswer } from '../../src/features/interview/api.ts';
-import { ANSWER_WARNING, listDesignFigures } from '../../src/features/interview/browser.ts';
+import { listDesignFigures } from '../../src/features/interview/browser.ts';
 import { BOX_SIZE, type Drawing } from '../../src/lib/drawing.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Loading } from '../components/Page.tsx';
 import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
-import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { AnswerFigure, useModelAnswer } from '../problems/AnswerFigure.tsx';
 import { DrawingBoard } from './DrawingBoard.tsx';
 
@@ -19,18 +17,17 @@ interface DrawingComparisonProps {
   readonly problemId: string;
   /** The name of the person who drew it, unless that is the user. */
   readonly author?: string;
-  /** The model answer, if the page has already revealed it. */
+  /** The model answer, if the page has already loaded it. */
   readonly answer?: ProblemAnswer;
 }
 
-/** Shows a drawing beside the model answer's diagram. Seeing that counts as help, so it takes a press until the problem is solved. */
+/** Shows a drawing beside the model answer's diagram. */
 export function DrawingComparison({ drawing, problemId, author, answer }: DrawingComparisonProps) {
-  const [hasAsked, setHasAsked] = useState(false);
   const catalog = interviewApi.useQuery('mock/problems', answer ? null : {});
-  const list = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
+  const list = designApi.useQuery('design/problems', {});
   const judged = list.data?.problems.find(({ id }) => id === problemId);
-  const isRevealed = hasAsked || judged?.status === 'solved';
-  const query = useModelAnswer(problemId, isRevealed && !answer);
+  const hasAnswer = catalog.data?.problems.some(({ id }) => id === problemId) ?? false;
+  const query = useModelAnswer(problemId, hasAnswer);
   const title = author ? `${author}’s drawing` : 'Your drawing';
   // A wide drawing takes a row of its own rather than shrinking until its labels can't be read.
   const xs = [...drawing.boxes, ...drawing.notes].map(({ x }) => x);
@@ -41,29 +38,20 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
     const shown = answer ?? query.data;
     const pages = shown?.sections.flatMap((section) => section.pages) ?? [];
     const figures = listDesignFigures(pages);
-    if (shown)
-      return (
-        <div className="stack">
-          {figures.map((figure) => (
-            <AnswerFigure key={figure.path} problem={problemId} {...figure} />
-          ))}
-          <details>
-            <summary>What each step does</summary>
-            {pages
-              .filter(({ figure }) => figure && figures.includes(figure))
-              .map((page) => (
-                <Markdown key={page.figure?.path} source={page.below || page.above} />
-              ))}
-          </details>
-        </div>
-      );
-    if (isRevealed) return <Loading />;
+    if (!shown) return <Loading />;
     return (
-      <div className="covered stack">
-        <button type="button" onClick={() => setHasAsked(true)}>
-          Show the diagram
-        </button>
-        {judged && <p className="hint">{ANSWER_WARNING}</p>}
+      <div className="stack">
+        {figures.map((figure) => (
+          <AnswerFigure key={figure.path} problem={problemId} {...figure} />
+        ))}
+        <details>
+          <summary>What each step does</summary>
+          {pages
+            .filter(({ figure }) => figure && figures.includes(figure))
+            .map((page) => (
+              <Markdown key={page.figure?.path} source={page.below || page.above} />
+            ))}
+        </details>
       </div>
     );
   }
@@ -76,7 +64,7 @@ export function DrawingComparison({ drawing, problemId, author, answer }: Drawin
           <DrawingBoard label={title} drawing={drawing} />
         </div>
       </div>
-      {(answer || catalog.data?.problems.some(({ id }) => id === problemId)) && (
+      {(answer || hasAnswer) && (
         <div className="side">
           <strong>The model answer</strong>
           {renderDiagram()}

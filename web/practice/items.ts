@@ -8,7 +8,6 @@ import {
   isSolved,
   NO_LONGER_PASSES_LABEL,
   OWN_PROBLEM_STATE_LABELS,
-  PROBLEM_STATUS_LABELS,
 } from '../../src/features/design/browser.ts';
 import type { ExerciseSummary } from '../../src/features/exercises/api.ts';
 import type { ProblemSummary } from '../../src/features/interview/api.ts';
@@ -52,7 +51,7 @@ export interface PracticeItem {
   readonly keywords?: readonly string[];
   readonly difficulty?: Difficulty;
   readonly status: 'not-started' | 'attempted' | 'solved';
-  /** What the status leaves out, such as `Solved with help`. */
+  /** What the status leaves out, such as `No longer passes`. */
   readonly notes?: readonly string[];
 }
 
@@ -73,9 +72,8 @@ function describePuzzle({ type, title, path, level, story, status, score }: Puzz
 function describeSubmissions({ status, recheckState, startedFollowUps }: JudgedProblemSummary) {
   const { length } = startedFollowUps.filter((followUp) => isSolved(followUp.status));
   return {
-    status: status === 'solved-with-help' ? 'solved' : status,
+    status,
     notes: [
-      status === 'solved-with-help' && PROBLEM_STATUS_LABELS[status],
       recheckState === 'failing' && NO_LONGER_PASSES_LABEL,
       length > 0 && `${formatCountWithNoun(length, 'follow-up')} solved`,
       startedFollowUps.some((followUp) => followUp.recheckState === 'failing') &&

@@ -5,8 +5,8 @@ import { LOAD_ONCE } from '../lib/api.ts';
 import { useTheme } from '../lib/theme.ts';
 
 /** The server records each request as a look at the answer, so each opening sends one and nothing else does. */
-export const useModelAnswer = (problem: string, isRevealed: boolean) =>
-  interviewApi.useQuery('mock/model-answer', isRevealed ? { problem } : null, {
+export const useModelAnswer = (problem: string, isWanted = true) =>
+  interviewApi.useQuery('mock/model-answer', isWanted ? { problem } : null, {
     ...LOAD_ONCE,
     revalidateIfStale: true,
   });

@@ -1,4 +1,4 @@
-import { Circle, CircleCheck, CircleDotDashed, LifeBuoy, TriangleAlert } from 'lucide-react';
+import { Circle, CircleCheck, CircleDotDashed, TriangleAlert } from 'lucide-react';
 import type { OwnProblemState, ProblemStatus } from '../../src/features/design/api.ts';
 import {
   NO_LONGER_PASSES_LABEL,
@@ -11,7 +11,6 @@ import { type Difficulty, DifficultyBadge } from '../components/DifficultyBadge.
 const STATUS_STYLES = {
   'not-started': { tone: '', Icon: Circle },
   attempted: { tone: 'warning', Icon: CircleDotDashed },
-  'solved-with-help': { tone: 'info', Icon: LifeBuoy },
   solved: { tone: 'success', Icon: CircleCheck },
 } as const;
 

@@ -1,40 +1,35 @@
 import '../course/lesson.css';
 import './problems.css';
-import { Fragment, memo, useRef, useState } from 'react';
+import { Fragment, memo, useRef } from 'react';
 import { Link, useParams } from 'wouter';
 import type { ProblemAnswer, ProblemDetails } from '../../src/features/interview/api.ts';
-import { Page, PendingPage, useDocumentTitle } from '../components/Page.tsx';
+import { PendingPage, useDocumentTitle } from '../components/Page.tsx';
 import { useVisibleSections } from '../course/reading.ts';
 import { TableOfContents } from '../course/TableOfContents.tsx';
-import { designApi } from '../design/api.ts';
 import { interviewApi } from '../interviews/api.ts';
-import { SpoilerWarning, toHeadingId } from './Answer.tsx';
+import { toHeadingId } from './Answer.tsx';
 import { AnswerFigure, useModelAnswer } from './AnswerFigure.tsx';
 import { JudgedOption } from './JudgedOption.tsx';
 import { Prose } from './Prose.tsx';
+import { ReservedAnswerGate } from './ReservedAnswerGate.tsx';
 import { SKETCH_SECTION, SketchCheck } from './SketchCheck.tsx';
 
-/** A problem's written answer, behind a warning unless the problem is solved. */
+/** A problem's written answer. */
 export default function ModelAnswerPage() {
   const { problem: name = '' } = useParams();
-  const [hasAsked, setHasAsked] = useState(history.state?.isRevealed === true);
   const problem = interviewApi.useQuery('mock/problem', { problem: name });
-  const list = designApi.useQuery('design/problems', {});
-  const judged = list.data?.problems.find(({ id }) => id === problem.data?.id);
-  const isSolved = judged?.status === 'solved';
-  const isRevealed = hasAsked || isSolved;
-  const answer = useModelAnswer(name, isRevealed);
-
   if (!problem.data) return <PendingPage query={problem} />;
-  if (!list.data) return <PendingPage query={list} />;
-  if (!isRevealed)
-    return (
-      <Page title={`${problem.data.title}: model answer`}>
-        <SpoilerWarning countsAsHelp={judged !== undefined} onReveal={() => setHasAsked(true)} />
-      </Page>
-    );
+  return (
+    <ReservedAnswerGate problem={problem.data.id} pageTitle={`${problem.data.title}: model answer`}>
+      <ModelAnswer problem={problem.data} />
+    </ReservedAnswerGate>
+  );
+}
+
+function ModelAnswer({ problem }: Pick<ArticleProps, 'problem'>) {
+  const answer = useModelAnswer(problem.id);
   return answer.data && !answer.error ? (
-    <Article problem={problem.data} answer={answer.data} />
+    <Article problem={problem} answer={answer.data} />
   ) : (
     <PendingPage query={answer} />
   );

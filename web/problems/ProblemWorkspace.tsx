@@ -13,7 +13,6 @@ import type {
   SubmissionDetails,
 } from '../../src/features/design/api.ts';
 import {
-  FROM_MEMORY_EXPLANATION,
   findSolution,
   formatTargetTitle,
   getRecheckState,
@@ -45,7 +44,6 @@ import { useHasGroup, useHasServer } from '../lib/session.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { Answer, toHeadingId } from './Answer.tsx';
 import { AttackOffer } from './AttackOffer.tsx';
-import { StatusBadge } from './Badges.tsx';
 import { DescribeDesignButton } from './DescribeDesignButton.tsx';
 import { Hints } from './Hints.tsx';
 import { ProseOptions } from './ProseOptions.tsx';
@@ -74,10 +72,7 @@ interface OpenedDesign extends Partial<Pick<JudgedDesign, 'verdict' | 'diagram'>
   readonly submissionId?: number;
 }
 
-/**
- * The editor opens with the draft, or else the last submission, or else the starter. The URL holds the open tab. With
- * `?from-memory`, the editor has a separate draft, and shows nothing that was accepted before this visit.
- */
+/** The editor opens with the draft, or else the last submission, or else the starter. The URL holds the open tab. */
 export function ProblemWorkspace({
   judged,
   problem,
@@ -98,8 +93,6 @@ export function ProblemWorkspace({
   const hasGroup = useHasGroup();
   const isWide = useIsWideScreen();
   const [params, setParams] = useSearchParams();
-  const isFromMemory = params.has('from-memory') && followUp === 0;
-  const part = followUp > 0 ? 'follow-up' : isFromMemory ? 'from-memory' : undefined;
   // A link from a model answer or a shared design's page brings a design along.
   const [opened, setOpened] = useState<OpenedDesign | undefined>(history.state?.openedDesign);
   // Test it with the judge brings a drawing, whose boxes the user can add to the draft.
@@ -108,19 +101,16 @@ export function ProblemWorkspace({
     setParams(
       {
         ...(params.has('id') && { id: judged.problem }),
-        ...(part && { [part]: params.get(part) ?? '' }),
+        ...(followUp > 0 && { 'follow-up': params.get('follow-up') ?? '' }),
         ...(tab !== 'problem' && { tab }),
       },
       { replace: true },
     );
-  const draft = useSyncedDraft(`${getProblemDraftName(target)}${isFromMemory ? '/from-memory' : ''}`);
+  const draft = useSyncedDraft(getProblemDraftName(target));
   useSaveShortcut(() => saveAndAnnounce(draft));
-  const [earlierSubmissions] = useState(submissions);
-  const hidden = isFromMemory ? earlierSubmissions : [];
-  const latest = submissions.find(({ id }) => !hidden.some((one) => one.id === id));
-  const isDraftFinished = hidden.some((one) => one.text === draft.text && one.verdict.verdict === 'accepted');
+  const [latest] = submissions;
   const text =
-    (isDraftFinished ? undefined : draft.text) ??
+    draft.text ??
     latest?.text ??
     (originalSolution ? createFollowUpStarter(brief, originalSolution) : starter);
   const [latestResult, setLatestResult] = useState<SubmissionDetails>();
@@ -188,7 +178,6 @@ export function ProblemWorkspace({
             nextTutorial={nextTutorial}
             onShowAnswer={() => selectTab('answer')}
           />
-          {judged.status === 'solved-with-help' && <StatusBadge status={judged.status} />}
           {hasGroup && shown.id === latestResult?.submission.id && latestResult.reward && (
             <span className="hint">{latestResult.reward}</span>
           )}
@@ -240,7 +229,6 @@ export function ProblemWorkspace({
             </>
           }
         >
-          {isFromMemory && <p className="callout info">{FROM_MEMORY_EXPLANATION}</p>}
           <DraftNotices draft={draft} />
         </JudgeWorkspace>
       </div>
@@ -307,7 +295,7 @@ export function ProblemWorkspace({
     {
       id: 'answer',
       label: 'Answer',
-      content: <Answer judged={judged} isVisible={requestedTab === 'answer'} onOpenDesign={open} />,
+      content: requestedTab === 'answer' && <Answer judged={judged} onOpenDesign={open} />,
     },
   ].filter(({ id }) => !own || (id === 'hints' ? judged.hintCount > 0 : id !== 'answer'));
   // On a phone, the verdict is below the editor.

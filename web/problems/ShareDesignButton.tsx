@@ -35,7 +35,7 @@ async function createOffer({ judged, text }: ShareDesignProps): Promise<ShareOff
   if (!fragment) return { note: 'This design is too large for a link, so share it as a file.' };
   return {
     link: new URL(`problems/shared#${fragment}`, document.baseURI).href,
-    note: 'The link holds the design’s text as it is now, with its comments. Whoever opens it is first warned that this counts as seeing the answer.',
+    note: 'The link holds the design’s text as it is now, with its comments.',
   };
 }
 

@@ -1,5 +1,4 @@
 import './problems.css';
-import { EyeOff } from 'lucide-react';
 import { useState } from 'react';
 import useSWRImmutable from 'swr/immutable';
 import { Link, Redirect } from 'wouter';
@@ -35,7 +34,7 @@ export default function SharedDesignPage() {
         error={`This design is for a follow-up. Solve “${problem.title}” to unlock it, and then open the link again.`}
       />
     );
-  return <Warning key={fragment} design={design} problem={problem} />;
+  return <Invitation key={fragment} design={design} problem={problem} />;
 }
 
 function Refusal({ error }: { readonly error: unknown }) {
@@ -49,7 +48,7 @@ function Refusal({ error }: { readonly error: unknown }) {
   );
 }
 
-function Warning({
+function Invitation({
   design,
   problem,
 }: {
@@ -82,19 +81,9 @@ function Warning({
       className="shared-design"
     >
       <div className="card stack">
-        <h2>
-          <EyeOff /> Opening it counts as seeing the answer
-        </h2>
-        <p>
-          For the next 24 hours, a design that you get accepted for this problem counts as Solved with help. A
-          copy of the shared design doesn’t earn Solved after that either.
-        </p>
-        <p className="hint">Your draft and what you have already solved stay as they are.</p>
+        <p>Your draft and what you have already solved stay as they are.</p>
         <div className="toolbar">
-          <Link className="button primary" href={path}>
-            Try it myself first
-          </Link>
-          <button type="button" aria-busy={isJudging} onClick={open}>
+          <button type="button" className="primary" aria-busy={isJudging} onClick={open}>
             {isJudging ? 'Judging…' : 'Open and judge it'}
           </button>
         </div>

@@ -1,16 +1,13 @@
 import './problems.css';
 import { useId } from 'react';
-import { Link, useParams } from 'wouter';
+import { useParams } from 'wouter';
 import type { SketchTask } from '../../src/features/interview/api.ts';
-import { ANSWER_WARNING } from '../../src/features/interview/browser.ts';
 import { getSketchDraftName } from '../../src/lib/drafts.ts';
 import { DraftNotices, DraftStatus } from '../components/DraftStatus.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { Page, PendingPage } from '../components/Page.tsx';
-import { designApi } from '../design/api.ts';
 import { DraftBoard } from '../drawing/DraftBoard.tsx';
 import { interviewApi } from '../interviews/api.ts';
-import { ALWAYS_RELOAD } from '../lib/api.ts';
 import { useSyncedDraft } from '../lib/synced-drafts.ts';
 import { ModelAnswerLink } from './Answer.tsx';
 import { Prose } from './Prose.tsx';
@@ -24,10 +21,7 @@ export default function SketchPage() {
 
 function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
   const draft = useSyncedDraft(getSketchDraftName(id));
-  const list = designApi.useQuery('design/problems', {}, ALWAYS_RELOAD);
   const notesId = useId();
-  if (!list.data) return <PendingPage query={list} />;
-  const countsAsHelp = list.data.problems.some((problem) => problem.id === id && problem.status !== 'solved');
   return (
     <Page title={title} description="Sketch, then read" className="sketch">
       <div className="stack">
@@ -54,16 +48,11 @@ function Sketch({ id, title, prompt, requirements, instructions }: SketchTask) {
           onChange={({ target }) => draft.setText(target.value)}
         />
         <div className="toolbar">
-          <ModelAnswerLink problem={id} isRevealed />
+          <ModelAnswerLink problem={id} />
           <span className="hint">
             <DraftStatus draft={draft} />
           </span>
         </div>
-        {countsAsHelp && (
-          <p className="hint">
-            {ANSWER_WARNING} <Link href={`/problems/${id}`}>Solve it in the judge’s editor first</Link>
-          </p>
-        )}
       </div>
     </Page>
   );

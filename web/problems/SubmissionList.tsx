@@ -20,7 +20,7 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
   return (
     <ul className="submissions" aria-label="Submissions">
       {submissions.map((submission) => {
-        const { id, at, verdict, isAssisted, isDisputed, origin } = submission;
+        const { id, at, verdict, isDisputed, origin } = submission;
         const { tone, Icon } = VERDICT_STYLES[verdict.verdict];
         const isAccepted = verdict.verdict === 'accepted';
         return (
@@ -38,7 +38,6 @@ export function SubmissionList({ submissions, openedId, onOpen }: SubmissionList
                 {isAccepted &&
                   verdict.monthlyCost !== null &&
                   ` · ${formatBill(verdict.monthlyCost)} per month`}
-                {isAccepted && isAssisted && ' · With help'}
                 {origin && ` · ${ORIGIN_LABELS[origin]}`}
                 {isDisputed && ' · Disputed'}
               </span>

@@ -69,18 +69,20 @@ export type JudgeApi = {
   'design/stress': { input: StressRequest; output: StressResult };
   /** Opens one of the user's own submissions. */
   'design/submission': { input: { id: number }; output: SubmissionDetails };
-  /** Returns one hint as Markdown. `index` is below the problem's `hintCount`, or its count for `test`. Hints don't count as help. */
+  /** Returns one hint as Markdown. `index` is below the problem's `hintCount`, or its count for `test`. */
   'design/hint': { input: JudgeTarget & { index: number; test?: TestName }; output: { hint: string } };
-  /** Returns the listed right designs. This counts as help, so warn a user whose status isn't `solved`. */
+  /** Says whether to ask before opening a problem's answer, because the user's group is saving it for an interview. */
+  'design/reserved': { input: { problem: string }; output: { isReserved: boolean } };
+  /** Returns the listed right designs, and records that the user has seen the problem. */
   'design/answer': { input: JudgeTarget; output: { designs: readonly { title: string; text: string }[] } };
-  /** Judges a design that the model answer shows, such as `rejected/1-no-cache`. This counts as help too. */
+  /** Judges a design that the model answer shows, such as `rejected/1-no-cache`. */
   'design/listed': {
     input: { problem: string; path: string };
     output: { title: string; text: string; verdict: Verdict; diagram?: SubmissionDetails['diagram'] };
   };
   /**
-   * Judges a design from a link, for a built-in problem. It is not a submission, but counts as help. A text that the
-   * judge can't read is refused, and counts as nothing.
+   * Judges a design from a link, for a built-in problem. It is not a submission. A text that the judge can't read is
+   * refused.
    */
   'design/shared': {
     input: SharedDesign;
@@ -165,7 +167,7 @@ export type SharedDesign = JudgeTarget & {
 export type StressRequest = JudgeTarget & StressSettings & { readonly text: string };
 
 /** `docs/reference/scoring.md` says when each applies. `PROBLEM_STATUS_LABELS` in `browser.ts` has their names. */
-export type ProblemStatus = 'not-started' | 'attempted' | 'solved-with-help' | 'solved';
+export type ProblemStatus = 'not-started' | 'attempted' | 'solved';
 
 /**
  * Where a solution stands that an earlier version of the judge accepted. It is `pending` until the current version has
@@ -212,7 +214,7 @@ export interface JudgedProblemDetails extends JudgeTarget {
     readonly version: string;
     readonly isProven: boolean;
   };
-  /** All the problem's follow-ups, in order. Solving the original problem, with or without help, unlocks them. */
+  /** All the problem's follow-ups, in order. Solving the original problem unlocks them. */
   readonly followUps: readonly {
     readonly followUp: number;
     readonly name: string;
@@ -234,8 +236,6 @@ export interface DesignSubmission extends JudgeTarget {
   readonly problemVersion?: string;
   /** What a later version of the judge said, if it has judged this solution again. It never affects the status. */
   readonly recheck?: Verdict;
-  /** Whether it was written with the help of the answer. */
-  readonly isAssisted: boolean;
   /** Set if a model wrote it down from the learner's words, or else if it came over MCP. Neither kind is ranked. */
   readonly origin?: 'translated' | 'assistant';
   readonly isDisputed: boolean;

@@ -2,9 +2,7 @@
 import type { ProblemStatus } from './api.ts';
 
 export {
-  addSharedHashes,
   buildProblemDetails,
-  deriveStatus,
   explainSharedRefusal,
   findSolution,
   formatFollowUp,
@@ -13,8 +11,6 @@ export {
   getShownVerdict,
   getTargetPath,
   getWorkspacePath,
-  hashDesign,
-  isAssisted,
   isNoLongerPassing,
   isSolved,
   type ProblemContent,
@@ -36,13 +32,12 @@ export {
 export const PROBLEM_STATUS_LABELS: Readonly<Record<ProblemStatus, string>> = {
   'not-started': 'Not started',
   attempted: 'Attempted',
-  'solved-with-help': 'Solved with help',
   solved: 'Solved',
 };
 
-/** States the rule that `judge/rules.ts` applies. */
-export const SOLVED_WITH_HELP_EXPLANATION =
-  'After you see the answer, an accepted design counts as Solved with help. To earn Solved, wait a day without looking at the answer, and then write the design again from the starter. A copy of a listed design or of your earlier solution doesn’t count.';
+export const RESERVED_ANSWER_QUESTION =
+  'Your group is saving this problem for an interview, which the answer would give away. Do you want to open it anyway?';
+export const OPEN_RESERVED_ANSWER_LABEL = 'Open it anyway';
 
 export const NO_LONGER_PASSES_LABEL = 'No longer passes';
 
@@ -59,9 +54,6 @@ export const explainDescribing = (hasModel: boolean): string =>
     : 'Judging sentences takes a language model. Whoever runs Quorum can turn one on by setting `MODEL_PROVIDER`, `MODEL_NAME` and `MODEL_KEY`.';
 
 export const MAX_DISPUTE_NOTE_LENGTH = 1000;
-
-export const FROM_MEMORY_EXPLANATION =
-  'Write the design again without looking, and explain each choice aloud. A copy of an earlier design doesn’t count, and your earlier submissions are kept.';
 
 /** This many characters fit in a form on every platform. */
 export const MAX_DESCRIPTION_LENGTH = 3000;

@@ -27,6 +27,7 @@ export {
 } from './jobs.ts';
 export { buildImportReply } from './judge/drafts.ts';
 export { describeFixVerdict, judgeListedDesign, presentListedDesign } from './judge/listed-designs.ts';
+export { askAboutReservedAnswer, isAnswerReserved } from './judge/reserved-answers.ts';
 export {
   assertNotInterviewedOn,
   prepareSubmission,

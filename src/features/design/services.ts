@@ -10,7 +10,7 @@ import type { InterviewerModel } from '../../infra/llm/interviewer-model.ts';
 import type { WorkerPool } from '../../infra/workers/pool.ts';
 import type { AnswerRepository } from '../practice/index.ts';
 import type { PuzzleServices } from '../puzzles/index.ts';
-import type { SeasonRepository } from '../season/index.ts';
+import type { ExposureServices, ExposureStore, SeasonRepository } from '../season/index.ts';
 import type { DesignRepository } from './store/designs.ts';
 import type { OwnProblemRepository } from './store/own-problems.ts';
 import type { DesignSubmissionRepository } from './store/submissions.ts';
@@ -36,7 +36,8 @@ interface DesignStore extends TransactionalStore {
 
 /** What this feature needs from the rest of the application. `src/app` provides it. */
 export interface DesignServices extends PuzzleServices {
-  readonly store: DesignStore & PuzzleServices['store'];
+  readonly learning: PuzzleServices['learning'] & ExposureServices['learning'];
+  readonly store: DesignStore & ExposureStore & PuzzleServices['store'];
   readonly workers: WorkerPool;
   /** Writes down a design that a learner describes. It is absent unless the operator has set up a language model. */
   readonly translatorModel?: InterviewerModel;

@@ -1,6 +1,5 @@
 /** The pure parts of this feature that the web app runs itself. */
 
-export { ANSWER_WARNING } from './answer-warning.ts';
 export { parseTypedControl } from './conversation/typed-controls.ts';
 export { listDesignFigures } from './drawing/design-figures.ts';
 export { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_KINDS, ROUNDS } from './lobby/rounds.ts';

@@ -30,7 +30,7 @@ export async function assertCanReadAnswer(problem: Problem, context: InterviewCo
 }
 
 /**
- * Lets the learner see the solution, which counts as help for the judge.
+ * Records that the learner has seen the solution, so that later interviews prefer other problems.
  *
  * @throws UserError like `assertCanReadAnswer`.
  */

@@ -25,7 +25,6 @@ import type { MarkedUnit } from './marks.ts';
 import {
   createMock,
   trackDesign,
-  trackHelpedDesigns,
   trackLaterPuzzles,
   trackNotation,
   trackProblem,
@@ -90,7 +89,7 @@ export async function buildStudyList(
   const designs = acceptedDesigns.filter(
     ({ problem, followUp }) => followUp <= 1 && getProblemCatalog().find(problem),
   );
-  const remedies = [...trackBugLessons(history), ...trackHelpedDesigns(history)];
+  const remedies = trackBugLessons(history);
   const completedTasks = [
     ...tasks.filter(({ kind }) => ['simulation', 'reading', 'quiz', 'lesson'].includes(kind)),
     ...remedies,

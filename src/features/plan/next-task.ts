@@ -57,8 +57,6 @@ export function listSuggestions(state: StudyState, unitId?: string): StudyTask[]
 
 /** Returns the plan's next task or, without a plan, prefers the given unit's. It returns `undefined` only if nothing is left. */
 export function chooseNextTask(state: StudyState, unitId?: string): StudyTask | undefined {
-  const { today, skippedKeys } = state.history;
-  return listSuggestions(state, unitId).find(
-    (task) => (task.notBefore ?? today) <= today && !skippedKeys.has(getTaskKey(task)),
-  );
+  const { skippedKeys } = state.history;
+  return listSuggestions(state, unitId).find((task) => !skippedKeys.has(getTaskKey(task)));
 }

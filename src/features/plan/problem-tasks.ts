@@ -1,16 +1,10 @@
 /** Works out how far a learner is with sketches, judged designs, puzzles and interviews. */
 
 import { getElementOrThrow, MINUTE_MS } from '@quorum/util';
-import { uniqBy } from 'es-toolkit/array';
 import { once } from 'es-toolkit/function';
 import { crossFeatureActions } from '../../bot/links.ts';
-import {
-  findInterviewProblem,
-  getProblemCatalog,
-  type InterviewLevel,
-} from '../../content/problems/index.ts';
+import { findInterviewProblem, type InterviewLevel } from '../../content/problems/index.ts';
 import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
-import { addDays } from '../../lib/time/index.ts';
 import { AMAZON_ROUND, INTERVIEW_DURATION_MS } from '../interview/index.ts';
 import { planActions } from './actions.ts';
 import type { StudyHistory } from './history.ts';
@@ -26,8 +20,6 @@ const MOCK_ADVICE = {
   4: 'Take it at Senior level. Afterward, explain aloud what your design costs and how you would migrate to it without downtime. Take every second one with a partner if you can.',
   5: 'Take it at Principal level. Afterward, explain aloud what your design costs, how you would migrate to it and how you would divide it among teams. Take every second one with a partner if you can.',
 };
-/** A design counts as helped for 24 hours after a look at the answer, which can reach to the end of the next day. */
-const DAYS_AFTER_HELP = 2;
 
 const { judge } = crossFeatureActions;
 
@@ -165,25 +157,3 @@ export const trackDesign = (
   path: `/problems/${id}${isFollowUp ? '?follow-up' : ''}`,
   completedAt: acceptedDesigns.find((one) => one.problem === id && one.followUp === Number(isFollowUp))?.at,
 });
-
-/** A problem that was first solved with the answer's help comes back until the judge accepts the learner's own design. */
-export function trackHelpedDesigns(history: StudyHistory): StudyTask[] {
-  const designs = history.acceptedDesigns.filter(
-    ({ problem, followUp }) => followUp === 0 && getProblemCatalog().find(problem),
-  );
-  return uniqBy(designs, ({ problem }) => problem)
-    .filter(({ isAssisted }) => isAssisted)
-    .map(({ problem: id }) => {
-      const own = designs.filter(({ problem }) => problem === id);
-      return {
-        ...trackDesign(id, false, history),
-        title: `From memory: ${getProblemTitle(id)}`,
-        actionId: judge.recall.id({ problemId: id }),
-        path: `/problems/${id}?from-memory`,
-        note: 'You solved this with the answer’s help, so it comes back until you can do it on your own.',
-        isRemedy: true,
-        notBefore: addDays(history.toDay(Math.max(...own.map(({ at }) => at))), DAYS_AFTER_HELP),
-        completedAt: own.find(({ isAssisted }) => !isAssisted)?.at,
-      };
-    });
-}

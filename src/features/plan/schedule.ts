@@ -71,13 +71,13 @@ export function buildSchedule(
       dealt.push(task);
       for (const source of [queue, waitingRemedies]) pull(source, [task]);
     };
-    const dueRemedies = waitingRemedies.filter(({ notBefore = day }) => notBefore <= day);
     if (isSession && day === today && todayKeys) {
-      for (const key of todayKeys) deal([...dueRemedies, ...queue].find((task) => getTaskKey(task) === key));
+      for (const key of todayKeys)
+        deal([...waitingRemedies, ...queue].find((task) => getTaskKey(task) === key));
     } else if (isSession) {
       if (day === today && isReturning)
         deal(minBy(queue, (task) => Math.max(SHORT_TASK_MINUTES, task.durationMinutes)));
-      deal(dueRemedies[0]);
+      deal(waitingRemedies[0]);
       if (day === essentialsDay) for (const task of intersection(queue, essentials)) deal(task);
       // A day takes tasks until the rest fit the days after it, so someone who follows the plan never loses one.
       const room = pace * laterMinutes - sumBy(booked, (task) => (task.day > day ? task.durationMinutes : 0));

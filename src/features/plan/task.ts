@@ -20,9 +20,7 @@ export interface StudyTask {
   readonly path: string;
   /** A sentence that says why the task is there or how to approach it. */
   readonly note?: string;
-  /** The first date on which the task can be completed, as `YYYY-MM-DD`. */
-  readonly notBefore?: string;
-  /** The task follows from the learner's own design: it explains a bug, or repeats one that needed help. */
+  /** The task explains a bug in the learner's own design. */
   readonly isRemedy?: boolean;
   readonly isAmazonRound?: boolean;
   /** When a mock interview is booked for, in epoch milliseconds. */

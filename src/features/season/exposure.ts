@@ -39,6 +39,11 @@ export interface ExposureStore {
   };
 }
 
+export interface ExposureServices {
+  readonly store: ExposureStore;
+  readonly learning: { readonly bank: QuestionBank };
+}
+
 /**
  * Loads the exposure of a learner, of a workspace, or of a learner in a workspace. Every running season of theirs reserves
  * its units, except those that would end too late for the learner's own interview.
@@ -47,10 +52,7 @@ export interface ExposureStore {
  */
 export async function loadExposure(
   { learner, scope }: { readonly learner?: Learner; readonly scope?: string },
-  {
-    store,
-    learning: { bank },
-  }: { readonly store: ExposureStore; readonly learning: { readonly bank: QuestionBank } },
+  { store, learning: { bank } }: ExposureServices,
   now: number,
 ): Promise<Exposure> {
   const [group, joined] = await Promise.all([

@@ -13,7 +13,7 @@ export {
   PUZZLE_SLOT,
   planSeasonPost,
 } from './calendar.ts';
-export { type ExposureStore, loadExposure } from './exposure.ts';
+export { type ExposureServices, type ExposureStore, loadExposure } from './exposure.ts';
 export { isRestartPending, type Season, type SeasonChoice, type SeasonPost } from './position.ts';
 export type { Group, SeasonRepository } from './store/seasons.ts';
 export { DEFAULT_SEASON_WEEKDAYS, getWeekSpan } from './week.ts';

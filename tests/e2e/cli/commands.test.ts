@@ -189,7 +189,6 @@ describe('design', () => {
       at: TEST_NOON_MS,
       text: LOST_CHARGE_DESIGN,
       verdict: JSON.parse((await judge(LOST_CHARGE_DESIGN, '--format', 'json')).text),
-      isAssisted: false,
     });
     await store.designSubmissions.dispute(learner, id, 'It\u001bretries.');
     await store.close();

@@ -104,14 +104,16 @@ describe('the static demo', () => {
     expect(listData('learn')).toBe('figure lesson outline.json');
   });
 
-  it('judges a shared design, and counts it as help', async () => {
+  it('judges a shared design, and accepts a copy of it', async () => {
     const { page, problems } = await openBrowserPage();
     const problem = 'tutorial-2-conditions';
     const { text } = (await requireJudgedTarget(problem, 0)).answers[0]!;
     await page.goto(`problems/shared#${await encodeDesignLink({ problem, followUp: 0, text })}`);
     for (const name of ['Open and judge it', 'Edit a copy', 'Replace my draft', 'Submit'])
       await page.getByRole('button', { name }).click();
-    await page.getByText('Solved with help', { exact: true }).filter({ visible: true }).waitFor();
+    await page.getByRole('link', { name: /^Next tutorial/ }).waitFor();
+    await page.getByRole('tab', { name: 'Problem' }).click();
+    await page.getByText('Solved', { exact: true }).filter({ visible: true }).waitFor();
     expect(problems).toEqual([]);
   });
 
@@ -283,7 +285,6 @@ describe('the static demo', () => {
     await waitForText('This browser can’t store your draft');
 
     await page.goto('problems/payments/answer');
-    await page.getByRole('button', { name: 'Reveal the answer' }).click();
     await page.locator('nav [aria-current="page"]', { hasText: 'Learn' }).waitFor();
     await page.getByRole('button', { name: 'Finish' }).click();
     await waitForText('You had 0 of');
@@ -291,7 +292,6 @@ describe('the static demo', () => {
     await page.getByRole('link', { name: 'Test it with the judge' }).click();
     await page.getByLabel('Type of Queue').waitFor();
     await page.goBack();
-    await page.getByRole('button', { name: 'Reveal the answer' }).click();
     await page.getByRole('link', { name: 'Open and change it' }).first().click();
     await page.getByRole('button', { name: 'Back to my draft' }).waitFor();
     expect(problems).toEqual([]);

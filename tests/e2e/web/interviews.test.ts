@@ -194,18 +194,17 @@ it('solves a problem from its starter through two rejections, and keeps the text
   await page.context().close();
 }, 240_000);
 
-it('solves a tutorial with help, starts over, and goes on to the next one', async () => {
+it('solves a tutorial from its answer, starts over, and goes on to the next one', async () => {
   const page = await openWithTextEditor('Ivo', '/problems/tutorial-1-tables?tab=answer');
   const starter = await getEditor(page).innerText();
-  await getButton(page, 'Reveal the answer').click();
   await getPanel(page, 'Answer').locator('.listed').first().click();
   await getButton(page, 'Edit a copy').click();
   await getButton(page, 'Replace my draft').click();
   await getButton(page, 'Submit').click();
   await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
   await openTab(page, 'Problem');
-  await getPanel(page, 'Problem').getByText('Solved with help', { exact: true }).waitFor();
-  expect(await auditView(page, 'tutorial-solved-with-help')).toEqual([]);
+  await getPanel(page, 'Problem').getByText('Solved', { exact: true }).waitFor();
+  expect(await auditView(page, 'tutorial-solved')).toEqual([]);
 
   await getButton(page, 'Start over').click();
   await getButton(page, 'Replace my design').click();
@@ -220,7 +219,6 @@ it('solves a tutorial with help, starts over, and goes on to the next one', asyn
 it('reads a model answer, and changes one of its rejected options', async () => {
   const page = await openWithTextEditor('Uma', '/problems/payments');
   await page.goto('/problems/payments/answer');
-  await getButton(page, 'Reveal the answer').click();
   expect(await page.locator('.model-answer article h2').first().textContent()).toBe('Summary');
   const option = page.locator('.judged-option', { hasText: 'Rejected by the Races test' }).first();
   await option.getByText('The design and its counterexample').click();
@@ -247,7 +245,7 @@ it('sketches a problem from Learn, keeps the notes through a reload, and ticks t
   await page.getByLabel('Your notes').fill('One key for each charge');
   await waitForText(page, 'Draft saved');
   await page.reload();
-  await waitForText(page, 'counts as help');
+  await page.getByLabel('Your notes').waitFor();
   expect(await auditView(page, 'sketch')).toEqual([]);
   await page.getByRole('link', { name: 'Read the model answer' }).click();
   await page.getByRole('checkbox').first().check();
@@ -275,8 +273,6 @@ it('says that a problem whose sizes fit is not judged, and links to other practi
 
 it('goes from a problem to a solo interview, its debrief and a review of what was missed', async () => {
   const page = await workspace.openPage('Ana', `/problems/${PROBLEM_ID}?tab=answer`);
-  await waitForText(page, 'counts as Solved with help');
-  await getButton(page, 'Reveal the answer').click();
   await page.getByRole('heading', { name: 'Accepted designs' }).waitFor();
   await openTab(page, 'Problem');
 

@@ -142,13 +142,11 @@ it('keeps the notes of version 3.0, and shows a partner the drawing live and as 
   await click(candidate, 'End');
   stopBlocking();
   await click(candidate, 'End interview');
-  await candidate.getByRole('button', { name: 'Show the diagram' }).waitFor();
+  await candidate.locator('.drawing-comparison img').waitFor();
   await partner.goto('/interviews');
   await partner.getByRole('link', { name: 'Ben was the candidate' }).click();
   for (const name of ['Never charge twice', 'Receipts', 'Fraud', 'Ledger'])
     await getNode(partner, name).waitFor();
-  expect(await candidate.locator('.drawing-comparison img').count()).toBe(0);
-  await click(candidate, 'Show the diagram');
   await candidate.locator('.drawing-comparison img').scrollIntoViewIfNeeded();
   expect(await auditView(candidate, 'interview-comparison')).toEqual([]);
   for (const page of [candidate, partner]) await page.context().close();

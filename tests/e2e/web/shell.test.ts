@@ -125,8 +125,8 @@ it.skipIf(process.env.FIREFOX_PATH)(
     await answer('Access token', 'wrong');
     await page.getByText('That access token is incorrect.').waitFor();
     await signIn('Recipient');
-    await page.getByText('Opening it counts as seeing the answer').waitFor();
-    expect(await auditView(page, 'shared-warning')).toEqual([]);
+    await page.getByRole('heading', { name: 'A design was shared with you' }).waitFor();
+    expect(await auditView(page, 'shared-invitation')).toEqual([]);
     await page.goto(link.slice(0, -20));
     await page.getByText('This link is damaged or incomplete.').waitFor();
     await page.goto(link);

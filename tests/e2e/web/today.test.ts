@@ -188,7 +188,6 @@ describe('Today, Practice and the quiz', { timeout: 120_000 }, () => {
       at: Date.now(),
       text: '',
       verdict,
-      isAssisted: false,
     };
     await store.designSubmissions.save((await findLearner(page)).id, 'solution', solution);
     const rows = page.getByRole('list', { name: 'Things to practice' }).getByRole('listitem');

@@ -92,6 +92,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     'assess/issue-certificate': { name: 'Forged' },
     'assess/progress': NO_INPUT,
     'assess/submit-design': { taskId: 0, text: 'on vote:' },
+    'design/reserved': { problem: problem.problem },
     'design/answer': problem,
     'design/describe': { ...problem, message: 'Forged.', continues: true },
     'design/hint': { ...problem, index: 0 },

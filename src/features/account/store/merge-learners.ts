@@ -16,7 +16,6 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
 import { scheduleTables } from '../../daily/store/schedules.ts';
-import { mergeDesignAnswerViews } from '../../design/store/submissions.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { rebuildDailyActivity } from '../../practice/store/activity.ts';
@@ -80,7 +79,9 @@ export async function mergeLearners(
       and (other.session is null, other.at, other.learner) < (daily_answers.session is null, daily_answers.at, daily_answers.learner))`);
   await preparePuzzlePlayMerge(tx, targetId, sourceId);
   await mergeBugHuntSolutions(tx, targetId, sourceId);
-  await mergeDesignAnswerViews(tx, targetId, sourceId);
+  await tx.execute(sql`insert into design_answer_views (learner, problem, "followUp", at)
+    select ${targetId}, problem, "followUp", at from design_answer_views where learner = ${sourceId}
+    on conflict (learner, problem, "followUp") do update set at = excluded.at where excluded.at > design_answer_views.at`);
   await tx.execute(sql`insert into page_views (learner, lesson, page, at)
     select ${targetId}, lesson, page, at from page_views where learner = ${sourceId}
     on conflict (learner, lesson, page) do update set at = excluded.at where excluded.at > page_views.at`);

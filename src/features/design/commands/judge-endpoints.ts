@@ -11,6 +11,7 @@ import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { stressJob, upgradeDesignJob } from '../jobs.ts';
 import { revealListedDesign } from '../judge/listed-designs.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
+import { isAnswerReserved } from '../judge/reserved-answers.ts';
 import { requireStressTarget } from '../judge/stress.ts';
 import {
   describeJudgedProblem,
@@ -85,6 +86,11 @@ export const judgeEndpoints = defineEndpoints<JudgeApi, DesignServices>({
     run: async (request, context) => ({
       hint: requireHint(await requireUnlockedTarget(request, context), request.index, request.test),
     }),
+  },
+  'design/reserved': {
+    input: targetSchema.pick({ problem: true }),
+    policy: allowAll,
+    run: async ({ problem }, context) => ({ isReserved: await isAnswerReserved(problem, context) }),
   },
   'design/answer': {
     input: targetSchema,

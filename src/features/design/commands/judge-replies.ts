@@ -39,7 +39,6 @@ import type { DesignSubmission, JudgedProblemSummary, JudgeTarget, RecheckState 
 import {
   APPLY_SIZES_LABEL,
   explainDescribing,
-  FROM_MEMORY_EXPLANATION,
   findSolution,
   formatFollowUp,
   formatTargetTitle,
@@ -55,7 +54,6 @@ import {
   OWN_PROBLEM_STATE_LABELS,
   PROBLEM_STATUS_LABELS,
   SKETCH_INSTEAD_LABEL,
-  SOLVED_WITH_HELP_EXPLANATION,
 } from '../browser.ts';
 import {
   createDraftButton,
@@ -67,6 +65,7 @@ import {
   toActionArgs,
 } from '../judge/drafts.ts';
 import { recheckSolutions } from '../judge/rechecks.ts';
+import { askAboutReservedAnswer, isAnswerReserved } from '../judge/reserved-answers.ts';
 import {
   describeJudgedProblem,
   listJudgedProblems,
@@ -304,7 +303,6 @@ const createDetailsButtons = (target: JudgeTarget, { channelRef }: DesignContext
     ? []
     : [{ action: judgeActions.requirements.id(toActionArgs(target)), label: 'Details' }];
 
-/** It has no button for the design, because that would show an earlier one to someone who is solving from memory. */
 export const buildDetailsReply = (target: ResolvedTarget): Reply =>
   privateReply(heading(`${formatTargetTitle(target)}: details`), ...buildWholeBriefBlocks(target));
 
@@ -350,24 +348,6 @@ export async function buildBriefReply(target: ResolvedTarget, context: DesignCon
           ]),
       ...(own ? [createManageButton(target.problem)] : []),
       PROBLEMS_BUTTON,
-    ),
-  );
-}
-
-/** Leaves out everything that would show an earlier design or an answer. */
-export async function buildRecallReply(target: ResolvedTarget, context: DesignContext): Promise<Reply> {
-  return privateReply(
-    heading(`${formatTargetTitle(target)}: from memory`),
-    ...buildProblemBlocks(target, context),
-    footnote(FROM_MEMORY_EXPLANATION),
-    buttons(
-      createWriteButton(target, undefined, context),
-      ...createDetailsButtons(target, context),
-      ...createBrowserButtons(
-        `${getTargetPath(target)}${target.followUp > 0 ? '' : '?from-memory'}`,
-        context,
-      ),
-      NOTATION_BUTTON,
     ),
   );
 }
@@ -522,7 +502,6 @@ export async function buildSubmissionReply(
     ...(await buildShownVerdictBlocks(submission, context, showsDetails)),
     ...(hasProse(verdict.errors) ? buildProseBlocks(target, context) : []),
     ...(verdict.verdict === 'not-judged' && !hasMistakes ? buildSizingOnlyBlocks(target) : []),
-    ...(isAccepted && status === 'solved-with-help' ? [text(SOLVED_WITH_HELP_EXPLANATION)] : []),
     ...(isProof
       ? [text('**Your problem is proven.** Audit it to see what its rules catch and what they miss.')]
       : []),
@@ -612,24 +591,15 @@ export async function buildHintReply(
   );
 }
 
-/** Shows the listed designs. If that would cost the status Solved, it first says so. */
+/** Shows the listed designs. If the problem is reserved, it asks first. */
 export async function buildAnswerReply(
   target: ResolvedTarget,
   isConfirmed: boolean,
   context: DesignContext,
 ): Promise<Reply> {
   if (target.answers.length === 0) throw new UserError('This problem has no listed design.');
-  if (!isConfirmed && (await loadProblemStatus(target, context)) !== 'solved')
-    return privateReply(
-      text(SOLVED_WITH_HELP_EXPLANATION),
-      buttons(
-        {
-          action: judgeActions.answer.id({ ...toActionArgs(target), step: 'confirmed' }),
-          label: 'Show it anyway',
-        },
-        ...createHintButtons(target),
-      ),
-    );
+  if (!isConfirmed && (await isAnswerReserved(target.problem, context)))
+    return askAboutReservedAnswer(judgeActions.answer.id({ ...toActionArgs(target), step: 'confirmed' }));
   return privateReply(
     heading(`${formatTargetTitle(target)}: answer`),
     ...(await revealAnswer(target, context)).flatMap((design) => [

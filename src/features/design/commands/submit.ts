@@ -58,7 +58,6 @@ import {
   buildHintReply,
   buildHistoryReply,
   buildProblemListReply,
-  buildRecallReply,
   buildSubmissionReply,
   buildWarningsReply,
 } from './judge-replies.ts';
@@ -302,11 +301,6 @@ export const judgeActionHandlers: ActionHandlers<typeof judgeActions, DesignServ
     policy: allowAll,
     ackMode: 'private',
     run: async ({ args }, context) => buildDetailsReply(await resolveTarget(args, context)),
-  },
-  recall: {
-    policy: allowAll,
-    ackMode: 'private',
-    run: async ({ args }, context) => buildRecallReply(await resolveTarget(args, context), context),
   },
   write: {
     policy: allowAll,

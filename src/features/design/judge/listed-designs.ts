@@ -36,7 +36,7 @@ export const judgeListedDesign = async (problem: string, path: string, context: 
   );
 
 /**
- * Returns a listed design, such as `rejected/1-no-cache`, and its verdict. Seeing one counts as help.
+ * Returns a listed design, such as `rejected/1-no-cache`, and its verdict. It records that the learner has seen the problem.
  *
  * @throws UserError if there is no such design, or the learner is being interviewed on the problem.
  */
@@ -81,7 +81,7 @@ const FIX_FINDINGS = {
 
 /**
  * Says in Markdown what the judge finds for a fix in a design review. The pool caches the verdict for every member.
- * Nothing is recorded, and the design's text stays hidden, so it doesn't count as help.
+ * Nothing is recorded, and the design's text stays hidden.
  */
 export async function describeFixVerdict(
   problem: string,

@@ -1,11 +1,7 @@
-/** The rules for submissions and statuses. They use no I/O, so the static demo applies them in the browser. */
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { listProblemHints } from '@quorum/judge/hints';
 import { createBrief, createStarter, describeDeepDives } from '@quorum/judge/notation';
 import type { Hint, Specification } from '@quorum/judge/problem';
 import { JUDGE_VERSION, TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
-import { DAY_MS } from '@quorum/util';
 import type {
   DesignSubmission,
   JudgedProblemDetails,
@@ -18,7 +14,6 @@ import { isOwnProblemId } from '../own-problems/rules.ts';
 /** For each problem, a learner keeps this many of their latest submissions, and of their latest disputed ones. */
 export const MAX_KEPT_SUBMISSIONS = 20;
 const MAX_KEPT_DISPUTES = 5;
-const MAX_KEPT_SHARED_HASHES = 100;
 
 /** The texts of a problem, tutorial or follow-up. */
 export interface ProblemContent
@@ -48,15 +43,7 @@ export const getWorkspacePath = ({ problem, followUp }: JudgeTarget): string =>
     ? `/problems/own?id=${problem}${followUp > 0 ? `&follow-up=${followUp}` : ''}`
     : `/${getTargetPath({ problem, followUp })}`;
 
-export const isSolved = (status: ProblemStatus): boolean =>
-  status === 'solved' || status === 'solved-with-help';
-
-/** Returns the status of a problem or follow-up to which the learner has submitted something. */
-export const deriveStatus = ({
-  isAccepted,
-  isAcceptedUnaided,
-}: Record<'isAccepted' | 'isAcceptedUnaided', boolean>) =>
-  isAcceptedUnaided ? 'solved' : isAccepted ? 'solved-with-help' : 'attempted';
+export const isSolved = (status: ProblemStatus): boolean => status === 'solved';
 
 /**
  * Returns a learner's solution, which is their latest accepted submission.
@@ -135,52 +122,14 @@ export function buildProblemDetails(
   };
 }
 
-/**
- * Once a learner has seen the answer, a design is their own only if they write it a day after their last look, and it
- * is not a copy of a listed design, a shared one or a solution that they wrote with help. Times are epoch milliseconds.
- */
-export function isAssisted(
-  text: string,
-  answers: ProblemContent['answers'],
-  {
-    answerViewedAt,
-    submissions,
-    sharedHashes,
-  }: {
-    readonly answerViewedAt?: number;
-    readonly submissions: readonly DesignSubmission[];
-    readonly sharedHashes: readonly string[];
-  },
-  now: number,
-): boolean {
-  if (answerViewedAt === undefined) return false;
-  if (now - answerViewedAt < DAY_MS || sharedHashes.includes(hashDesign(text))) return true;
-  const assistedSolutions = submissions.filter(
-    (earlier) => earlier.isAssisted && earlier.verdict.verdict === 'accepted',
-  );
-  const normalized = normalizeDesign(text);
-  return [...answers, ...assistedSolutions].some((other) => normalizeDesign(other.text) === normalized);
-}
-
-/**
- * Ignores comments, spacing, case and the order of the lines. It also ignores `consistent` and a leading `is not null`,
- * so that a design from version 2.0 and its hash still match once it has gained them.
- */
-const normalizeDesign = (text: string): string =>
+/** Ignores comments, spacing, case and the order of the lines. */
+export const normalizeDesignText = (text: string): string =>
   text
     .toLowerCase()
     .split('\n')
-    .map((line) => line.replace(/(?:#|--|\/\/).*|,? consistent\b|(?<=where) \w+ is not null and\b|\s/gs, ''))
+    .map((line) => line.replace(/(?:#|--|\/\/).*|\s/gs, ''))
     .sort()
     .join('');
-
-/** Identifies a design and its copies, so that someone else's text need not be stored. */
-export const hashDesign = (text: string): string =>
-  bytesToHex(sha256(utf8ToBytes(normalizeDesign(text)))).slice(0, 16);
-
-/** Returns the hashes to keep of the shared designs that a learner has opened for one problem, oldest first. */
-export const addSharedHashes = (kept: readonly string[], added: readonly string[]): string[] =>
-  [...new Set([...kept, ...added])].slice(-MAX_KEPT_SHARED_HASHES);
 
 /**
  * Says why a shared design won't be opened, if so. The editor parses on the page's own thread, so it gets only a text
@@ -192,17 +141,17 @@ export function explainSharedRefusal({ verdict, test, errors }: Verdict): string
     errors.length > 0
       ? 'The text in this link isn’t a valid design for this problem'
       : 'This design is beyond the judge’s limits';
-  return `${reason}, so it wasn’t opened and doesn’t count as seeing the answer. Ask for it as a file.`;
+  return `${reason}, so it wasn’t opened. Ask for it as a file.`;
 }
 
 /**
- * Returns the latest submissions, the latest disputed ones, the solution and those that the status rests on, in their order.
+ * Returns the latest submissions, the latest disputed ones, and the first and latest accepted ones, in their order.
  *
  * @param submissions A learner's submissions to one problem or follow-up, oldest first.
  */
 export function selectKeptSubmissions<Submission>(
   submissions: readonly Submission[],
-  describe: (submission: Submission) => Record<'isAccepted' | 'isAssisted' | 'isDisputed', boolean>,
+  describe: (submission: Submission) => Record<'isAccepted' | 'isDisputed', boolean>,
 ): Submission[] {
   const accepted = submissions.filter((one) => describe(one).isAccepted);
   const kept = new Set([
@@ -210,7 +159,6 @@ export function selectKeptSubmissions<Submission>(
     ...submissions.filter((one) => describe(one).isDisputed).slice(-MAX_KEPT_DISPUTES),
     accepted[0],
     accepted.at(-1),
-    accepted.find((one) => !describe(one).isAssisted),
   ]);
   return submissions.filter((one) => kept.has(one));
 }

@@ -21,10 +21,9 @@ import {
   buildProblemDetails,
   explainSharedRefusal,
   getRecheckState,
-  hashDesign,
-  isAssisted,
   isSameTarget,
   isSolved,
+  normalizeDesignText,
 } from './rules.ts';
 import { creditSolution } from './scoring.ts';
 import { type ResolvedTarget, requireTarget, type TargetRequest } from './targets.ts';
@@ -151,9 +150,6 @@ export async function prepareSubmission(
     verdict,
     problemVersion: target.own?.version,
     // Earlier submissions were stored with their fitted sizes, so a repeat may match only once it has them too.
-    isAssisted:
-      (await checkIsAssisted(target, text, context)) ||
-      (judged.text !== text && (await checkIsAssisted(target, judged.text, context))),
     origin: isTranslated ? 'translated' : await findOrigin(target, [text, judged.text], context),
   };
   const save = () =>
@@ -173,17 +169,9 @@ async function findOrigin(
 ): Promise<DesignSubmission['origin']> {
   const { store, learner } = context;
   const earlier = await store.designSubmissions.list(learner.id, target);
-  const hashes = texts.map(hashDesign);
-  const original = earlier.find((one) => one.origin && hashes.includes(hashDesign(one.text)));
+  const normalized = texts.map(normalizeDesignText);
+  const original = earlier.find((one) => one.origin && normalized.includes(normalizeDesignText(one.text)));
   return original?.origin ?? (canSender('compete', context) ? undefined : 'assistant');
-}
-
-async function checkIsAssisted(target: ResolvedTarget, text: string, { store, learner, now }: JudgeContext) {
-  const answerViewedAt = await store.designSubmissions.findLastAnswerView(learner.id, target);
-  if (answerViewedAt === undefined) return false;
-  const submissions = await store.designSubmissions.list(learner.id, target);
-  const sharedHashes = await store.designSubmissions.listSharedHashes(learner.id, target);
-  return isAssisted(text, target.answers, { answerViewedAt, submissions, sharedHashes }, now());
 }
 
 /** Returns a problem's listed right designs, and records that the learner has seen them. */
@@ -209,9 +197,7 @@ export async function revealSharedDesign(
   const verdict = await judgeInWorker(target, text, context);
   const refusal = explainSharedRefusal(verdict);
   if (refusal) throw new UserError(refusal);
-  await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now(), [
-    hashDesign(text),
-  ]);
+  await context.store.designSubmissions.recordAnswerView(context.learner.id, target, context.now());
   return verdict;
 }
 

@@ -12,7 +12,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { DesignSubmission, JudgeTarget, ProblemStatus } from '../api.ts';
-import { addSharedHashes, deriveStatus, selectKeptSubmissions } from '../judge/rules.ts';
+import { selectKeptSubmissions } from '../judge/rules.ts';
 import { OWN_PROBLEM_ID_PREFIX } from '../own-problems/rules.ts';
 
 export const designSubmissionTables = defineTables((schema) => {
@@ -32,7 +32,6 @@ export const designSubmissionTables = defineTables((schema) => {
       at: integer().notNull(),
       /** This repeats what the verdict says, so that a query for statuses need not read it. */
       isAccepted: boolean().notNull(),
-      isAssisted: boolean().notNull(),
       /** It is null unless the learner has disputed the verdict. */
       disputeNote: text(),
       /** The large columns come last so that SQLite can read the others without loading them. */
@@ -49,7 +48,7 @@ export const designSubmissionTables = defineTables((schema) => {
     ],
   );
 
-  /** When a learner last saw a problem's answer. */
+  /** When a learner last saw a problem's answer, so that an interview can choose one that is new to them. */
   const designAnswerViews = table(
     'design_answer_views',
     {
@@ -57,8 +56,6 @@ export const designSubmissionTables = defineTables((schema) => {
       problem: text().notNull(),
       followUp: smallInteger().notNull(),
       at: integer().notNull(),
-      /** The `hashDesign` of each design that they opened from a link. */
-      sharedHashes: json<readonly string[]>(),
     },
     (t) => [primaryKey(t.learner, t.problem, t.followUp)],
   );
@@ -69,12 +66,12 @@ export const designSubmissionTables = defineTables((schema) => {
 /** A learner's progress on a problem or follow-up to which they have submitted a design. */
 export interface ProblemProgress extends JudgeTarget {
   readonly status: Exclude<ProblemStatus, 'not-started'>;
-  /** When a design was first accepted, with or without help. */
+  /** When a design was first accepted. */
   readonly solvedAt: number | undefined;
 }
 
 function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissions'>): DesignSubmission {
-  const { id, problem, followUp, at, text, verdict, recheck, isAssisted, disputeNote, problemVersion } = row;
+  const { id, problem, followUp, at, text, verdict, recheck, disputeNote, problemVersion } = row;
   const isDisputed = disputeNote !== null;
   return {
     id,
@@ -86,79 +83,32 @@ function toSubmission(row: RowOf<typeof designSubmissionTables, 'designSubmissio
     ...(recheck && { recheck }),
     ...(problemVersion && { problemVersion }),
     ...(row.origin && { origin: row.origin }),
-    isAssisted,
     isDisputed,
   };
-}
-
-/** Adds a view to the stored one. The caller must have locked the learner. */
-async function saveAnswerView(
-  tx: Transaction,
-  view: RowOf<typeof designSubmissionTables, 'designAnswerViews'>,
-): Promise<void> {
-  const { designAnswerViews: views } = designSubmissionTables(tx);
-  const stored = await fetchFirstRow(
-    tx
-      .select()
-      .from(views)
-      .where(
-        and(
-          eq(views.learner, view.learner),
-          eq(views.problem, view.problem),
-          eq(views.followUp, view.followUp),
-        ),
-      ),
-  );
-  await tx
-    .insert(views)
-    .values(view)
-    .onConflictDoUpdate({
-      target: [views.learner, views.problem, views.followUp],
-      set: {
-        at: Math.max(view.at, stored?.at ?? 0),
-        sharedHashes: addSharedHashes(stored?.sharedHashes ?? [], view.sharedHashes ?? []),
-      },
-    });
-}
-
-/** Copies one learner's views of answers to another. Where both have seen an answer, the later time wins. */
-export async function mergeDesignAnswerViews(
-  tx: Transaction,
-  targetId: number,
-  sourceId: number,
-): Promise<void> {
-  const { designAnswerViews: views } = designSubmissionTables(tx);
-  for (const view of await tx.select().from(views).where(eq(views.learner, sourceId)))
-    await saveAnswerView(tx, { ...view, learner: targetId });
 }
 
 export type DesignSubmissionRepository = ReturnType<typeof createDesignSubmissionRepository>;
 
 export function createDesignSubmissionRepository(database: Database) {
   const { designSubmissions: submissions, designAnswerViews: views } = designSubmissionTables(database);
-  const matchTarget = (table: typeof submissions | typeof views, learner: number, target: JudgeTarget) =>
-    and(eq(table.learner, learner), eq(table.problem, target.problem), eq(table.followUp, target.followUp));
+  const matchTarget = (learner: number, target: JudgeTarget) =>
+    and(
+      eq(submissions.learner, learner),
+      eq(submissions.problem, target.problem),
+      eq(submissions.followUp, target.followUp),
+    );
   /** A problem that a user wrote never counts as progress, so every query across problems leaves it out. */
   const matchBuiltIn = (learner: number) =>
     and(eq(submissions.learner, learner), notLike(submissions.problem, `${OWN_PROBLEM_ID_PREFIX}%`));
   const matchOwnId = (learner: number, id: number) =>
     and(eq(submissions.learner, learner), eq(submissions.id, id));
-  const findAnswerView = (learner: number, target: JudgeTarget) =>
-    database.read((db) =>
-      fetchFirstRow(
-        db
-          .select()
-          .from(views)
-          .where(matchTarget(views, learner, target)),
-      ),
-    );
 
   async function prune(tx: Transaction, learner: number, target: JudgeTarget): Promise<void> {
-    const { id, isAccepted, isAssisted, disputeNote } = submissions;
+    const { id, isAccepted, disputeNote } = submissions;
     const rows = await tx
-      .select({ id, isAccepted, isAssisted, disputeNote })
+      .select({ id, isAccepted, disputeNote })
       .from(submissions)
-      .where(matchTarget(submissions, learner, target))
+      .where(matchTarget(learner, target))
       .orderBy(id);
     const kept = selectKeptSubmissions(rows, (row) => ({ ...row, isDisputed: row.disputeNote !== null }));
     const staleIds = rows.filter((row) => !kept.includes(row)).map((row) => row.id);
@@ -203,20 +153,16 @@ export function createDesignSubmissionRepository(database: Database) {
     /** Returns the learner's submissions to a problem, most recent first. */
     async list(learner: number, target: JudgeTarget): Promise<readonly DesignSubmission[]> {
       const rows = await database.read((db) =>
-        db
-          .select()
-          .from(submissions)
-          .where(matchTarget(submissions, learner, target))
-          .orderBy(desc(submissions.id)),
+        db.select().from(submissions).where(matchTarget(learner, target)).orderBy(desc(submissions.id)),
       );
       return rows.map(toSubmission);
     },
     /** Returns the learner's accepted submissions to every problem, oldest first, without their verdicts. */
     listAccepted(learner: number) {
-      const { problem, followUp, at, text, isAssisted } = submissions;
+      const { problem, followUp, at, text } = submissions;
       return database.read((db) =>
         db
-          .select({ problem, followUp, at, text, isAssisted })
+          .select({ problem, followUp, at, text })
           .from(submissions)
           .where(and(matchBuiltIn(learner), eq(submissions.isAccepted, true)))
           .orderBy(submissions.id),
@@ -258,25 +204,22 @@ export function createDesignSubmissionRepository(database: Database) {
     },
     /** Returns an entry for each problem and follow-up that the learner has started. */
     async listProgress(learner: number): Promise<readonly ProblemProgress[]> {
-      const { problem, followUp, at, isAccepted, isAssisted } = submissions;
+      const { problem, followUp, at, isAccepted } = submissions;
       const rows = await database.read((db) =>
         db
           .select({
             problem,
             followUp,
             solvedAt: sql<number | null>`min(case when ${isAccepted} = 1 then ${at} end)`.mapWith(Number),
-            unaidedCount: sql`count(case when ${isAccepted} = 1 and ${isAssisted} = 0 then 1 end)`.mapWith(
-              Number,
-            ),
           })
           .from(submissions)
           .where(matchBuiltIn(learner))
           .groupBy(problem, followUp)
           .orderBy(problem, followUp),
       );
-      return rows.map(({ unaidedCount, solvedAt, ...row }) => ({
+      return rows.map(({ solvedAt, ...row }) => ({
         ...row,
-        status: deriveStatus({ isAccepted: solvedAt !== null, isAcceptedUnaided: unaidedCount > 0 }),
+        status: solvedAt === null ? 'attempted' : 'solved',
         solvedAt: solvedAt ?? undefined,
       }));
     },
@@ -297,19 +240,14 @@ export function createDesignSubmissionRepository(database: Database) {
       return rows.map((row) => ({ ...toSubmission(row), note: row.disputeNote ?? '' }));
     },
     /** Records that the learner has seen a problem's model answer, its listed designs or designs from links. */
-    recordAnswerView: (
-      learner: number,
-      { problem, followUp }: JudgeTarget,
-      at: number,
-      sharedHashes: readonly string[] = [],
-    ): Promise<void> =>
-      database.transaction(async (tx) => {
-        await lockLearners(tx, [learner]);
-        await saveAnswerView(tx, { learner, problem, followUp, at, sharedHashes });
-      }),
-    /** Returns the hashes of the designs for a problem that the learner has opened from links. */
-    listSharedHashes: async (learner: number, target: JudgeTarget): Promise<readonly string[]> =>
-      (await findAnswerView(learner, target))?.sharedHashes ?? [],
+    async recordAnswerView(learner: number, { problem, followUp }: JudgeTarget, at: number): Promise<void> {
+      await database.write((db) =>
+        db
+          .insert(views)
+          .values({ learner, problem, followUp, at })
+          .onConflictDoUpdate({ target: [views.learner, views.problem, views.followUp], set: { at } }),
+      );
+    },
     /** Returns the ids of the problems to which the learner has seen an answer. */
     async listViewedProblems(learner: number): Promise<string[]> {
       const rows = await database.read((db) =>
@@ -329,8 +267,5 @@ export function createDesignSubmissionRepository(database: Database) {
           .from(submissions)
           .where(matchBuiltIn(learner))),
       ]),
-    /** Returns when the learner last saw a problem's answer, if ever. */
-    findLastAnswerView: async (learner: number, target: JudgeTarget): Promise<number | undefined> =>
-      (await findAnswerView(learner, target))?.at,
   };
 }

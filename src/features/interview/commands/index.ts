@@ -77,8 +77,8 @@ import {
 import { goToTopicFromGuide, postCueFromGuide, showInterviewerGuide, tickPoint } from './guide.ts';
 import { lobbyHandlers } from './lobby.ts';
 import {
-  openProblem,
   showInterviewModelAnswer,
+  showModelAnswer,
   showModelAnswerSection,
   showProblemList,
 } from './model-answer.ts';
@@ -170,7 +170,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
         problem: defineProblemOption('The problem whose model answer you want to read'),
       }),
       run: ({ problem }, context) =>
-        problem ? openProblem(requireProblem(problem), context) : showProblemList(context),
+        problem ? showModelAnswer(requireProblem(problem), context) : showProblemList(context),
     }),
     status: defineSubcommand({
       summary: 'Show the current section, the time left and the Whiteboard button, for sharing a drawing',

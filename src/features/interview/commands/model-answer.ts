@@ -22,9 +22,8 @@ import {
   type ModelAnswerSection,
   type Problem,
 } from '../../../content/problems/index.ts';
-import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { buildFigureBlock } from '../../course/index.ts';
-import { presentListedDesign } from '../../design/index.ts';
+import { askAboutReservedAnswer, isAnswerReserved, presentListedDesign } from '../../design/index.ts';
 import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { LEVEL_NAMES } from '../agenda.ts';
@@ -69,10 +68,6 @@ export async function showProblemList({ store, learner }: InterviewContext): Pro
   );
 }
 
-/** Opening a problem must not count as a look at its answer, so the requirements come first. */
-export const openProblem = (problem: Problem, context: InterviewContext): Promise<Reply> =>
-  showModelAnswer(problem, context, { sectionIndex: getAnswerSectionIndex('Requirements') });
-
 export const showInterviewModelAnswer = async (
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
@@ -86,17 +81,19 @@ export const showModelAnswerSection = (
   showModelAnswer(requireProblem(args.problemId), context, {
     sectionIndex: selectedValues[0] === undefined ? args.index : Number(selectedValues[0]),
     pageIndex: args.page,
+    isConfirmed: args.step === 'confirmed',
   });
 
 /**
  * Shows one page of a section. An index that is out of range shows the requirements, which give nothing away.
+ * Before the solution to a reserved problem, it asks first.
  *
  * @throws UserError if the learner is in the middle of an interview on this problem.
  */
-async function showModelAnswer(
+export async function showModelAnswer(
   problem: Problem,
   context: InterviewContext,
-  { sectionIndex = getAnswerSectionIndex('Summary'), pageIndex = 0 } = {},
+  { sectionIndex = getAnswerSectionIndex('Summary'), pageIndex = 0, isConfirmed = false } = {},
 ): Promise<Reply> {
   if (problem.general) return privateReply(text(NO_VETTED_ANSWER_TEXT));
   const { id: problemId, title, modelAnswer } = problem;
@@ -115,24 +112,19 @@ async function showModelAnswer(
   await assertCanReadAnswer(problem, context);
   const isSolution = !PROBLEM_SECTIONS.includes(page.section);
   const sketchButton = { action: mockInterviewActions.sketch.id({ problemId }), label: 'Sketch it first' };
+  if (isSolution && !isConfirmed && (await isAnswerReserved(problemId, context)))
+    return askAboutReservedAnswer(mockInterviewActions.section.id({ ...page.args, step: 'confirmed' }));
   if (isSolution) await revealModelAnswer(problem, context);
   const design =
     page.designPath === undefined
       ? undefined
       : await presentListedDesign(problemId, page.designPath, context);
-  // The list of sections leads to the solution from any page, so every other page has the warning.
-  const warning =
-    !isSolution &&
-    listJudgedProblemIds().includes(problemId) &&
-    'Reading more than the requirements and estimates counts as help with the judged design for a day.';
   return privateReply(
     heading(page.title ?? `${title}: ${page.section}`),
     ...splitCodeBlocks(adaptMarkdownForChat(page.above)),
     ...(page.figure ? [await buildFigureBlock(page.figure, context.workers)] : (design?.blocks ?? [])),
     ...splitCodeBlocks(adaptMarkdownForChat(page.below)),
-    footnote(
-      `Model answer, page ${position + 1} of ${pages.length} · ${page.section}${warning ? `. ${warning}` : ''}`,
-    ),
+    footnote(`Model answer, page ${position + 1} of ${pages.length} · ${page.section}`),
     buttons(
       next
         ? {

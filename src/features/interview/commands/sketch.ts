@@ -4,13 +4,12 @@ import { truncateAtWord } from '@quorum/util';
 import { upperFirst } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
 import { cacheFormText, getFormDraft, refreshFormDraft, saveChatDraft } from '../../../bot/form-drafts.ts';
-import { createBrowserButtons, createContinueButton, crossFeatureActions } from '../../../bot/links.ts';
+import { createBrowserButtons, createContinueButton } from '../../../bot/links.ts';
 import {
   buttons,
   type ChatUser,
   code,
   type Form,
-  footnote,
   heading,
   type MessageBlock,
   privateReply,
@@ -18,10 +17,8 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
-import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { ANSWER_WARNING } from '../answer-warning.ts';
 import { loadDraftDrawing } from '../drawing/load.ts';
 import { buildDrawingComparison } from '../drawing/views.ts';
 import type { InterviewContext } from '../services.ts';
@@ -52,7 +49,6 @@ export async function showSketchTask(
 ): Promise<Reply> {
   const problem = requireProblem(selectedValues[0] ?? args.problemId ?? '');
   const { id: problemId, title, prompt, instructions } = await describeSketchTask(problem, context);
-  const isJudged = listJudgedProblemIds().includes(problemId);
   const notes = await buildNotesBlocks(problem, context);
   const hasNotes = notes.length > 0;
   const draftName = getSketchDraftName(problemId);
@@ -63,7 +59,6 @@ export async function showSketchTask(
     text(prompt),
     text(instructions),
     ...notes,
-    ...(isJudged ? [footnote(ANSWER_WARNING)] : []),
     buttons(
       {
         action: mockInterviewActions.notes.id({ problemId }),
@@ -75,9 +70,6 @@ export async function showSketchTask(
         label: 'Read the answer',
         ...(hasNotes && { style: 'primary' }),
       },
-      ...(isJudged
-        ? [{ action: crossFeatureActions.judge.brief.id({ problemId }), label: 'Solve it first' }]
-        : []),
       { action: mockInterviewActions.section.id({ problemId, index: 0 }), label: 'Requirements' },
       ...createBrowserButtons(`answers/${problemId}`, context).map((button) => ({
         ...button,

@@ -219,7 +219,7 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     ({ verdict }) => verdict.verdict === 'rejected' && verdict.headline !== last.verdict.headline,
   );
   return [...earlier.slice(0, MAX_EARLIER_BUGS), last].map((submission) => {
-    const { verdict, isAssisted, isDisputed, origin } = submission;
+    const { verdict, isDisputed, origin } = submission;
     const name =
       submission === last ? `Your ${submissions.length > 1 ? 'last ' : ''}design` : 'An earlier design';
     const subject = origin === 'translated' ? `${name}, as it was read back,` : name;
@@ -227,7 +227,7 @@ function describeVerdicts(submissions: readonly DesignSubmission[]): string[] {
     const untested =
       verdict.notJudged.length > 0 ? ` The judge didn’t test ${joinWithOr(verdict.notJudged)}.` : '';
     const line = {
-      accepted: `✓ ${subject} was accepted${isAssisted ? ', with help, because you had seen an answer' : ''}.${untested}`,
+      accepted: `✓ ${subject} was accepted.${untested}`,
       rejected: `✗ ${subject} was rejected${bug ? ` for this bug: **${bug.name}**` : ''}. ${formatHeadline(verdict)}`,
       'not-judged': verdict.headroom ? summarizeVerdict(verdict) : `${subject} got no verdict.`,
     }[verdict.verdict];

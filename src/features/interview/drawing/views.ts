@@ -19,7 +19,6 @@ import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { ANSWER_WARNING } from '../answer-warning.ts';
 import type { InterviewContext } from '../services.ts';
 import { revealModelAnswer } from '../sketch.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -61,7 +60,7 @@ export const buildAttachmentLinks = (urls: readonly string[]): MessageBlock[] =>
 const createTestButtons = (action: string, { boxes }: Drawing, problem: Problem): Button[] =>
   hasDesignTask(problem) && boxes.length > 0 ? [{ action, label: 'Test it with the judge' }] : [];
 
-/** The model answer's diagram takes another press, because seeing it counts as help and opening a debrief must not. */
+/** The model answer's diagram takes another press, because it and its legend would crowd the debrief. */
 export async function buildDebriefDrawingBlocks(
   record: InterviewRecord,
   problem: Problem,
@@ -71,7 +70,6 @@ export async function buildDebriefDrawingBlocks(
   const blocks = await buildDrawingBlocks('Your drawing', drawing, context);
   if (blocks.length > 0 && !problem.general)
     blocks.push(
-      ...(hasDesignTask(problem) ? [footnote(ANSWER_WARNING)] : []),
       buttons(
         createButtonFactory(record.id)('compare', 'Compare with the answer'),
         ...createTestButtons(

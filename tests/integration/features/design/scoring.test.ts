@@ -56,7 +56,7 @@ it('keeps a streak with a rejected design, even through a rebuild, but not with 
 
 it('gives points after a look at the answer, and once for a design and a sketch', async () => {
   await attempt({ kind: 'press', action: 'design:answer:payments::confirmed' });
-  expect(await submit(RIGHT_DESIGN)).toContain('Solved with help');
+  expect(await submit(RIGHT_DESIGN)).toMatch(/· Solved$/m);
   expect(await listPoints()).toEqual([10]);
   expect(await attempt({ kind: 'press', action: 'mock:sketched:payments' })).toContain('You had 0');
   expect((await listPoints()).filter(Boolean)).toEqual([10]);

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import { listProblemHints } from '@quorum/judge/hints';
-import { DAY_MS } from '@quorum/util';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { listTutorialIds } from '../../../../src/content/problems/judged.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
@@ -256,30 +255,6 @@ it('marks a disputed submission in the history, and shows a submission only to i
   expect(await ana.choose('Open a submission', `${disputed!.id}`)).toContain(LOST_CHARGE_DESIGN);
 });
 
-describe('after the answer is revealed', () => {
-  it('needs a new design, written a day later, for Solved', async () => {
-    await ana.runCommand('/design submit payments');
-    expect(await ana.press('Show answer')).not.toContain('on buy:');
-    const listed = (await requireJudgedTarget('payments')).answers[0]!.text;
-    expect(await ana.press('Show it anyway')).toContain(listed);
-    expect(await submit(RIGHT_DESIGN)).toContain('· Solved with help');
-    nowMs += DAY_MS;
-    expect(await submit(`# Mine\n${listed.replaceAll('  ', '    ')}`)).toContain('· Solved with help');
-    expect(await submit(RIGHT_DESIGN)).toContain('· Solved with help');
-    await submit(RIGHT_DESIGN.replaceAll('charges', 'jobs'));
-    expect(await getStatus()).toBe('Solved');
-  });
-
-  it('counts the model answer as help, except for its requirements and estimates', async () => {
-    await ana.runCommand('/mock problems payments');
-    await ana.press('Next: Estimates');
-    const { id } = await ana.learner();
-    expect(await site.store.designSubmissions.findLastAnswerView(id, PAYMENTS)).toBeUndefined();
-    await ana.press('Next: API');
-    expect(await site.store.designSubmissions.findLastAnswerView(id, PAYMENTS)).toBe(nowMs);
-  });
-});
-
 it('withholds verdicts, hints and the answer during an interview on the problem', async () => {
   await ana.runCommand('/mock start problem=payments');
   expect(await submit(RIGHT_DESIGN)).toContain('being interviewed');
@@ -330,25 +305,18 @@ it('exports and erases submissions', async () => {
   expect(ana.file('.json')).toMatch(/designAnswerViews.*designSubmissions.*My private notes/s);
   await site.store.learners.erase(id);
   expect(await site.store.designSubmissions.list(id, PAYMENTS)).toEqual([]);
-  expect(await site.store.designSubmissions.findLastAnswerView(id, PAYMENTS)).toBeUndefined();
+  expect(await site.store.designSubmissions.listViewedProblems(id)).toEqual([]);
 });
 
 describe('a design from a link', () => {
   const open = (text: string, target = PAYMENTS) => ana.callEndpoint('design/shared', { ...target, text });
-  const rename = (suffix: string) =>
-    RIGHT_DESIGN.replace(new RegExp(`\\b${/^table (\w+)/m.exec(RIGHT_DESIGN)![1]}\\b`, 'g'), `$&_${suffix}`);
-  const findView = async () =>
-    site.store.designSubmissions.findLastAnswerView((await ana.learner()).id, PAYMENTS);
+  const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
 
-  it('counts as seeing the answer, is no submission, and never earns Solved', async () => {
-    expect(await open(rename('shared'))).toMatchObject({ verdict: { verdict: 'accepted' } });
-    expect(await findView()).toBe(nowMs);
+  it('counts as seeing the problem, and is no submission until the learner makes it one', async () => {
+    expect(await open(RIGHT_DESIGN)).toMatchObject({ verdict: { verdict: 'accepted' } });
+    expect(await listViewed()).toEqual(['payments']);
     expect(await getStatus()).toBe('Not started');
-    await ana.callEndpoint('design/answer', PAYMENTS);
-    nowMs += 2 * DAY_MS;
-    await submit(`# Mine\n${rename('shared')}`);
-    expect(await getStatus()).toBe('Solved with help');
-    await submit(rename('mine'));
+    await submit(RIGHT_DESIGN);
     expect(await getStatus()).toBe('Solved');
   });
 
@@ -363,6 +331,6 @@ describe('a design from a link', () => {
     await expect(open(RIGHT_DESIGN, { ...PAYMENTS, followUp: 1 })).rejects.toThrow('Solve `payments` first');
     site.workers.stub(judgeJob, () => Promise.reject(new JobTimeoutError(10_000)));
     await expect(open(RIGHT_DESIGN)).rejects.toThrow('beyond the judge’s limits');
-    expect(await findView()).toBeUndefined();
+    expect(await listViewed()).toEqual([]);
   });
 });

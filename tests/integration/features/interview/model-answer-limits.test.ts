@@ -18,7 +18,6 @@ import { createTestApp, type TestApp, TestUser } from '../../../support/test-app
 import { PIXEL_PICTURE } from '../../../support/workers.ts';
 
 let site: TestApp;
-const counts = { pages: 0, splitOnDiscord: 0, splitOnSlack: 0 };
 beforeAll(async () => {
   site = await createTestApp('file::memory:', [mock], () => 1_800_000_000_000);
   site.workers.stub(sequenceRenderJob, () => PIXEL_PICTURE);
@@ -32,7 +31,6 @@ beforeAll(async () => {
   });
 });
 afterAll(async () => {
-  console.log('Model answers in chat:', counts);
   await site.store.close();
   expect(site.errors).toEqual([]);
 });
@@ -49,7 +47,6 @@ it.each(sampleSweep(getProblemCatalog().problems, 6))(
     const reader = new TestUser(() => site, `Reader of ${id}`);
     await reader.runCommand(`/mock problems ${id}`);
     const pages = Object.values(modelAnswer).flat();
-    await reader.press('Read the summary');
     for (const [i, { above, below, designPath }] of pages.entries()) {
       if (i > 0) await reader.press(reader.buttons[0]!.label);
       const { blocks } = reader.reply!;
@@ -89,10 +86,6 @@ it.each(sampleSweep(getProblemCatalog().problems, 6))(
           findBlockErrors(message.blocks, 'message', () => 'ready'),
           footer,
         ).toEqual([]);
-
-      counts.pages++;
-      if (discord.length > 1) counts.splitOnDiscord++;
-      if (slack.length > 1) counts.splitOnSlack++;
     }
   },
 );

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { findListedDesign } from '../../../../src/content/problems/judged.ts';
-import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getProblem, startMockInterview } from '../../../support/interviews.ts';
@@ -27,7 +26,6 @@ it('shows every page of the model answer, with its figures and the verdicts of i
 }, async () => {
   expect(await ana.runCommand('/mock problems')).toContain(`${problem.title} \`${problem.id}\``);
   await ana.runCommand(`/mock problems ${problem.aliases[0]}`);
-  await ana.press('Read the summary');
   const pages = Object.values(problem.modelAnswer).flat();
   for (const [i, { figure, designPath }] of pages.entries()) {
     if (i > 0) await ana.press(ana.buttons.find(({ label }) => label.startsWith('Next: '))!.label);
@@ -40,54 +38,22 @@ it('shows every page of the model answer, with its figures and the verdicts of i
     const { title } = findListedDesign(problem.id, designPath)!;
     expect(ana.form('Edit a copy').fields[0]).toMatchObject({ value: expect.stringContaining(title) });
   }
-  // The copy of an accepted option doesn't count as the reader's own solution.
-  const [accepted] = (await requireJudgedTarget(problem.id)).answers;
-  expect(await ana.runCommand(`/design submit ${problem.id}\n${accepted!.text}`)).toContain(
-    'Solved with help',
-  );
 });
 
-it('keeps the summary behind a press, because it counts as help', async () => {
+it('records a look at the solution, but not at the requirements and estimates', async () => {
   const [opening] = problem.modelAnswer.Summary[0]!.above.split('\n');
-  const findView = async () =>
-    site.store.designSubmissions.findLastAnswerView((await ana.learner()).id, {
-      problem: problem.id,
-      followUp: 0,
-    });
+  const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
   // Menus that are already posted name the requirements as section 0, and are confirmed.
   const action = `mock:section:${problem.id}:::confirmed`;
   expect(await ana.sendEvent({ kind: 'choose', action, values: ['0'] })).toContain(': Requirements');
   expect(await ana.press('Sketch it first')).not.toContain(opening);
-  expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain('counts as help');
-  expect(ana.replyText).not.toContain(opening);
-  expect(await findView()).toBeUndefined();
-  expect(await ana.press('Read the summary')).toContain(opening);
-  expect(ana.replyText).toContain('Model answer, page 1 ');
-  expect(await findView()).toBeDefined();
-});
-
-it('records no further look at the answer when the problem is merely opened again', async () => {
-  await ana.runCommand(`/mock problems ${problem.id}`);
-  await ana.press('Read the summary');
-  const record = vi.spyOn(site.store.designSubmissions, 'recordAnswerView');
-  await ana.runCommand(`/mock problems ${problem.id}`);
-  expect(record).not.toHaveBeenCalled();
-  expect(await ana.press('Read the summary')).toContain(': Summary');
-  expect(record).toHaveBeenCalledOnce();
-});
-
-it('shows the requirements and estimates for free, with a warning about the rest', async () => {
-  const target = { problem: problem.id, followUp: 0 };
-  const findView = async () =>
-    site.store.designSubmissions.findLastAnswerView((await ana.learner()).id, target);
-  const warning = 'Reading more than the requirements and estimates counts as help';
-  expect(await ana.runCommand(`/mock problems ${problem.id}`)).toContain(warning);
-  expect(await ana.press('Next: Estimates')).toContain(warning);
+  await ana.press('Requirements');
+  await ana.press('Next: Estimates');
   for (const forged of ['-1', '99', 'constructor'])
     expect(await ana.choose('Go to a section', forged)).toContain(': Requirements');
-  expect(await findView()).toBeUndefined();
-  await ana.choose('Go to a section', '2');
-  expect(await findView()).toBeDefined();
+  expect(await listViewed()).toEqual([]);
+  expect(await ana.press('Read the summary')).toContain(opening);
+  expect(await listViewed()).toEqual([problem.id]);
 });
 
 it('offers an interview instead of the judge for a problem that the judge doesn’t have', async () => {
@@ -96,14 +62,13 @@ it('offers an interview instead of the judge for a problem that the judge doesn�
   const find = vi.spyOn(getProblemCatalog(), 'find').mockReturnValue(draft);
   onTestFinished(() => find.mockRestore());
   const answer = await ana.runCommand('/mock problems draft');
-  expect(answer).toContain('[Read the summary]');
+  expect(answer).toContain('Model answer, page 1');
   expect(answer).not.toMatch(/judge/);
   expect(await ana.runCommand('/design submit draft')).toContain('`/mock start draft`');
 });
 
 it('withholds the model answer only while the reader is being interviewed on that problem', async () => {
   await ana.runCommand(`/mock problems ${problem.id}`);
-  await ana.press('Read the summary');
   const { action } = ana.button('Next: Requirements');
   await startMockInterview(ana, problem.id);
   const refusal = 'You’re being interviewed on this problem';
@@ -113,18 +78,11 @@ it('withholds the model answer only while the reader is being interviewed on tha
     expect(await ana.sendEvent({ kind: 'press', action: `mock:${name}:${problem.id}` })).toContain(refusal);
   await ana.sendEvent({ kind: 'press', action: 'mock:reference:1' });
   expect(ana.reply?.isRejection).toBe(true);
-  await ana.runCommand('/mock problems chat');
-  expect(await ana.press('Read the summary')).toContain('Model answer, page 1');
+  expect(await ana.runCommand('/mock problems chat')).toContain('Model answer, page 1');
   expect(await ben.sendEvent({ kind: 'press', action })).toContain('Model answer, page 2');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
   expect(await ana.press('Model answer')).toContain('Model answer, page 1');
-});
-
-it('says beside a sketch that reading counts as help', async () => {
-  expect(await ana.sendEvent({ kind: 'press', action: 'mock:sketch:chat' })).toMatch(
-    /counts as help.*\[Solve it first\]/s,
-  );
 });
 
 it('pays for a sketch once, and brings back what it missed, including the hard part', async () => {

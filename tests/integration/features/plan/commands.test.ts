@@ -73,14 +73,6 @@ const pressPrimary = (user: TestUser) =>
 const submitListedDesign = async (user: TestUser, problemId: string, folder: 'accepted' | 'rejected') =>
   user.runCommand(`/design submit ${problemId}\n${await getListedDesign(problemId, folder)}`);
 
-/** Submits a listed design with its first table renamed, which makes it a different text. */
-async function submitOwnDesign(user: TestUser, problemId: string, suffix: string) {
-  const text = await getListedDesign(problemId, 'accepted');
-  const [, name] = /^table (\w+)/m.exec(text)!;
-  const renamed = text.replace(new RegExp(`\\b${name}\\b`, 'g'), `${name}_${suffix}`);
-  expect(await user.runCommand(`/design submit ${problemId}\n${renamed}`)).toContain('Accepted');
-}
-
 it.each([
   ['/schedule', 'plan'],
   ['/Exams', 'assess'],
@@ -342,20 +334,6 @@ describe('following a plan', () => {
       });
     now += DAY_MS;
     expect((await listTasks(user)).map(({ kind }) => kind)).not.toContain('tutorial');
-  });
-
-  it('brings back a design that needed help, until the judge accepts the learner’s own', {
-    tags: 'slow',
-  }, async () => {
-    const user = await submitGoal();
-    await user.sendEvent({ kind: 'press', action: 'design:answer:url-shortener::confirmed' });
-    await submitListedDesign(user, 'url-shortener', 'accepted');
-    expect(await user.runCommand('/plan')).toContain(
-      'From memory: URL shortener (Bitly)* is planned for Wed, Jan 6',
-    );
-    now += 2 * DAY_MS;
-    await submitOwnDesign(user, 'url-shortener', 'mine');
-    expect(await user.runCommand('/plan')).toContain('✓ From memory');
   });
 
   it('keeps behavioral rounds skipped when the rest days change', async () => {

@@ -55,17 +55,20 @@ it('ends a post’s verdict with its follow-up, and opens its thread with it', a
 it.each([
   ['checkout-review-bug', true],
   ['key-value-store-review-bug', false],
-])('offers the fixes for %s once it is answered, without counting as help', async (id, isJudged) => {
-  const recordView = vi.spyOn(group.site.store.designSubmissions, 'recordAnswerView');
-  await press(`quiz:drill:${id}`);
-  await expect(press('quiz:fix:1:0')).rejects.toThrow('Answer the question first');
-  expect(await press('quiz:skip:1:0')).toContain('[Which fix do you approve?]');
-  expect(await press('quiz:fix:1:0')).toContain('[C]');
-  const result = await press(`quiz:fix:1:0:${getOptionKeys(bank.getFix(id)!)[0]}`);
-  expect(result).toMatch(/correct\./i);
-  expect(result.includes('The judge')).toBe(isJudged);
-  expect(recordView).not.toHaveBeenCalled();
-});
+])(
+  'offers the fixes for %s once it is answered, without marking its problem as seen',
+  async (id, isJudged) => {
+    const recordView = vi.spyOn(group.site.store.designSubmissions, 'recordAnswerView');
+    await press(`quiz:drill:${id}`);
+    await expect(press('quiz:fix:1:0')).rejects.toThrow('Answer the question first');
+    expect(await press('quiz:skip:1:0')).toContain('[Which fix do you approve?]');
+    expect(await press('quiz:fix:1:0')).toContain('[C]');
+    const result = await press(`quiz:fix:1:0:${getOptionKeys(bank.getFix(id)!)[0]}`);
+    expect(result).toMatch(/correct\./i);
+    expect(result.includes('The judge')).toBe(isJudged);
+    expect(recordView).not.toHaveBeenCalled();
+  },
+);
 
 it('names the lesson of a section whose heading is as general as “Trade-offs”', async () => {
   await press('quiz:drill:cap-who-may-book');

@@ -81,7 +81,6 @@ function createSourceButtons(
   openAction: PageOpenAction,
 ): [Button, ...Button[]] {
   if (!lesson)
-    // The requirements come first, because reading further counts as help with the problem.
     return [
       {
         action: crossFeatureActions.mock.section.id({ problemId: problem?.id ?? '', index: 0 }),
