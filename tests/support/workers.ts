@@ -66,7 +66,6 @@ export function computeJobOutput(job: string, input: unknown): unknown {
 /** A worker pool that runs stubs in the test's own thread. It records every chart instead of rendering it. */
 export class FakeWorkers implements WorkerPool {
   readonly charts: { [Name in keyof ChartViews]: ChartViews[Name][] } = {
-    ranking: [],
     progress: [],
     group: [],
   };

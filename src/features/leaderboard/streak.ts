@@ -39,8 +39,6 @@ export interface StudyStreak {
    * to it.
    */
   readonly lengthDays: number;
-  /** The missed days that a freeze covered, earliest first. */
-  readonly frozenDays: readonly string[];
   /** The number of unused freeze days. */
   readonly remainingFreezes: number;
 }
@@ -162,26 +160,23 @@ function countConsecutiveDays(
 ): StudyStreak {
   let lengthDays = 0;
   let remainingFreezes = 0;
-  let frozen: number[] = [];
   /** Treats the days between two active days as missed, as far as that much time really passed. */
   const applyGap = (from: ActiveDay, to: ActiveDay) => {
     if (to.dayNumber === from.dayNumber + 1) return;
     // A day can have 23 hours when daylight saving time starts.
     const fullDaysBetween = Math.floor((to.firstAnswerAt - from.lastAnswerAt + HOUR_MS) / DAY_MS);
-    const missed: number[] = [];
+    let missedCount = 0;
     for (
       let day = Math.max(from.dayNumber + 1, to.dayNumber - fullDaysBetween);
-      day < to.dayNumber && missed.length <= remainingFreezes;
+      day < to.dayNumber && missedCount <= remainingFreezes;
       day++
     )
-      if (!isDayOff(day, from, to)) missed.push(day);
-    if (missed.length <= remainingFreezes) {
-      remainingFreezes -= missed.length;
-      frozen.push(...missed);
+      if (!isDayOff(day, from, to)) missedCount++;
+    if (missedCount <= remainingFreezes) {
+      remainingFreezes -= missedCount;
     } else {
       lengthDays = 0;
       remainingFreezes = 0;
-      frozen = [];
     }
   };
   let last: ActiveDay | undefined;
@@ -193,7 +188,7 @@ function countConsecutiveDays(
   }
   if (last !== undefined && last.dayNumber < today)
     applyGap(last, { dayNumber: today, firstAnswerAt: now, lastAnswerAt: now });
-  return { lengthDays, frozenDays: frozen.map((day) => formatIsoDate(day * DAY_MS)), remainingFreezes };
+  return { lengthDays, remainingFreezes };
 }
 
 /** Every streak that is shown comes from here. It includes answers to daily questions that have not been graded. */

@@ -96,8 +96,6 @@ it('distinguishes users with the same name in leaderboards, results, interviews 
   expectBothNumbered(toPlainText((await group.attempt(ana, '/progress member=ana'))!.blocks));
   expect(await group.perform(ana, '/progress member=#2')).toContain(CYRILLIC);
 
-  for (const picture of group.site.charts.ranking) expectBothNumbered(JSON.stringify(picture));
-
   for (const line of ['/daily post at=23:00 level=2 runs=0 close=1h', '/daily now'])
     await group.perform(ana, line);
   for (const user of [ana, lookalike]) await group.perform(user, `daily:answer:1:${CORRECT_CHOICE_KEY}`);

@@ -22,10 +22,9 @@ interface MatchedQuote {
   readonly to: number;
 }
 
-/** `negatedQuote`: the words are there, but say the opposite. */
 type PointMatchResult =
   | { readonly isMatch: true; readonly quote: MatchedQuote; readonly reason: string }
-  | { readonly isMatch: false; readonly negatedQuote?: MatchedQuote };
+  | { readonly isMatch: false };
 
 /** What is looked for in people's messages. */
 export interface RubricPhraseMatcher {
@@ -70,16 +69,14 @@ export function createRubricPhraseMatcher(
       };
     },
     matchPoint(point, messages) {
-      let negatedQuote: MatchedQuote | undefined;
       for (const [message, text] of messages.entries())
         for (const one of getElementOrThrow(wordings, point)) {
           const hit = findPhraseMatch(one, text);
-          if (!hit) continue;
+          if (!hit || hit.negated) continue;
           const quote = { message, ...whole(text, hit.from, hit.to) };
-          if (!hit.negated) return { isMatch: true, quote, reason: one.text };
-          negatedQuote ??= quote;
+          return { isMatch: true, quote, reason: one.text };
         }
-      return { isMatch: false, ...(negatedQuote && { negatedQuote }) };
+      return { isMatch: false };
     },
   };
 }

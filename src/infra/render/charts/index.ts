@@ -6,7 +6,6 @@ import {
   type LearnerProgressView,
   progressChartSpec,
 } from './progress.ts';
-import { type LeaderboardChartView, leaderboardChartSpec } from './ranking.ts';
 import {
   type RecordedBarsView,
   type RecordedLinesView,
@@ -17,7 +16,6 @@ import { CHART_CONTENT_WIDTH_PX, sharedChartConfig } from './style.ts';
 
 /** Maps each chart's name to the view data that it renders. */
 export interface ChartViews {
-  readonly ranking: LeaderboardChartView;
   readonly progress: LearnerProgressView;
   readonly group: LearnerGroupRecallView;
 }
@@ -29,7 +27,6 @@ export interface SpecViews extends ChartViews {
 }
 
 const specs: Readonly<Record<keyof SpecViews, TopLevelSpec>> = {
-  ranking: leaderboardChartSpec,
   progress: progressChartSpec,
   group: groupRecallChartSpec,
   recordedBars: recordedBarsSpec,

@@ -31,26 +31,26 @@ describe('a streak', () => {
     const days = [...pattern].flatMap((symbol, i) =>
       symbol === 'x' ? [{ day: addDays(today, i + 1 - pattern.length) }] : [],
     );
-    const { lengthDays, frozenDays, remainingFreezes } = computeStreak(days.reverse(), today);
-    return [lengthDays, frozenDays.length, remainingFreezes];
+    const { lengthDays, remainingFreezes } = computeStreak(days.reverse(), today);
+    return [lengthDays, remainingFreezes];
   };
   it.each([
-    ['', 0, 0, 0],
-    ['x', 1, 0, 0],
-    ['xx.', 2, 0, 0],
-    ['xx.x', 1, 0, 0],
-    ['xx..', 0, 0, 0],
-    ['xxxxxxx', 7, 0, 1],
-    ['xxxxxxx.x', 8, 1, 0],
-    ['xxxxxxx.', 7, 0, 1],
-    ['xxxxxxx..', 7, 1, 0],
-    ['xxxxxxx...', 0, 0, 0],
-    ['xxxxxxx..x', 1, 0, 0],
-    [`${'x'.repeat(28)}..x`, 29, 2, 0],
-    [`${'x'.repeat(28)}...x`, 1, 0, 0],
-    ['xxxxxxx.xxxxxxx.x', 15, 2, 0],
-  ])('of %s has %i days, %i of them frozen, and %i freezes left', (pattern, length, frozen, freezes) => {
-    expect(computeStreakFor(pattern)).toEqual([length, frozen, freezes]);
+    ['', 0, 0],
+    ['x', 1, 0],
+    ['xx.', 2, 0],
+    ['xx.x', 1, 0],
+    ['xx..', 0, 0],
+    ['xxxxxxx', 7, 1],
+    ['xxxxxxx.x', 8, 0],
+    ['xxxxxxx.', 7, 1],
+    ['xxxxxxx..', 7, 0],
+    ['xxxxxxx...', 0, 0],
+    ['xxxxxxx..x', 1, 0],
+    [`${'x'.repeat(28)}..x`, 29, 0],
+    [`${'x'.repeat(28)}...x`, 1, 0],
+    ['xxxxxxx.xxxxxxx.x', 15, 0],
+  ])('of %s has %i days and %i freezes left', (pattern, length, freezes) => {
+    expect(computeStreakFor(pattern)).toEqual([length, freezes]);
   });
 
   const [LA, NZ, JP] = ['America/Los_Angeles', 'Pacific/Auckland', 'Asia/Tokyo'] as const;

@@ -162,15 +162,20 @@ describe('rendering in a worker', () => {
     ).rejects.toBeInstanceOf(InvalidInputError);
   });
 
-  it('still produces summaries, rankings and animations after an error', { tags: 'slow' }, async () => {
+  it('still produces summaries, charts and animations after an error', { tags: 'slow' }, async () => {
     expect((await generousPool.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
-    const view = { title: 'This week', subtitle: 'everybody', rows: [{ rank: 1, name: 'Ana', points: 3 }] };
-    expect((await generousPool.run(chartRenderJob, { name: 'ranking', view })).width).toBe(1200);
+    const view = {
+      title: 'This week',
+      subtitle: 'everybody',
+      topics: [{ name: 'Clocks', share: 0.4, note: '' }],
+      weakest: [],
+    };
+    expect((await generousPool.run(chartRenderJob, { name: 'group', view })).width).toBe(1200);
     expect(
       (
         await generousPool.run(chartRenderJob, {
-          name: 'ranking',
-          view: { ...view, rows: [] },
+          name: 'group',
+          view: { ...view, topics: [] },
           theme: 'light',
         })
       ).mime,

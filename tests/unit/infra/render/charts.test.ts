@@ -19,19 +19,6 @@ const hostileTitles = { title: hostileText, subtitle: hostileText };
 const weakCard = { text: hostileText, note: '41 %, forgotten 12 times' };
 
 const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
-  ranking: {
-    'one person': { ...titles, rows: [{ rank: 1, name: 'Ana', points: 0, isViewer: true }] },
-    'long names, many points': {
-      ...hostileTitles,
-      rows: createList(11, (i) => ({
-        rank: i,
-        name: hostileText,
-        points: 1e7 / (i + 1),
-        note: '1234-day streak',
-      })),
-    },
-    nobody: { ...titles, rows: [] },
-  },
   progress: {
     'every kind of mark': {
       title: 'Your marks',
@@ -48,6 +35,11 @@ const views: { [K in keyof ChartViews]: Record<string, ChartViews[K]> } = {
   },
   group: {
     some: { ...titles, topics: [{ name: 'Clocks', share: 0.4, note: '7 cards' }], weakest: [weakCard] },
+    'long names': {
+      ...hostileTitles,
+      topics: [{ name: hostileText, share: 1, note: '7 cards' }],
+      weakest: [],
+    },
   },
 };
 const cases = Object.entries(views).flatMap(([name, viewsByCase]) =>
@@ -78,13 +70,6 @@ describe('a chart', () => {
       }
     },
   );
-
-  it('reserves as much space for the “you” label as for a note', async () => {
-    const first = { rank: 1, name: 'Ana', points: 10, isViewer: true };
-    expect(await renderChartSvg('ranking', { ...titles, rows: [first] })).toBe(
-      await renderChartSvg('ranking', { ...titles, rows: [{ ...first, note: 'you' }] }),
-    );
-  });
 
   it('is compiled at build time, so the bot does not load Vega-Lite', () => {
     const bundle = join(import.meta.dirname, '../../../../dist/bundle');
