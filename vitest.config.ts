@@ -2,9 +2,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { listCompilerFlags } from './bin/memory-settings.mjs';
-import { longestTestsReporter } from './tests/support/longest-tests-reporter.ts';
 import { toPosixPath } from './tests/support/paths.ts';
-import { skipReasonsReporter } from './tests/support/skip-reasons-reporter.ts';
+import { TestReporter } from './tools/test-reporter.ts';
 
 /** Starts the slow end-to-end tests first, so that short files fill the gaps at the end. */
 class SlowFirstSequencer extends BaseSequencer {
@@ -52,6 +51,12 @@ function selectTests(mode: string) {
   }
 }
 
+/** Tells the reporter which tests the `tagsFilter` above selects. */
+const isInTier = (mode: string, tags: readonly string[]) =>
+  mode === 'full' ||
+  mode === 'postgres' ||
+  (!tags.includes('large') && tags.includes('slow') === (mode === 'slow'));
+
 export default defineConfig(({ mode }) => {
   return {
     // Vite would otherwise read the developer's .env.
@@ -64,7 +69,8 @@ export default defineConfig(({ mode }) => {
         { name: 'slow', description: 'Runs in CI, but not in `npm test`.' },
         { name: 'large', description: "A sweep that can't be made small. Only `npm run test:full` runs it." },
       ],
-      reporters: ['default', longestTestsReporter, skipReasonsReporter],
+      reporters: [new TestReporter((tags) => isInTier(mode, tags))],
+      silent: 'passed-only' as const,
       // Test files share a process and its loaded modules, so a test must clean up its globals, servers and settings.
       isolate: false,
       // As in the server, these save more time in the optimizing compiler than they cost in slower code.

@@ -14,6 +14,10 @@ concurrency:
 
 jobs:
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [check, everyday, slow]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -24,4 +28,4 @@ jobs:
           cache: npm
       # Ubuntu 24.04 restricts unprivileged user namespaces, which the Java sandbox needs.
       - run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}

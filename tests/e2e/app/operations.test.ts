@@ -16,7 +16,7 @@ import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
  * These tests share one process and run in order. User input, user names and secrets all contain the word
  * "canary" so that leaks are easy to detect.
  */
-describe.skipIf(isPostgresUnavailable)('monitoring a running bot', () => {
+describe.skipIf(isPostgresUnavailable)('monitoring a running bot (needs Postgres)', () => {
   const METRICS_TOKEN = 'canary-of-the-metrics';
   let discord: FakeDiscordServer;
   let slack: SlackTestChat;

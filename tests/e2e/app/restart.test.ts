@@ -133,7 +133,7 @@ const limitDiskWrites = (allowedWrites: 'nothing' | 'all') =>
   ]);
 
 it.skipIf(spawnSync('prlimit', ['--version']).error)(
-  'keeps running while the disk rejects writes, reports the problem and recovers on its own',
+  'keeps running while the disk rejects writes, reports the problem and recovers on its own (needs `prlimit`)',
   async () => {
     const [ana, ben] = [await joinWebAppOverHttp(quorum.url, 'Ana'), discord.person('Ben')];
     await ben.command('/settings set timezone=Europe/Lisbon');

@@ -68,7 +68,7 @@ async function startInterviewAs(name: string, platform: 'slack' | 'discord') {
   };
 }
 
-describe.skipIf(isPrivatePostgresUnavailable)('a cluster of two processes', () => {
+describe.skipIf(isPrivatePostgresUnavailable)('a cluster of two processes (needs Postgres)', () => {
   it('answers each message once and in order, whichever process receives the delivery or its retry', async () => {
     const ana = cluster.slack.person('Ana');
     const names = ['quiz', 'review', 'daily', 'mock', 'learn'];
@@ -96,7 +96,7 @@ describe.skipIf(isPrivatePostgresUnavailable)('a cluster of two processes', () =
   });
 });
 
-describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
+describe.skipIf(isPrivatePostgresUnavailable)('failover (needs Postgres)', () => {
   it('answers once when a frozen process is declared dead, and lets that process rejoin', async () => {
     const dan = await startInterviewAs('Dan', 'slack');
     await dan.sendMessage();
@@ -180,48 +180,51 @@ describe.skipIf(isPrivatePostgresUnavailable)('failover', () => {
   });
 });
 
-describe.skipIf(isPrivatePostgresUnavailable)('a process that did not start the request', () => {
-  it('cancels a long run only for the user who requested it', async () => {
-    const [max, ned] = [cluster.slack.person('Max'), cluster.slack.person('Ned')];
-    cluster.balance(cluster.both[0]);
-    await max.command('/simulate raft election set="duration=3600000 nodes=15 clients=9 think=fixed:1"');
-    const notice = await waitForOnlyMessage(max, /^Cancel$/);
-    cluster.balance(cluster.both[1]);
-    await ned.press(notice, 'Cancel');
-    await waitForOnlyMessage(ned, /Only the person who started/);
-    await max.press(notice, 'Cancel');
-    expect([notice.private, (await waitForOnlyMessage(max, /^Canceled/)).private]).toEqual([true, true]);
-  });
+describe.skipIf(isPrivatePostgresUnavailable)(
+  'a process that did not start the request (needs Postgres)',
+  () => {
+    it('cancels a long run only for the user who requested it', async () => {
+      const [max, ned] = [cluster.slack.person('Max'), cluster.slack.person('Ned')];
+      cluster.balance(cluster.both[0]);
+      await max.command('/simulate raft election set="duration=3600000 nodes=15 clients=9 think=fixed:1"');
+      const notice = await waitForOnlyMessage(max, /^Cancel$/);
+      cluster.balance(cluster.both[1]);
+      await ned.press(notice, 'Cancel');
+      await waitForOnlyMessage(ned, /Only the person who started/);
+      await max.press(notice, 'Cancel');
+      expect([notice.private, (await waitForOnlyMessage(max, /^Canceled/)).private]).toEqual([true, true]);
+    });
 
-  it('reopens a form whose submission was rejected', async () => {
-    const oda = cluster.slack.person('Oda');
-    await oda.command('/exercise submit id=raft');
-    await oda.press(await waitForOnlyMessage(oda, /^Submit$/), 'Submit');
-    const form = await oda.getOpenForm();
-    await oda.submit({});
-    await oda.press(await waitForOnlyMessage(oda, /^Back to form$/), 'Back to form');
-    expect(await oda.getOpenForm()).toEqual(form);
-  });
+    it('reopens a form whose submission was rejected', async () => {
+      const oda = cluster.slack.person('Oda');
+      await oda.command('/exercise submit id=raft');
+      await oda.press(await waitForOnlyMessage(oda, /^Submit$/), 'Submit');
+      const form = await oda.getOpenForm();
+      await oda.submit({});
+      await oda.press(await waitForOnlyMessage(oda, /^Back to form$/), 'Back to form');
+      expect(await oda.getOpenForm()).toEqual(form);
+    });
 
-  it('retries a failed Slack post, moves it to the dead-letter queue and retries it again on request', async () => {
-    const env = { DATABASE_URL: cluster.database.url };
-    const runQueueCommand = async (...args: string[]) =>
-      (await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'queue', ...args], { env })).stdout;
-    const [pia, rob] = [cluster.slack.person('Pia'), cluster.slack.person('Rob')];
-    cluster.slack.server.chooseFault = (path) =>
-      path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;
-    await Promise.all([pia.mention('help privacy'), rob.mention('help privacy')]);
-    await expect
-      .poll(runQueueCommand, { timeout: 420_000, interval: 10_000 })
-      .toMatch(/slack: 0 waiting, 0 active, 2 failed/);
-    cluster.slack.server.chooseFault = () => undefined;
-    const [, id] = /^(\S{36}) .*fatal_error/m.exec(await runQueueCommand())!;
-    await expect(runQueueCommand('drop', 'x')).rejects.toMatchObject({ code: 2 });
-    expect(await runQueueCommand('drop', id!)).toContain('Dropped 1 job');
-    expect(await runQueueCommand('retry', 'all')).toContain('Requeued 1 job');
-    await cluster.waitForEmptyInbox();
-    const seen = [...(await pia.waitForMessages(() => true)), ...(await rob.waitForMessages(() => true))];
-    expect(seen.filter(({ text }) => text.includes('privacy erase'))).toHaveLength(1);
-    expect(await runQueueCommand()).toContain('No failed jobs');
-  });
-});
+    it('retries a failed Slack post, moves it to the dead-letter queue and retries it again on request', async () => {
+      const env = { DATABASE_URL: cluster.database.url };
+      const runQueueCommand = async (...args: string[]) =>
+        (await promisify(execFile)(process.execPath, [QUORUM_MAIN, 'queue', ...args], { env })).stdout;
+      const [pia, rob] = [cluster.slack.person('Pia'), cluster.slack.person('Rob')];
+      cluster.slack.server.chooseFault = (path) =>
+        path.includes('chat.post') ? { status: 200, error: 'fatal_error' } : undefined;
+      await Promise.all([pia.mention('help privacy'), rob.mention('help privacy')]);
+      await expect
+        .poll(runQueueCommand, { timeout: 420_000, interval: 10_000 })
+        .toMatch(/slack: 0 waiting, 0 active, 2 failed/);
+      cluster.slack.server.chooseFault = () => undefined;
+      const [, id] = /^(\S{36}) .*fatal_error/m.exec(await runQueueCommand())!;
+      await expect(runQueueCommand('drop', 'x')).rejects.toMatchObject({ code: 2 });
+      expect(await runQueueCommand('drop', id!)).toContain('Dropped 1 job');
+      expect(await runQueueCommand('retry', 'all')).toContain('Requeued 1 job');
+      await cluster.waitForEmptyInbox();
+      const seen = [...(await pia.waitForMessages(() => true)), ...(await rob.waitForMessages(() => true))];
+      expect(seen.filter(({ text }) => text.includes('privacy erase'))).toHaveLength(1);
+      expect(await runQueueCommand()).toContain('No failed jobs');
+    });
+  },
+);

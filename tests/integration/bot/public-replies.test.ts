@@ -11,7 +11,7 @@ import { NEW_DISCUSSION } from '../../../src/features/interview/interview.ts';
 import { buildInterviewerGuide } from '../../../src/features/interview/kit.ts';
 import type { InterviewContext } from '../../../src/features/interview/services.ts';
 import { allCommands, allScenarios, createGroupMember, TestStudyGroup } from '../../support/group.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 const MAX_PUBLIC_CHARACTERS = 600;
 const MAX_PUBLIC_CONTROLS = 5;
@@ -67,9 +67,7 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
   );
   expect(Object.keys(inputsByCommand).sort()).toEqual(publicCommands.sort());
 
-  const largest: Record<string, object> = {};
   for (const [command, inputs] of Object.entries(inputsByCommand)) {
-    const sizes: Record<string, number>[] = [];
     for (const input of inputs) {
       const reply = await group.attempt(ana, input);
       const label = `${JSON.stringify(input)}: ${toPlainText(reply?.blocks ?? [])}`;
@@ -79,19 +77,8 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
       expect
         .soft(size.controls, label)
         .toBeLessThanOrEqual(label.includes('[Propose a time]') ? MAX_LOBBY_CONTROLS : MAX_PUBLIC_CONTROLS);
-      // A direct message gets the whole reply, but an interview can end only once.
-      const isShortened = IS_FULL_SWEEP && label.includes('[Details]') && command !== 'mock end';
-      const full = isShortened ? measure((await group.attempt(anaAlone, input))!.blocks) : size;
-      sizes.push({ ...size, fullCharacters: full.characters, fullControls: full.controls });
     }
-    largest[command] = Object.fromEntries(
-      (['fullCharacters', 'fullControls', 'characters', 'controls'] as const).map((key) => [
-        key,
-        Math.max(...sizes.map((size) => size[key]!)),
-      ]),
-    );
   }
-  console.table(largest);
   expect(group.site.errors).toEqual([]);
 });
 

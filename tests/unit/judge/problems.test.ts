@@ -84,18 +84,19 @@ describe.each(problems)('$id', ({ id, specification, designs, tutorial }) => {
     }
   });
 
-  it.skipIf(tutorial)('says how much of each deep dive is judged', () => {
-    const answer = readFileSync(`content/problems/${id}/answer.md`, 'utf8');
-    const section = answer.split(/^## /m).find((one) => one.startsWith('Deep dives'))!;
-    const questions = [...section.matchAll(/^### (.+) <!-- [\w-]+ -->$/gm)].map(([, question]) => question);
-    const { deepDives = [] } = specification;
-    expect(deepDives.map(({ question }) => question)).toEqual(questions);
-    expect(deepDives.filter(({ isCentral }) => isCentral)).toHaveLength(1);
-    for (const { coverage, followUp, note } of deepDives) {
-      if (followUp) expect(followUps.map(({ name }) => name)).toContain(followUp);
-      if (coverage === 'partly judged') expect(note).toBeDefined();
-    }
-  });
+  if (!tutorial)
+    it('says how much of each deep dive is judged', () => {
+      const answer = readFileSync(`content/problems/${id}/answer.md`, 'utf8');
+      const section = answer.split(/^## /m).find((one) => one.startsWith('Deep dives'))!;
+      const questions = [...section.matchAll(/^### (.+) <!-- [\w-]+ -->$/gm)].map(([, question]) => question);
+      const { deepDives = [] } = specification;
+      expect(deepDives.map(({ question }) => question)).toEqual(questions);
+      expect(deepDives.filter(({ isCentral }) => isCentral)).toHaveLength(1);
+      for (const { coverage, followUp, note } of deepDives) {
+        if (followUp) expect(followUps.map(({ name }) => name)).toContain(followUp);
+        if (coverage === 'partly judged') expect(note).toBeDefined();
+      }
+    });
 
   it('refers only to fields, operations and parties that it defines', () => {
     for (const { fields, operations, calls = {}, data = {}, scenarios, traffic, faults } of [
@@ -157,13 +158,11 @@ describe.each(mostAsked)('$id, which is often asked,', ({ specification, designs
     expect(listAnswers(kind)).not.toEqual([]);
   });
 
-  it.runIf(listAnswers('naive').some(({ isRejected }) => !isRejected))(
-    'does not call its central question judged, since the naive answer passes',
-    () => {
+  if (listAnswers('naive').some(({ isRejected }) => !isRejected))
+    it('does not call its central question judged, since the naive answer passes', () => {
       const { coverage, followUp } = specification.deepDives!.find(({ isCentral }) => isCentral)!;
       expect(coverage === 'judged' && !followUp).toBe(false);
-    },
-  );
+    });
 });
 
 it('shows in a stub what its operation returns', () => {
@@ -239,22 +238,23 @@ describe.each(problems)('the listed designs of $id', ({ id, specification, desig
 
   const followUps = specification.followUps?.map(({ name }, i) => ({ name, number: i + 1 })) ?? [];
 
-  it.runIf(!tutorial).each([{ name: 'the problem', number: 0 }, ...followUps])(
-    'cost about a third of the budget for $name',
-    { tags: 'slow' },
-    ({ number }) => {
-      const right = designs.filter(
-        ({ followUp, isRejected }) => !isRejected && [0, number].includes(followUp),
-      );
-      const getCost = (design: ListedDesign) => judgeListed(design).monthlyCost ?? 0;
-      const { monthlyBudget } = getPart(number);
-      // In a follow-up, a learner may build on any of the original problem's designs.
-      expect(monthlyBudget).toBeLessThanOrEqual(4 * Math.max(...right.map(getCost)));
-      if (WITH_TIGHT_BUDGET.includes(id)) return;
-      for (const design of right.filter((one) => one.followUp === number && !isAnswer('naive', one)))
-        expect(monthlyBudget, design.name).toBeGreaterThanOrEqual(2 * getCost(design));
-    },
-  );
+  if (!tutorial)
+    it.each([{ name: 'the problem', number: 0 }, ...followUps])(
+      'cost about a third of the budget for $name',
+      { tags: 'slow' },
+      ({ number }) => {
+        const right = designs.filter(
+          ({ followUp, isRejected }) => !isRejected && [0, number].includes(followUp),
+        );
+        const getCost = (design: ListedDesign) => judgeListed(design).monthlyCost ?? 0;
+        const { monthlyBudget } = getPart(number);
+        // In a follow-up, a learner may build on any of the original problem's designs.
+        expect(monthlyBudget).toBeLessThanOrEqual(4 * Math.max(...right.map(getCost)));
+        if (WITH_TIGHT_BUDGET.includes(id)) return;
+        for (const design of right.filter((one) => one.followUp === number && !isAnswer('naive', one)))
+          expect(monthlyBudget, design.name).toBeGreaterThanOrEqual(2 * getCost(design));
+      },
+    );
 
   it.each(followUps)(
     'the first accepted design fails the follow-up $name',

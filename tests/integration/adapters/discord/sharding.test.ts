@@ -145,7 +145,7 @@ describe('sharding in a single process', { timeout: 120_000 }, () => {
 });
 
 describe.skipIf(isPostgresUnavailable)(
-  'sharding across processes that share a Postgres database',
+  'sharding across processes that share a Postgres database (needs Postgres)',
   { timeout: 120_000 },
   () => {
     async function joinTwoProcesses(): Promise<

@@ -461,11 +461,10 @@ describe('an interview that an MCP assistant conducts', () => {
 });
 
 const { TEST_MODEL_URL, TEST_MODEL_NAME = 'default', TEST_MODEL_KEY } = process.env;
-if (!TEST_MODEL_URL) console.warn('Skipping the test with a real language model: TEST_MODEL_URL is not set.');
 
 // A small model proves only that the protocol works, so the quality of its turns is reported and not asserted.
 it.skipIf(!TEST_MODEL_URL)(
-  'is understood by a real server, whose model can verify nothing',
+  'is understood by a real server, whose model can verify nothing (needs a language model at TEST_MODEL_URL)',
   async ({ annotate }) => {
     const failures: string[] = [];
     const model = createInterviewerModel(

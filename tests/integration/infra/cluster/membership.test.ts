@@ -19,7 +19,7 @@ async function startTwoProcesses() {
   return { a, b, database };
 }
 
-describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database', () => {
+describe.skipIf(isPostgresUnavailable)('processes that share a Postgres database (needs Postgres)', () => {
   it('grant a lease to one process at a time and pass it on after release or shutdown', {
     tags: 'slow',
   }, async () => {

@@ -70,16 +70,13 @@ describe.each(sampleSweep(DESIGN_VARIANTS.toReversed(), 1))('$votesPerSecond vot
   });
 
   // Sizing a design takes dozens of verdicts. Every seventh variant still covers each pair of a limit and a share.
-  it.runIf((DESIGN_VARIANTS.length - 1 - DESIGN_VARIANTS.indexOf(variant)) % 7 === 0)(
-    'is passed by other right designs',
-    { tags: 'slow' },
-    () => {
+  if ((DESIGN_VARIANTS.length - 1 - DESIGN_VARIANTS.indexOf(variant)) % 7 === 0)
+    it('is passed by other right designs', { tags: 'slow' }, () => {
       for (const template of [...REFERENCE_SOLUTIONS.slice(1), countInOneTransaction, countFromChanges])
         expect(judgeExamDesign(createTask(variant), sizeDesign(template, variant).text)).toMatchObject({
           verdict: 'accepted',
         });
-    },
-  );
+    });
 
   // If this is the highest load that a design passes, the variants with its limit just below are the only other candidates.
   it('needs instances that cost more than the budget of all but a tenth of the variants', {
