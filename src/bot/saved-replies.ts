@@ -1,7 +1,7 @@
 /**
  * Adds the Details and Share buttons to replies, and handles them. `visibility.ts` decides which one a reply gets. Both
  * show a saved copy, so no feature has to reproduce a reply, and what is shared is what the learner saw. The cost is
- * that the buttons expire.
+ * that the buttons expire, and do so early if the copy may name someone who has since erased their data or hidden.
  */
 import { hash } from 'node:crypto';
 import { DAY_MS } from '@quorum/util';

@@ -26,6 +26,7 @@ import { preparePuzzlePlayMerge } from '../../puzzles/store/plays.ts';
 import { assistantTokenTables } from './assistant-tokens.ts';
 import { guestSessionTables } from './guest-sessions.ts';
 import { recomputeAnswerDates } from './recount.ts';
+import { deleteRepliesThatMayName } from './saved-replies.ts';
 
 /** The source learner is merged into the target and then deleted. */
 interface LearnerMergePair {
@@ -95,6 +96,7 @@ export async function mergeLearners(
   await rebuildDailyActivity(tx, targetId);
 
   await updateLearner(tx, targetId, { timezone, ...mergeSettings(target, source) });
+  if (target.hidden !== source.hidden) await deleteRepliesThatMayName(tx, targetId, ['share']);
   await tx.delete(learners).where(eq(learners.id, sourceId));
   return true;
 }

@@ -15,6 +15,7 @@ import {
 import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
+import { deleteRepliesThatMayName } from './saved-replies.ts';
 
 /** Operations on a learner that reach into the tables of every feature. */
 export type PrivacyRepository = ReturnType<typeof createPrivacyRepository>;
@@ -31,6 +32,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         const learner = await fetchFirstRow(selectLearner(tx, { id }));
         if (!learner || learner.hidden === hidden) return;
         await updateLearner(tx, id, { hidden });
+        if (hidden) await deleteRepliesThatMayName(tx, id, ['share']);
         await markLearnerPostsForRerender(tx, id);
       }),
     /** Returns every row stored about the learner, grouped by table. */
@@ -40,7 +42,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
     listUnansweredEventKeys: (id: number): Promise<readonly string[]> =>
       database.read(async (db) => (await selectLearnerUnansweredEvents(db, id)).map(({ key }) => key)),
     /**
-     * Deletes all of the learner's rows, and marks posts that name them for an
+     * Deletes all of the learner's rows and the saved replies that may name them, and marks posts that name them for an
      * update.
      * @param requestEventKey The event that requested the erasure. It stays in the inbox until it has been
      *   answered.
@@ -51,6 +53,7 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         await markLearnerPostsForRerender(tx, id);
         for (const { key } of await selectLearnerUnansweredEvents(tx, id))
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));
+        await deleteRepliesThatMayName(tx, id, ['share', 'details']);
         await holdExamWaitingPeriod(tx, id);
         await tx.delete(learners).where(eq(learners.id, id));
       }),

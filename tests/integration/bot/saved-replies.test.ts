@@ -1,0 +1,49 @@
+import { expect, it } from 'vitest';
+import { type Member, openSampleGroup } from '../../support/group/index.ts';
+import { earnPoints, linkAccounts, play } from '../../support/group/steps.ts';
+
+const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
+const hide = (member: Member) => play(member, '/settings', 'Hide from leaderboards');
+const exportSavedReplies = async (member: Member) =>
+  (await member.group.store.learners.exportData(await member.getLearnerId())).savedReplies;
+
+it.each([
+  ['erased their data', erase],
+  ['hidden', hide],
+  ['erased their data from a direct message', (member: Member) => erase(member.openDirectMessages())],
+  [
+    'linked a hidden account',
+    async (member: Member) => {
+      const other = member.group.join('Annie', {}, { platform: 'slack' });
+      await hide(other);
+      return linkAccounts(member, other);
+    },
+  ],
+])('neither shares nor keeps the name of a member who has since %s', async (_, withdraw) => {
+  const group = await openSampleGroup({ platform: 'discord' });
+  const [ana, ben, outsider] = [
+    group.join('Ana'),
+    group.join('Ben'),
+    group.join('Cem', {}, { workspaceId: 'T2' }),
+  ];
+  for (const member of [ana, ben, outsider]) await earnPoints(member);
+  expect(await play(ben, '/help', 'Leaderboard')).toContain('Ana');
+  await play(outsider, '/help', 'Leaderboard');
+
+  await withdraw(ana);
+
+  await expect(ben.press('Share with channel')).rejects.toThrow('expired');
+  expect(await exportSavedReplies(ben)).toBeUndefined();
+  expect(await play(ben, '/help', 'Leaderboard', 'Share with channel')).not.toContain('Ana');
+  expect(await outsider.press('Share with channel')).toContain('Shared by Cem');
+});
+
+it('keeps what is behind Details when a member hides, but not when they erase their data', async () => {
+  const group = await openSampleGroup();
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await play(ben, '/mock start chat', 'Start', '/mock end');
+  await hide(ana);
+  await ben.press('Details');
+  await erase(ana);
+  await expect(ben.press('Details')).rejects.toThrow('expired');
+});
