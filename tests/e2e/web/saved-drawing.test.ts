@@ -1,6 +1,7 @@
 // @module-tag slow
 
 /** Follows a drawing through the pages that keep, show and use it. */
+import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { interceptRequests } from '../../support/browser.ts';
@@ -81,6 +82,42 @@ it('keeps a sketch through a reload, a restart and a conflict with a second devi
   await expect.poll(() => getEditor(laptop).innerText()).toMatch(/hot.links: redis/);
   expect(await getEditor(laptop).innerText()).toContain('earlier: s3');
   await laptop.context().close();
+}, 180_000);
+
+it('follows the plan from a sketch through its answer to Solved, with no repeat and the answer still open', async () => {
+  const page = await workspace.openPage('Eve', '/');
+  await page.getByRole('link', { name: 'Make a study plan' }).click();
+  await click(page, 'Create my plan');
+  await page.getByRole('heading', { name: 'Week 1 of 4' }).waitFor();
+  const planUrl = page.url();
+  await page.locator('a[href$="/answers/url-shortener"]').first().click();
+  await addBox(page, 'cache', 'Hot links');
+  await page.getByRole('link', { name: 'Read the model answer' }).click();
+  await page.getByRole('link', { name: 'Test it with the judge' }).click();
+  await click(page, 'Add components');
+  await getEditor(page).press('ControlOrMeta+a');
+  await page.keyboard.press('Backspace');
+  await page.keyboard.insertText(
+    readFileSync('content/problems/url-shortener/accepted/2-split-counter.design', 'utf8'),
+  );
+  await click(page, 'Submit');
+  await page.getByRole('heading', { name: 'Accepted', exact: true }).waitFor();
+  await page.getByRole('tab', { name: 'Problem' }).click();
+  expect(
+    await page
+      .getByRole('tabpanel', { name: 'Problem' })
+      .getByText(/^\s*Solved/)
+      .innerText(),
+  ).toMatch(/Solved$/);
+
+  await page.getByRole('tab', { name: 'Answer' }).click();
+  await page.getByRole('heading', { name: 'Accepted designs' }).waitFor();
+  await page.goto('/problems/url-shortener/answer');
+  await page.getByRole('heading', { name: 'Summary' }).waitFor();
+  await page.goto(planUrl);
+  await page.getByRole('heading', { name: 'Week 1 of 4' }).waitFor();
+  expect(await page.locator('main').textContent()).not.toContain('From memory');
+  await page.context().close();
 }, 180_000);
 
 it('keeps the notes of version 3.0, and shows a partner the drawing live and as it was at the end', async () => {
@@ -176,3 +213,25 @@ it('keeps a drawing that was dropped on an own question, and one debrief however
   await page.getByText('private or no longer available').waitFor();
   await page.context().close();
 }, 180_000);
+
+it('asks once before it opens the answer that the season is saving for an interview', async () => {
+  const page = await workspace.openPage('Fay', '/chat/general');
+  for (const [command, reply] of [
+    ['/daily post at=09:00 timezone=UTC content=season', /season/i],
+    ['/daily now', /of the day/],
+  ] as const) {
+    await page.locator('textarea').fill(command);
+    await click(page, 'Send');
+    await page.locator('article.bot', { hasText: reply }).first().waitFor();
+  }
+  await page.goto('/problems/autocomplete?tab=answer');
+  await page.getByText('Your group is saving this problem').waitFor();
+  await page.goto('/problems/autocomplete/answer');
+  await page.getByText('Your group is saving this problem').waitFor();
+  expect(await auditView(page, 'reserved-answer')).toEqual([]);
+  await click(page, 'Open it anyway');
+  await page.getByRole('heading', { name: 'Summary' }).waitFor();
+  await page.reload();
+  await page.getByRole('heading', { name: 'Summary' }).waitFor();
+  await page.context().close();
+}, 120_000);
