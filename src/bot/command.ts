@@ -44,6 +44,8 @@ export interface Command<in Services = unknown> {
   readonly readOnly?: true;
   /** Declares that others take part through its public replies, which therefore stay public outside the home channel. */
   readonly isGroupActivity?: true;
+  /** Declares that its replies name no other member, so their Details and Share buttons outlive anyone else's erasure. */
+  readonly isImpersonal?: true;
   /** Hides the command from ordinary members in Discord's picker. Only policies decide who may use it. */
   readonly isForManagers?: true;
   readonly assistantTool?: AssistantToolSpec;
@@ -359,6 +361,7 @@ export function defineCommandGroup<Services>(definition: {
   private?: boolean;
   readOnly?: true;
   isGroupActivity?: true;
+  isImpersonal?: true;
   subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
   defaultSubcommand?: string;
   pickerSubcommands?: readonly string[];

@@ -41,19 +41,24 @@ const replyActions = defineActions('reply', { details: replyArgs, share: replyAr
 async function saveBlocks(
   kind: SavedReply['kind'],
   blocks: readonly MessageBlock[],
+  { isImpersonal }: Command,
   { store, learner, channelRef, eventKey, now }: Context,
 ): Promise<string> {
   // The id depends only on the event, so a request that is repeated after a restart saves nothing twice.
   const id = hash('sha256', `${kind} ${eventKey}`).slice(0, 20);
   const expiresAt = now() + RETENTION_MS[kind];
   const content = serializeBlocks(blocks);
-  await store.savedReplies.save({ id, kind, learner: learner.id, channelRef, content, expiresAt }, now());
+  await store.savedReplies.save(
+    { id, kind, learner: learner.id, channelRef, content, expiresAt, isImpersonal: isImpersonal === true },
+    now(),
+  );
   return replyActions[kind].id({ replyId: id });
 }
 
 /** Returns what a channel sees of a reply: its summary and a Details button, or all of it if it has no summary. */
 export async function buildPublicBlocks(
   { blocks, summary }: Reply,
+  command: Command,
   context: Context,
 ): Promise<readonly MessageBlock[]> {
   if (!summary || !PLATFORM_TRAITS[context.channelRef.platform].isBotGuest) return blocks;
@@ -65,7 +70,7 @@ export async function buildPublicBlocks(
     const others = block.buttons.filter(({ action }) => !shownActions.includes(action));
     return others.length > 0 ? buttons(...others) : [];
   });
-  const detailsButton = { action: await saveBlocks('details', details, context), label: 'Details' };
+  const detailsButton = { action: await saveBlocks('details', details, command, context), label: 'Details' };
   return [
     ...summary.filter(({ kind }) => kind !== 'buttons'),
     buttons(...summary.flatMap(listButtons), detailsButton),
@@ -76,8 +81,12 @@ const listButtons = (block: MessageBlock): readonly Button[] =>
   block.kind === 'buttons' ? block.buttons : [];
 
 /** Returns a button that posts a private reply in the channel where it was requested. */
-export const createShareButton = async (response: Reply, context: Context): Promise<Button> => ({
-  action: await saveBlocks('share', await buildPublicBlocks(response, context), context),
+export const createShareButton = async (
+  response: Reply,
+  command: Command,
+  context: Context,
+): Promise<Button> => ({
+  action: await saveBlocks('share', await buildPublicBlocks(response, command, context), command, context),
   label: 'Share with channel',
 });
 

@@ -107,13 +107,13 @@ export function createReplyPresenter(services: BotServices, log: AppLogger) {
     if (channelRef.isDirect || full.isRejection || full.blocks.length === 0) return visible;
 
     const buildBlocks = async (): Promise<readonly MessageBlock[]> => {
-      if (!isPrivate && !full.private) return buildPublicBlocks(response, context);
+      if (!isPrivate && !full.private) return buildPublicBlocks(response, match.command, context);
       if (!summary && (isEdit || full.private || !isOptionallyPublic(match))) return full.blocks;
       const home = followsHome && !event.private ? findDistantHome(channelRef, services) : undefined;
       return [
         ...full.blocks,
         ...(home === undefined ? [] : [await explainHomeChannel(channelRef, home)]),
-        buttons(await createShareButton(response, context)),
+        buttons(await createShareButton(response, match.command, context)),
       ];
     };
     const blocks = await buildBlocks().catch((err) => {

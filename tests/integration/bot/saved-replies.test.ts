@@ -47,3 +47,11 @@ it('keeps what is behind Details when a member hides, but not when they erase th
   await erase(ana);
   await expect(ben.press('Details')).rejects.toThrow('expired');
 });
+
+it('still shares a simulation, which names nobody, after an erasure', async () => {
+  const group = await openSampleGroup();
+  const ben = group.join('Ben');
+  await play(ben, '/simulate lock', 'With fencing tokens');
+  await erase(group.join('Ana'));
+  expect(await ben.press('Share with channel')).toContain('Shared by Ben');
+});

@@ -63,6 +63,7 @@ import { listSuggestions } from './suggestions.ts';
  */
 const simulateCommand: Command<SimulateCommandServices> = defineCommand({
   name: 'simulate',
+  isImpersonal: true,
   readOnly: true,
   summary: 'Simulate a protocol or AWS service and see what happens, step by step.',
   policy: allowAll,

@@ -4,7 +4,7 @@ import { type Database, defineTables, fetchFirstRow, hasRows, type RowOf } from 
 import { defineLearnerForeignKey } from './learners.ts';
 
 export const savedReplyTables = defineTables((schema) => {
-  const { table, integer, text, json, index } = schema;
+  const { table, integer, text, json, flag, index } = schema;
 
   /** What the Details and Share buttons show when they are pressed. */
   const savedReplies = table(
@@ -21,6 +21,8 @@ export const savedReplyTables = defineTables((schema) => {
       /** The key of the event that shared the reply, or a marker while a post may not have finished. */
       sharedBy: text(),
       expiresAt: integer().notNull(),
+      /** Whether its command declares that it names no other member. */
+      isImpersonal: flag(),
     },
     (t) => [index('saved_replies_learner').on(t.learner), index('saved_replies_expires').on(t.expiresAt)],
   );
@@ -40,7 +42,7 @@ export function createSavedReplyRepository(database: Database) {
   const { id, kind, learner, sharedBy, expiresAt } = savedReplies;
   return {
     /** Saves a reply, replacing one with the same id, and deletes those that are no longer kept. */
-    async save(reply: Omit<SavedReply, 'sharedBy'>, now: number): Promise<void> {
+    async save(reply: typeof savedReplies.$inferInsert, now: number): Promise<void> {
       const isOwnShareable = and(eq(learner, reply.learner), eq(kind, 'share'));
       await database.write((db) => {
         const latest = db

@@ -37,6 +37,7 @@ const MAX_PASTED_LENGTH = 20_000;
  */
 const askCommand: Command<CourseServices> = defineCommand({
   name: 'ask',
+  isImpersonal: true,
   summary: 'Ask a question or look up a term, and get an answer from the lessons.',
   readOnly: true,
   policy: allowAll,

@@ -1,0 +1,1 @@
+ALTER TABLE `saved_replies` ADD `isImpersonal` integer DEFAULT false NOT NULL;
