@@ -130,15 +130,13 @@ export const judgeEndpoints: LocalEndpoints<
   // The demo has no group.
   'design/reserved': async () => ({ isReserved: false }),
   'design/answer': async (target) => ({ designs: (await readContent(target)).answers }),
-  async 'design/shared'({ text: sharedText, needsUpgrade, ...target }) {
+  async 'design/shared'({ text, ...target }) {
     const { followUpNames } = await readContent({ ...target, followUp: 0 });
     if (target.followUp > followUpNames.length) throw new Error('This problem has no such follow-up.');
-    const text = needsUpgrade ? await runInWorker('upgrade', { text: sharedText }) : sharedText;
-    if (text === undefined) throw new Error('The judge ran out of time. Ask for this design as a file.');
     const verdict = await judge(target, text);
     const refusal = explainSharedRefusal(verdict);
     if (refusal) throw new Error(refusal);
-    return { text, verdict, diagram: await drawCounterexample(verdict) };
+    return { verdict, diagram: await drawCounterexample(verdict) };
   },
   async 'design/listed'(input) {
     const design = await readPublished<ProblemContent['answers'][number]>('design/listed', input);

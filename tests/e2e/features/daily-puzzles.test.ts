@@ -63,7 +63,12 @@ it.each(['Discord', 'Slack'])(
       rmSync(folder, { recursive: true });
     });
     const tick = () =>
-      createDailyScheduler({ ...app.services, log, getPlatforms: () => [chat.adapter.platform] }).tick();
+      createDailyScheduler({
+        ...app.services,
+        cluster: undefined,
+        log,
+        getPlatforms: () => [chat.adapter.platform],
+      }).tick();
     const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
     await waitForChange(ana, /alternating puzzles and questions/, () =>
       ana.command('/daily post at=09:00 timezone=UTC level=2 runs=0 close=8h content=alternate'),

@@ -90,7 +90,11 @@ it('checks each action’s own permission, however it is reached [AUTH-7]', asyn
   const group = await openSampleGroup();
   const channelManager = group.join('Mia', { isManager: true, managesChannelOnly: true });
   const submit = (action: string, fields = {}) => ({ kind: 'submit', action, fields });
-  for (const input of ['/setup', '/setup schedules', submit('daily:start', { at: '9:00' })]) {
+  for (const input of [
+    { kind: 'message', text: '/setup' },
+    '/setup schedules',
+    submit('daily:start', { at: '9:00' }),
+  ]) {
     expect(await group.join('Ben').forge(input)).toMatchObject({ isRejection: true });
     expect((await channelManager.forge(input))?.isRejection).toBeUndefined();
   }

@@ -14,10 +14,10 @@ import {
 import {
   type ChatMessage,
   type Control,
+  type FakePlatform,
   getDirectChannel,
   isSameChannel,
   listControls,
-  type TestChat,
 } from './chat.ts';
 import type { TestGroup } from './index.ts';
 
@@ -42,7 +42,7 @@ export class Member {
   /** The bot's reply to their latest action. */
   reply: Reply | undefined;
   readonly group: TestGroup;
-  readonly #chat: TestChat;
+  readonly #chat: FakePlatform;
   #openForm: { form: Form; source?: ChatMessage } | undefined;
   #browser: Member | Promise<Member> | undefined;
 
@@ -190,7 +190,7 @@ export class Member {
 
   /**
    * The escape hatch, for what no screen offers, such as an attack or a button from an older version. It sends a
-   * command line or an event's fields, and returns the reply, even if that is a refusal.
+   * command line, a mention or an event's fields, and returns the reply, even if that is a refusal.
    */
   forge(input: string | object): Promise<Reply | undefined> {
     return this.#send(this.createEvent(typeof input === 'string' ? parseCommand(input) : input));

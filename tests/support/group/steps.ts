@@ -71,7 +71,7 @@ export const openUnit = (member: Member, unitId: string): Promise<string> =>
 
 export async function giveFeedback(interviewer: Member, worked: string): Promise<string> {
   // The form opens at once only if its draft is in memory.
-  if ((await interviewer.press('Give feedback')).includes('[Your feedback]'))
-    await interviewer.press('Your feedback');
+  if ((await interviewer.press('Give feedback')) !== 'Your feedback')
+    await interviewer.press(/^(Give|Your) feedback$/);
   return interviewer.submit({ hire: 'yes', worked });
 }

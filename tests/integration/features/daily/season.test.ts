@@ -146,7 +146,7 @@ describe('a unit’s week', () => {
 describe('an organizer', () => {
   it('chooses a unit to follow the current one', async () => {
     await passDays(1);
-    for (const value of ['nothing', units[0]!.id])
+    for (const value of ['nothing', '_restart', units[0]!.id])
       expect(await mia.forge({ kind: 'choose', action: 'daily:next-unit:1', values: [value] })).toMatchObject(
         { isRejection: true },
       );
@@ -379,7 +379,8 @@ describe('the ending', { tags: 'slow' }, () => {
   });
 
   it('offers one player the plan in place of winners, and another channel a restart', async () => {
-    await passDays(8, ana);
+    await passDays(7, ana);
+    await passDays(1);
     expect(readSent()[5]).toMatch(inOrder('complete', '[My season]', '[Set up study plan]'));
     expect(readSent()[5]).not.toContain('Ana');
     expect(await submitSetup(inStudy(mia))).toContain('is over');

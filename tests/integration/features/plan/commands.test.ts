@@ -434,6 +434,7 @@ describe('following a plan', () => {
     expect(first!.title).toContain('Customer Obsession');
     expect(second!.title).not.toContain('Customer Obsession');
     await user.fill('Answer', { words: 'I led a migration of our billing database.' });
+    await play(user, 'Done', '/mock end');
     expect((await loadPlan(user)).completedToday.map(({ kind }) => kind)).toEqual(['mock', 'behavioral']);
     // The next round moves on from the one principle that has a story.
     expect((await listTasks(user)).find(({ kind }) => kind === 'behavioral')!.title).toMatch(/: Ownership/);
