@@ -324,6 +324,7 @@ export function defineCommand<Services, Schema extends CommandInputSchema>(defin
   summary: string;
   private?: boolean;
   readOnly?: true;
+  isImpersonal?: true;
   isForManagers?: true;
   form?: Command['form'];
   buildGreeting?: Command<NoInfer<Services>>['buildGreeting'];
@@ -361,7 +362,6 @@ export function defineCommandGroup<Services>(definition: {
   private?: boolean;
   readOnly?: true;
   isGroupActivity?: true;
-  isImpersonal?: true;
   subcommands: Readonly<Record<string, Subcommand<NoInfer<Services>>>>;
   defaultSubcommand?: string;
   pickerSubcommands?: readonly string[];
