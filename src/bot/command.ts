@@ -44,6 +44,8 @@ export interface Command<in Services = unknown> {
   readonly readOnly?: true;
   /** Declares that others take part through its public replies, which therefore stay public outside the home channel. */
   readonly isGroupActivity?: true;
+  /** Declares that its replies name no other member, so their Details and Share buttons outlive anyone else's erasure. */
+  readonly isImpersonal?: true;
   /** Hides the command from ordinary members in Discord's picker. Only policies decide who may use it. */
   readonly isForManagers?: true;
   readonly assistantTool?: AssistantToolSpec;
@@ -322,6 +324,7 @@ export function defineCommand<Services, Schema extends CommandInputSchema>(defin
   summary: string;
   private?: boolean;
   readOnly?: true;
+  isImpersonal?: true;
   isForManagers?: true;
   form?: Command['form'];
   buildGreeting?: Command<NoInfer<Services>>['buildGreeting'];

@@ -18,7 +18,7 @@ import {
   type TestGroup,
 } from '../../support/group/index.ts';
 import { earnPoints, startInterview } from '../../support/group/steps.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/sweep.ts';
 
 let group: TestGroup;
 let ana: Member;
@@ -77,31 +77,16 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
   );
   expect(Object.keys(inputsByCommand).sort()).toEqual(publicCommands.sort());
 
-  const largest: Record<string, object> = {};
-  for (const [command, inputs] of Object.entries(inputsByCommand)) {
-    const sizes: Record<string, number>[] = [];
-    for (const input of inputs) {
-      const reply = await ana.forge(input);
-      const label = `${JSON.stringify(input)}: ${toPlainText(reply?.blocks ?? [])}`;
-      expect(reply?.private, label).toBeFalsy();
-      const size = measure(reply!.blocks);
-      expect.soft(size.characters, label).toBeLessThanOrEqual(MAX_PUBLIC_CHARACTERS);
-      expect
-        .soft(size.controls, label)
-        .toBeLessThanOrEqual(label.includes('[Propose a time]') ? MAX_LOBBY_CONTROLS : MAX_PUBLIC_CONTROLS);
-      // A direct message gets the whole reply, but an interview can end only once.
-      const isShortened = IS_FULL_SWEEP && label.includes('[Details]') && command !== 'mock end';
-      const full = isShortened ? measure((await ana.openDirectMessages().forge(input))!.blocks) : size;
-      sizes.push({ ...size, fullCharacters: full.characters, fullControls: full.controls });
-    }
-    largest[command] = Object.fromEntries(
-      (['fullCharacters', 'fullControls', 'characters', 'controls'] as const).map((key) => [
-        key,
-        Math.max(...sizes.map((size) => size[key]!)),
-      ]),
-    );
+  for (const input of Object.values(inputsByCommand).flat()) {
+    const reply = await ana.forge(input);
+    const label = `${JSON.stringify(input)}: ${toPlainText(reply?.blocks ?? [])}`;
+    expect(reply?.private, label).toBeFalsy();
+    const size = measure(reply!.blocks);
+    expect.soft(size.characters, label).toBeLessThanOrEqual(MAX_PUBLIC_CHARACTERS);
+    expect
+      .soft(size.controls, label)
+      .toBeLessThanOrEqual(label.includes('[Propose a time]') ? MAX_LOBBY_CONTROLS : MAX_PUBLIC_CONTROLS);
   }
-  console.table(largest);
   expect(group.errors).toEqual([]);
 });
 
