@@ -54,10 +54,10 @@ async function createPlan(
     if (isMock)
       history.interviews.push({
         at,
-        problemId: 'dating-app',
-        isCandidate: true,
+        problem: 'dating-app',
+        role: 'candidate',
         isAmazonRound: task.isAmazonRound === true,
-      });
+      } as (typeof history.interviews)[number]);
     list = {
       ...list,
       tasks: list.tasks.map((one) =>
