@@ -122,7 +122,7 @@ export function createComparisonOutput(run: SimulationRun, changed: SimulationRu
 }
 
 /** Stubs every job so that simulations really run but each image is a single pixel. */
-export function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
+function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
   return workers
     .stub(runOverviewJob, ({ runConfig, step }) => createOverviewOutput(scenarios.run(runConfig), step))
