@@ -337,6 +337,8 @@ describe.each([
         await bo.press(await see(/Can you still promise.*This is question/s), 'Show result');
         card = await see(/Rejected: wrong answer/);
       }
+      // A panel that ends within ten minutes is also told why it didn't count.
+      if (topic === 'operations') platform.clock.offsetMs += 10 * 60_000;
       await bo.press(card, topic === 'operations' ? 'Finish' : 'Next topic');
     }
     await cy.press(await see(/I’m waiting for/), 'Give feedback');
