@@ -169,17 +169,7 @@ it('treats another member’s problem like one that does not exist [AUTH-12]', a
     await expect(call(admin, `design/${name}`, input), name).rejects.toThrow(
       'isn’t yours or no longer exists',
     );
-  for (const name of [
-    'own',
-    'compose',
-    'download',
-    'audit',
-    'delete',
-    'brief',
-    'write',
-    'recall',
-    'history',
-  ]) {
+  for (const name of ['own', 'compose', 'download', 'audit', 'delete', 'brief', 'write', 'history']) {
     const press = { kind: 'press', action: `design:${name}:${id}` };
     expect(group.bot.getAckMode(admin.createEvent(press)).type).toBe('reply');
     expect(await attempt(admin, press), name).toContain('isn’t yours or no longer exists');

@@ -246,6 +246,14 @@ describe('a team’s design interview', () => {
     await ana.say('Thank you.');
     await ben.run('/mock end');
     await expectCredit({ points: 30, units: [...TEAM.units, ...TEAM.units], completedCount: 2 }, ana, ben);
+
+    await group.advance({ days: 7 });
+    await ana.run('/mock start problem=chat with=@Ben');
+    await ana.press('Start');
+    await group.advance({ minutes: 10 });
+    await ben.say('Thank you.');
+    await ana.run('/mock end');
+    expect(await ben.run('/progress')).toContain('**30** this week, **60** total');
   });
 });
 
@@ -304,6 +312,17 @@ describe('a round with stories', () => {
     await ana.run('/mock end');
     expect(await ana.run('/mock history')).toContain('counted for its stories');
     expect(await ben.run('/mock history')).toContain('**Behavioral round** completed');
+  });
+
+  it('earns no points if an assistant told the story', async () => {
+    const group = await TestGroup.open({ platform: 'mcp' });
+    const assistant = group.join('Ana').openDirectMessages();
+    await assistant.run('/mock start round=behavioral');
+    if (offers(assistant, 'Start')) await assistant.press('Start');
+    await assistant.say(STORY);
+    await assistant.run('/mock end');
+    expect(await assistant.run('/mock history')).toContain('1 story, completed');
+    expect(await assistant.run('/progress')).toContain('**0** total');
   });
 
   it('counts alone when the next round or the timer ends it, and pays once', async () => {
