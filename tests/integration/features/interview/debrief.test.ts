@@ -86,7 +86,7 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
   await writeInThread(ana, await getListedDesign(problem.id, 'accepted'));
   await writeInThread(ana, 'No monitoring needed, DynamoDB never fails.');
   await ana.runCommand('/mock end');
-  expect(await ana.press('My debrief')).toContain('with help');
+  expect(await ana.press('My debrief')).toContain('was accepted.');
   expect(ana.replyText).not.toMatch(/out of 100|Operations|Assessed by/);
   expect(await ana.runCommand('/progress')).toMatch(/caching \(current\): .*problem\n/);
 });
