@@ -2,7 +2,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { defineConfig } from 'vitest/config';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 import { listCompilerFlags } from './bin/memory-settings.mjs';
-import { toPosixPath } from './tests/support/paths.ts';
+import { toPosixPath } from './tests/support/runner/paths.ts';
 import { TestReporter } from './tools/test-reporter.ts';
 
 /** Starts the slow end-to-end tests first, so that short files fill the gaps at the end. */
@@ -13,11 +13,13 @@ class SlowFirstSequencer extends BaseSequencer {
   }
 }
 
-/** Whether a test opens its database through tests/support/engine.ts, so that `TEST_ENGINE` can move it to Postgres. */
+/** Whether a test opens its database through tests/support/database/engine.ts, so that `TEST_ENGINE` can move it to Postgres. */
 function canRunOnPostgres(file: string): boolean {
   return (
     !/infra\/db|java/.test(file) &&
-    /support\/(engine|test-app|group\/index|examinees)\.ts/.test(readFileSync(file, 'utf8'))
+    /support\/(database\/engine|app\/test-app|group\/index|exam\/examinees)\.ts/.test(
+      readFileSync(file, 'utf8'),
+    )
   );
 }
 
@@ -75,8 +77,8 @@ export default defineConfig(({ mode }) => {
       isolate: false,
       // As in the server, these save more time in the optimizing compiler than they cost in slower code.
       execArgv: listCompilerFlags(),
-      globalSetup: 'tests/support/global-setup.ts',
-      setupFiles: 'tests/support/setup.ts',
+      globalSetup: 'tests/support/runner/global-setup.ts',
+      setupFiles: 'tests/support/runner/setup.ts',
       // Node runs the sources directly, without Vite's transform, so simulations run at their production speed.
       experimental: { viteModuleRunner: false, nodeLoader: false },
       // The timeouts only catch hangs. They are long because tests also run on heavily loaded machines.

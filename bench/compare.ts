@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
 import type { Batch, BatchResult } from './run-batch.ts';
 

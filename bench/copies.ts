@@ -1,12 +1,12 @@
 import { getElementOrThrow } from '@quorum/util';
 import { listExerciseIds, loadExercise } from '../src/grader/library.ts';
 import { compareWithPublishedSolutions } from '../src/grader/published.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import {
   type ScoredSolution,
   scoreDisguisedSolutions,
   scoreIndependentSolutions,
-} from '../tests/support/copies.ts';
+} from '../tests/support/grader/copies.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 /** The solutions in `right/` were written to differ from the reference, so they are independent of it. */
 async function scoreAlternativesAgainstReference(): Promise<ScoredSolution[]> {

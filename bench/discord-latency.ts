@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { median } from 'es-toolkit/math';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../tests/support/discord/index.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 
 const COMMAND_COUNT = 20;

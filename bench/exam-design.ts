@@ -1,12 +1,12 @@
 import { judgeExamDesign } from '../src/features/exam/design/grading.ts';
 import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import {
   computeCostFloor,
   createTask,
   listVariantsAtOrBelow,
   solveVariant,
-} from '../tests/support/design-exam.ts';
+} from '../tests/support/exam/design-exam.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 /** Solves every variant of the design exam, and computes how many of them any one design could pass. */
 export function benchmarkExamDesignTasks(): BenchmarkResult[] {

@@ -5,7 +5,6 @@ import { computeFisherInformation } from '../src/features/exam/ability.ts';
 import { calibrateExamItemDifficulties } from '../src/features/exam/calibration.ts';
 import { EXAM_RULES } from '../src/features/exam/item-selection.ts';
 import type { ExamItem } from '../src/features/exam/items.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import {
   computeRootMeanSquare,
   EXAMINEES,
@@ -22,7 +21,8 @@ import {
   type SimulatedAttempt,
   simulateExamCohort,
   simulatePartialKnowledge,
-} from '../tests/support/exam-cohorts.ts';
+} from '../tests/support/exam/exam-cohorts.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 const EXAMINEES_PER_PROFILE = 100;
 /**

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { mean, range } from 'es-toolkit/math';
 import { projectRoot } from '../src/infra/content-loader.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { EXHAUSTING_DESIGN, exhaustRaceSearch, expectAtMost, MEMORY_LIMIT_MB } from './footprint.ts';
 import { Guest } from './guest.ts';

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { loadExercise } from '../src/grader/index.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { IDLE_TIMEOUT_MS, WARM_THREAD_IDLE_TIMEOUT_MS } from '../src/infra/workers/memory.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
 

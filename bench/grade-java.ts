@@ -1,6 +1,6 @@
 import { createGradingService, type GradingService, listExerciseIds } from '../src/grader/index.ts';
 import { loadJavaExerciseFiles } from '../src/grader/java/files.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 /**
  * Grades every Java reference solution and starter. Times are wall-clock and include javac and JVM startup.

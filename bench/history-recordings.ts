@@ -14,7 +14,7 @@ import type { HistoryOperation } from '@quorum/sim/checkers';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
 import * as z from 'zod';
 import { checkHistory, parseHistoryFile } from '../src/history-files/index.ts';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 
 const MAX_VERDICT_MS = 1000;
 const MAX_COUNTEREXAMPLE_MS = 2000;

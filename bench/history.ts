@@ -1,6 +1,6 @@
 import { checkLinearizability, createSequentialSpec } from '@quorum/sim/checkers';
 import { generateSyntheticHistory, type SyntheticHistoryOptions } from '@quorum/sim/testing';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { benchmarkRecordings } from './history-recordings.ts';
 
 /**

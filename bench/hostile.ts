@@ -1,8 +1,8 @@
 import { createAppCore } from '../src/app/create-core.ts';
 import { CHAT_GRADING_LIMITS } from '../src/grader/index.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { loadHostileSubmissions, submitHostileFile } from '../tests/support/hostile-submissions.ts';
-import { silentLog } from '../tests/support/log.ts';
+import { loadHostileSubmissions, submitHostileFile } from '../tests/support/grader/hostile-submissions.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
+import { silentLog } from '../tests/support/runner/log.ts';
 
 /** Uses the same resource limits as chat, but only two seeds per grading. */
 export async function benchmarkHostileSubmissions(): Promise<BenchmarkResult[]> {

@@ -1,7 +1,7 @@
 import { Command } from '@commander-js/extra-typings';
 import { requireDefined } from '@quorum/util';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { installMaintenanceTools } from '../tools/maintenance/install.mjs';
 import { LOAD_BENCHMARKS } from './load.ts';
 

@@ -3,7 +3,8 @@ import { randomInt } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import scenario from '../scenarios/isolation/scenario.ts';
 import { ERROR_NAMES } from '../scenarios/isolation/sql.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/database/postgres.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import {
   connectToPostgres,
   generateInterleaving,
@@ -12,8 +13,7 @@ import {
   type Observation,
   observeSimulation,
   POSTGRES_LEVELS,
-} from '../tests/support/isolation.ts';
-import { isPrivatePostgresUnavailable, startPrivatePostgres } from '../tests/support/postgres.ts';
+} from '../tests/support/simulation/isolation.ts';
 
 const RANDOM_RUNS_PER_LEVEL = 200;
 

@@ -11,8 +11,8 @@ import * as z from 'zod';
 import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import { readTextFile } from '../src/lib/text-file.ts';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
-import { loadAllJudgedProblems } from '../tests/support/judge.ts';
+import { loadAllJudgedProblems } from '../tests/support/judge/judge.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { loadJudgeableProblems } from './judge.ts';
 
 /** The rejected mutants to draw from each problem, and the most to try for each one that is wanted. */

@@ -6,7 +6,7 @@ import { getFollowUp } from '@quorum/judge/problem';
 import { sumBy } from 'es-toolkit';
 import { parseChoice } from '../src/cli/command-line.ts';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { loadJudgeableProblems } from './judge.ts';
 
 function judgeMutants({ specification, designs }: JudgedProblem) {

@@ -12,9 +12,9 @@ import { getAccessCost } from '@quorum/judge/races';
 import { getElementOrThrow } from '@quorum/util';
 import { range, sum, sumBy } from 'es-toolkit';
 import type pg from 'pg';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
-import { startPrivatePostgres, withPostgresClient } from '../tests/support/postgres.ts';
-import { postgresBinFolder } from '../tests/support/postgres-server.ts';
+import { startPrivatePostgres, withPostgresClient } from '../tests/support/database/postgres.ts';
+import { postgresBinFolder } from '../tests/support/database/postgres-server.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { estimateAccesses } from '../tests/support/servers/judge-accesses.ts';
 import { createEmptyProblem } from '../tests/support/servers/sequences.ts';
 

@@ -13,8 +13,9 @@ const { judgeDesign }: typeof import('@quorum/judge') = await load('packages/jud
 const { getFollowUp }: typeof import('@quorum/judge/problem') = await load(
   'packages/judge/src/problem/specification.ts',
 );
-const { loadAllJudgedProblems }: typeof import('../tests/support/judge.ts') =
-  await load('tests/support/judge.ts');
+const { loadAllJudgedProblems }: typeof import('../tests/support/judge/judge.ts') = await load(
+  'tests/support/judge/judge.ts',
+);
 const problems = await loadAllJudgedProblems();
 
 function judge(path: string): string | undefined {

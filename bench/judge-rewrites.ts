@@ -2,9 +2,9 @@
 import { judgeDesign } from '@quorum/judge';
 import { getFollowUp } from '@quorum/judge/problem';
 import { once } from 'es-toolkit';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { describeRaces, REWRITES, rewriteDesign } from '../tests/support/equivalent-designs.ts';
-import { loadAllJudgedProblems } from '../tests/support/judge.ts';
+import { describeRaces, REWRITES, rewriteDesign } from '../tests/support/judge/equivalent-designs.ts';
+import { loadAllJudgedProblems } from '../tests/support/judge/judge.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 export async function benchmarkRewrites(): Promise<BenchmarkResult[]> {
   const counts = { 'read as the same design': 0, searched: 0, 'judged differently': 0 };

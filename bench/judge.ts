@@ -6,8 +6,8 @@ import { getFollowUp } from '@quorum/judge/problem';
 import { parseProblem } from '@quorum/judge/problem-text';
 import type { JudgedProblem } from '../src/content/problems/judged.ts';
 import { listPuzzles } from '../src/content/puzzles.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { loadAllJudgedProblems, searchRaces } from '../tests/support/judge.ts';
+import { loadAllJudgedProblems, searchRaces } from '../tests/support/judge/judge.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 export const loadJudgeableProblems = async () =>
   (await loadAllJudgedProblems()).filter(

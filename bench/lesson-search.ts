@@ -1,7 +1,7 @@
 import { openConfiguredEmbeddingModel } from '../src/cli/configured-model.ts';
 import { getLessonSearch } from '../src/features/course/course.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { readSearchQueries } from '../tests/support/search-queries.ts';
+import { readSearchQueries } from '../tests/support/models/search-queries.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { loadCourseContent, measureAskAccuracy } from '../tools/eval/ask.ts';
 
 export async function benchmarkLessonSearch(): Promise<BenchmarkResult[]> {

@@ -1,4 +1,4 @@
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 /** The parts of the `load` benchmark, each of which can also be run alone. They work only on Linux. */
 export const LOAD_BENCHMARKS: Readonly<Record<string, () => Promise<BenchmarkResult[]>>> = {

@@ -1,6 +1,6 @@
 import { getElementOrThrow } from '@quorum/util';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { Guest } from './guest.ts';
 

@@ -6,8 +6,8 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
-import { replayBreakItAnswer } from '../tests/support/break-it.ts';
+import { replayBreakItAnswer } from '../tests/support/grader/break-it.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 /** Searches for the best solution with at most as many moves as the task's recorded par. */
 export function findPar(task: BreakItTask): { par?: BreakItTask['par']; runs: number } {

@@ -1,8 +1,8 @@
 /** Compares what an image costs when members read between their requests. It reads /proc, so it runs only on Linux. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
 import { startFakeDiscord } from '../tests/support/discord/index.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { startDiscordBot } from './discord-latency.ts';
 import { expectAtMost, QUIET_MS } from './footprint.ts';

@@ -1,7 +1,7 @@
 /** Compares the CPU time that two checkouts' servers spend on `/simulate`. It reads /proc, so it runs only on Linux. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { expectAtMost } from './footprint.ts';

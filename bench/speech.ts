@@ -4,8 +4,8 @@ import { readModelSettings } from '../src/cli/configured-model.ts';
 import { isSpeechModelInstalled } from '../src/infra/speech/index.ts';
 import { createSpeechProcess } from '../src/infra/speech/process.ts';
 import { MAX_CLIP_SECONDS, SAMPLE_RATE_HZ } from '../src/lib/audio.ts';
-import { readRecording } from '../tests/support/audio.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import { readRecording } from '../tests/support/models/audio.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 
 const BYTES_PER_MB = 2 ** 20;
 const IDLE_MS = 1000;

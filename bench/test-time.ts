@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { sum } from 'es-toolkit';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT } from '../tools/checkout.ts';
 import { listProcesses } from './processes.ts';
 

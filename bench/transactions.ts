@@ -1,6 +1,6 @@
 import { checkTransactions, type Transaction } from '@quorum/sim/checkers';
 import { compareWithBruteForce, type DatabaseFlaw, generateSyntheticTransactions } from '@quorum/sim/testing';
-import { type BenchmarkResult, computeUpperMedian } from '../tests/support/benchmark-result.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 
 const CASES: readonly (readonly [name: string, flaws: readonly DatabaseFlaw[]])[] = [
   ['valid', []],

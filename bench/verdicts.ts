@@ -7,7 +7,7 @@ import { mean, range } from 'es-toolkit/math';
 import { parseChoice } from '../src/cli/command-line.ts';
 import { projectRoot } from '../src/infra/content-loader.ts';
 import { IDLE_TIMEOUT_MS, WARM_THREAD_IDLE_TIMEOUT_MS } from '../src/infra/workers/memory.ts';
-import type { BenchmarkResult } from '../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
 import { BenchmarkBotProcess } from './bot-process.ts';
 import { createMemorySettings, EXHAUSTING_DESIGN, expectAtMost, MEMORY_LIMIT_MB } from './footprint.ts';
 import { Guest } from './guest.ts';

@@ -13,7 +13,7 @@ import {
   listBreakItVariants,
 } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { replayBreakItAnswer } from '../tests/support/break-it.ts';
+import { replayBreakItAnswer } from '../tests/support/grader/break-it.ts';
 
 const VARIANT_COUNT = 12;
 const CANDIDATE_SEEDS = Array.from({ length: 100 }, (_, i) => 101 + i);

@@ -17,7 +17,7 @@ import type { PuzzlesApi } from '../src/features/puzzles/api.ts';
 import { getBreakItTask, getLearnerBreakItVariant } from '../src/grader/break-tasks.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
 import { readTextFile } from '../src/lib/text-file.ts';
-import { type WebSession, WebUser } from '../tests/support/web-user.ts';
+import { type WebSession, WebUser } from '../tests/support/web/web-user.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
 type Api = DesignApi & ExamApi & ExerciseApi & PlanApi & PuzzlesApi & QuizApi;

@@ -8,9 +8,9 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { LOST_CHARGE_DESIGN } from '../tests/support/judged-designs.ts';
-import { BotProcess, findFreePort, QUORUM_MAIN, WITHOUT_JAVA } from '../tests/support/process.ts';
-import { WebUser } from '../tests/support/web-user.ts';
+import { LOST_CHARGE_DESIGN } from '../tests/support/judge/judged-designs.ts';
+import { BotProcess, findFreePort, QUORUM_MAIN, WITHOUT_JAVA } from '../tests/support/processes/process.ts';
+import { WebUser } from '../tests/support/web/web-user.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
 /** Without a version, npm picks a much older inspector on Node 20. */

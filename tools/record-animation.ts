@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import sharp from 'sharp';
-import { startWorkspace } from '../tests/support/workspace.ts';
+import { startWorkspace } from '../tests/support/web/workspace.ts';
 
 const OUTPUT_FILE = 'docs/images/judge.gif';
 /** Below 900 pixels the design has the page to itself, and GitHub shows it at almost its real size. */

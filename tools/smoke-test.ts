@@ -10,7 +10,7 @@ import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { WebUser } from '../tests/support/web-user.ts';
+import { WebUser } from '../tests/support/web/web-user.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 
 const PORT = '31997';

@@ -16,11 +16,11 @@ import { loadQuestionBank } from '../src/content/questions/bank.ts';
 import { getOptionKeys, type Question } from '../src/content/questions/index.ts';
 import { readRecordingText } from '../src/content/recordings/library.ts';
 import { loadScenarios } from '../src/infra/content-loader.ts';
-import { qualifyForCertificate } from '../tests/support/exam.ts';
-import { RIGHT_DESIGN } from '../tests/support/judged-designs.ts';
-import { QUORUM_MAIN } from '../tests/support/process.ts';
-import { WebUser } from '../tests/support/web-user.ts';
-import { startWorkspace, VIEWPORTS, type Workspace } from '../tests/support/workspace.ts';
+import { qualifyForCertificate } from '../tests/support/exam/exam.ts';
+import { RIGHT_DESIGN } from '../tests/support/judge/judged-designs.ts';
+import { QUORUM_MAIN } from '../tests/support/processes/process.ts';
+import { WebUser } from '../tests/support/web/web-user.ts';
+import { startWorkspace, VIEWPORTS, type Workspace } from '../tests/support/web/workspace.ts';
 import { Candidate } from './candidate.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 import { EXPERIMENTS } from './lab/experiments/index.ts';
@@ -76,7 +76,7 @@ async function captureChat({ server, browser }: Workspace): Promise<void> {
   async function restartAt(timeMs: number): Promise<void> {
     await server.kill('SIGTERM');
     Object.assign(server.env, {
-      NODE_OPTIONS: `--import=${new URL('../tests/support/frozen-clock.ts', import.meta.url)}`,
+      NODE_OPTIONS: `--import=${new URL('../tests/support/processes/frozen-clock.ts', import.meta.url)}`,
       FROZEN_TIME: new Date(timeMs).toISOString(),
     });
     await server.start();

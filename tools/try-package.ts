@@ -21,8 +21,8 @@ import { PuzzleGame } from '@quorum/judge/puzzle';
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { readPuzzle } from '../src/content/puzzles.ts';
 import { DESIGN_VARIANTS } from '../src/features/exam/design/variants.ts';
-import { solveVariant } from '../tests/support/design-exam.ts';
-import { WebUser } from '../tests/support/web-user.ts';
+import { solveVariant } from '../tests/support/exam/design-exam.ts';
+import { WebUser } from '../tests/support/web/web-user.ts';
 import { Candidate } from './candidate.ts';
 import { PROJECT_ROOT } from './checkout.ts';
 

@@ -5,7 +5,7 @@
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { getMemoryFlags, MALLOC_SETTINGS } from '../../bin/memory-settings.mjs';
-import type { BenchmarkResult } from '../../tests/support/benchmark-result.ts';
+import type { BenchmarkResult } from '../../tests/support/runner/benchmark-result.ts';
 import { measureAcksBesideAttack } from './discord.ts';
 import type { FuzzMessage, FuzzReport } from './fuzz-process.ts';
 

@@ -9,8 +9,8 @@ import {
   getRequirement,
   startFromLobby,
   VAGUE_ANSWER,
-} from '../support/interviews.ts';
-import { createTestApp, type TestApp } from '../support/test-app.ts';
+} from '../support/app/interviews.ts';
+import { createTestApp, type TestApp } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, VisibleMessage } from './adapter.ts';
 
 /** Defines the adapter tests for a complete mock interview, conducted through messages, buttons and forms. */

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { startFromLobby } from '../support/interviews.ts';
-import { createTestApp, type TestApp } from '../support/test-app.ts';
+import { startFromLobby } from '../support/app/interviews.ts';
+import { createTestApp, type TestApp } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**

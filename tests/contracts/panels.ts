@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { confirmEnd, getRequirement, startFromLobby } from '../support/interviews.ts';
-import { createTestApp, type TestApp } from '../support/test-app.ts';
+import { confirmEnd, getRequirement, startFromLobby } from '../support/app/interviews.ts';
+import { createTestApp, type TestApp } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
 /**

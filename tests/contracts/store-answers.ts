@@ -9,7 +9,7 @@ import {
   DAY_MS,
   type StoreFixture,
   TEST_NOON_MS,
-} from '../support/store.ts';
+} from '../support/database/store.ts';
 
 /**
  * Defines the store tests for sessions and answers. The log, card, activity and leaderboard must change

@@ -4,7 +4,7 @@ import {
   type ExerciseAttempt,
   MAX_SAVED_FAILED_RUNS,
 } from '../../src/features/exercises/store/exercise-attempts.ts';
-import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
+import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/database/store.ts';
 
 const createAttempt = (
   learner: number,

@@ -7,7 +7,7 @@ import {
   DAY_MS,
   type StoreFixture,
   TEST_NOON_MS,
-} from '../support/store.ts';
+} from '../support/database/store.ts';
 
 /** Defines the store tests for schedules and their daily posts, of which each schedule has one per date. */
 export function describeSchedulesContract(getFixture: () => StoreFixture): void {

@@ -3,7 +3,12 @@ import { describe, expect, it } from 'vitest';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { MAX_OWN_PROBLEMS } from '../../src/features/design/browser.ts';
 import { MAX_KEPT_SUBMISSIONS } from '../../src/features/design/judge/rules.ts';
-import { createCardState, createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
+import {
+  createCardState,
+  createChatUser,
+  type StoreFixture,
+  TEST_NOON_MS,
+} from '../support/database/store.ts';
 
 const PAYMENTS = { problem: 'payments', followUp: 0 };
 

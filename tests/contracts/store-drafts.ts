@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { DRAFT_LIMITS } from '../../src/lib/drafts.ts';
-import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
+import { createChatUser, type StoreFixture, TEST_NOON_MS } from '../support/database/store.ts';
 
 const NAME = 'judge/payments';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type StoreFixture, TEST_NOON_MS } from '../support/store.ts';
+import { type StoreFixture, TEST_NOON_MS } from '../support/database/store.ts';
 
 const createInstallation = (workspaceId: string, token: string, keyId = 'old') => ({
   workspaceId,

@@ -13,8 +13,8 @@ import {
   type StoreFixture,
   type StoreUnderTest,
   TEST_NOON_MS,
-} from '../support/store.ts';
-import { chooseSweepSize } from '../support/sweep.ts';
+} from '../support/database/store.ts';
+import { chooseSweepSize } from '../support/runner/sweep.ts';
 
 /**
  * Defines the store tests for one learner's data: study plan, account links, export and

@@ -4,7 +4,6 @@ import type { Store } from '../../src/app/store/index.ts';
 import { getLocalDate } from '../../src/bot/learner-days.ts';
 import { createInterviewState } from '../../src/features/interview/interview.ts';
 import type { PriorAnswerState } from '../../src/features/practice/store/recording.ts';
-import { ANY_DESIGN_TASK } from '../support/exam.ts';
 import {
   createAnswer,
   createCardState,
@@ -17,7 +16,8 @@ import {
   type StoreFixture,
   type StoreUnderTest,
   TEST_NOON_MS,
-} from '../support/store.ts';
+} from '../support/database/store.ts';
+import { ANY_DESIGN_TASK } from '../support/exam/exam.ts';
 
 const { channelRef: place } = createScheduleSettings();
 const scope = 'page:page';

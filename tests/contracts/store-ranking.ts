@@ -11,8 +11,8 @@ import {
   type StoreFixture,
   type StoreUnderTest,
   TEST_NOON_MS,
-} from '../support/store.ts';
-import { chooseSweepSize } from '../support/sweep.ts';
+} from '../support/database/store.ts';
+import { chooseSweepSize } from '../support/runner/sweep.ts';
 
 /** Defines the store tests for leaderboards, which must always agree with the answer log. */
 export function describeRankingContract(subject: StoreUnderTest, getFixture: () => StoreFixture): void {

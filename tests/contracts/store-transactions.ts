@@ -5,7 +5,7 @@ import {
   createFixedDecider,
   type StoreFixture,
   TEST_NOON_MS,
-} from '../support/store.ts';
+} from '../support/database/store.ts';
 
 export function describeTransactionsContract(getFixture: () => StoreFixture): void {
   async function setUp() {

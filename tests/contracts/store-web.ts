@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CHANGE_LOG_START, WEB_RETENTION_LIMITS, type WebMessageDraft } from '../../src/chat/web-store.ts';
-import type { StoreFixture } from '../support/store.ts';
+import type { StoreFixture } from '../support/database/store.ts';
 
 const createDraft = (
   id: string,

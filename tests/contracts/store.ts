@@ -8,7 +8,7 @@ import {
   type StoreFixture,
   type StoreUnderTest,
   TEST_NOON_MS,
-} from '../support/store.ts';
+} from '../support/database/store.ts';
 import { describeAnswersContract } from './store-answers.ts';
 import { describeAttemptsContract } from './store-attempts.ts';
 import { describeSchedulesContract } from './store-daily.ts';

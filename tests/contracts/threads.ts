@@ -5,7 +5,7 @@ import { allowAll, defineCommand } from '../../src/bot/command.ts';
 import type { BotStore } from '../../src/bot/services.ts';
 import type { Bot } from '../../src/chat/adapter.ts';
 import { type ChannelRef, type ChatUser, mention, type Reply, reply, text } from '../../src/chat/index.ts';
-import { createTestApp, type TestApp } from '../support/test-app.ts';
+import { createTestApp, type TestApp } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 import { describeInterviewContract } from './interviews.ts';
 import { describeMeetingContract } from './meetings.ts';

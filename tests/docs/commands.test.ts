@@ -2,7 +2,7 @@
 
 /**
  * Runs every command that the README and the guides tell users to type, and fails if one is refused. A verdict such as
- * Rejected is not a refusal. tests/support/doc-commands.ts finds the commands, and lists those that can't run here.
+ * Rejected is not a refusal. tests/support/processes/doc-commands.ts finds the commands, and lists those that can't run here.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -24,12 +24,12 @@ import { type ChatEvent, type Reply, toPlainText } from '../../src/chat/index.ts
 import { getCredentialDetails } from '../../src/features/exam/certificate/credential.ts';
 import { buildIssuerKeysAndRevocations } from '../../src/features/exam/certificate/publication.ts';
 import { getWorkspaceScope } from '../../src/infra/db/index.ts';
-import { createRecordingLog } from '../support/daily.ts';
-import { isProjectCommand, listDocumentedCommands } from '../support/doc-commands.ts';
-import { BOOKING_DRAWING } from '../support/drawings.ts';
-import { qualifyForCertificate } from '../support/exam.ts';
+import { createRecordingLog } from '../support/app/daily.ts';
+import { BOOKING_DRAWING } from '../support/app/drawings.ts';
+import { qualifyForCertificate } from '../support/exam/exam.ts';
 import { FakePlatform } from '../support/group/chat.ts';
-import { findFreePort } from '../support/process.ts';
+import { isProjectCommand, listDocumentedCommands } from '../support/processes/doc-commands.ts';
+import { findFreePort } from '../support/processes/process.ts';
 
 const WORKSPACE = { platform: 'slack', workspaceId: 'T1' } as const;
 const STARTER = readFileSync('content/exercises/leader-election/starter.ts');

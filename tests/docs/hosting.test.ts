@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { promisify, stripVTControlCharacters } from 'node:util';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { startFakeDiscord } from '../support/discord/index.ts';
-import { BotProcess, findFreePort, WITHOUT_JAVA } from '../support/process.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from '../support/processes/process.ts';
 
 const LAUNCHER = resolve('bin/quorum.mjs');
 const SECTIONS = fs.readFileSync('docs/operations/hosting.md', 'utf8').split(/^## /m);

@@ -2,9 +2,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { formatRecording, RECORDINGS_FOLDER, readRecording } from '../support/recorded-outputs.ts';
-import { sampleSweep } from '../support/sweep.ts';
-import { computeJobOutput } from '../support/workers.ts';
+import { formatRecording, RECORDINGS_FOLDER, readRecording } from '../support/app/recorded-outputs.ts';
+import { computeJobOutput } from '../support/app/workers.ts';
+import { sampleSweep } from '../support/runner/sweep.ts';
 
 it.each(sampleSweep(readdirSync(RECORDINGS_FOLDER), 10))('the engine still produces %s', async (name) => {
   const file = join(RECORDINGS_FOLDER, name);

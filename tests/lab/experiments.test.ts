@@ -11,7 +11,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { ANOMALY_PHRASES } from '../../tools/lab/experiment.ts';
 import { EXPERIMENTS } from '../../tools/lab/experiments/index.ts';
 import { findServer } from '../../tools/lab/servers.ts';
-import { runCliAsync } from '../support/process.ts';
+import { runCliAsync } from '../support/processes/process.ts';
 import { LAB_SCRIPT } from '../support/servers/lab.ts';
 
 const cases = EXPERIMENTS.flatMap(({ id, server, variants }) =>

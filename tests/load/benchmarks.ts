@@ -1,6 +1,7 @@
 /** The measurements of `npm run bench -- load`, which `docs/operations/capacity.md` explains. */
-import { type BenchmarkResult, computeUpperMedian } from '../support/benchmark-result.ts';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
+
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/database/postgres.ts';
+import { type BenchmarkResult, computeUpperMedian } from '../support/runner/benchmark-result.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createCpuTimeReader, getMaxResidentMb } from './resource-usage.ts';
 import { seedAnswerHistory } from './seed-history.ts';

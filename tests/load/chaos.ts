@@ -15,7 +15,7 @@ import {
   UsageError,
   writeOutput,
 } from '../../src/cli/command-line.ts';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/database/postgres.ts';
 import { type AuditFinding, auditEpisodes, formatAuditFindings } from './audit.ts';
 import { TestDeployment } from './deployment.ts';
 import {

@@ -4,7 +4,7 @@
  */
 import { readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { BenchmarkResult } from '../support/benchmark-result.ts';
+import type { BenchmarkResult } from '../support/runner/benchmark-result.ts';
 import { withRunningSetups } from './benchmarks.ts';
 import { createCpuTimeReader, getMaxResidentMb } from './resource-usage.ts';
 import { type CommandTiming, FULL_TRAFFIC_MIX } from './traffic.ts';

@@ -5,11 +5,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { extractDedupeKey } from '../../adapters/discord/encode.ts';
 import { openStore } from '../../src/app/store/index.ts';
-import type { BenchmarkResult } from '../support/benchmark-result.ts';
-import { createDailySchedule } from '../support/daily.ts';
+import { createDailySchedule } from '../support/app/daily.ts';
 import type { FakeDiscordChannel } from '../support/discord/entities.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
-import { waitFor } from '../support/wait.ts';
+import type { BenchmarkResult } from '../support/runner/benchmark-result.ts';
+import { waitFor } from '../support/runner/wait.ts';
 import { type DatabaseEngine, TestDeployment } from './deployment.ts';
 import { createCpuTimeReader, getMaxResidentMb, queryDeployment } from './resource-usage.ts';
 

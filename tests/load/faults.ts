@@ -1,7 +1,7 @@
 /** Injects a shuffled list of faults one at a time. A fault counts only once it has actually occurred. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pickRandom } from '@quorum/sim';
-import type { BotProcess } from '../support/process.ts';
+import type { BotProcess } from '../support/processes/process.ts';
 import { KILLED_REASON, type UncertainWindow } from './audit.ts';
 import type { TestDeployment } from './deployment.ts';
 import { canFillDisk, type FreeSpace, fillDisk, fillTables } from './full-disk.ts';

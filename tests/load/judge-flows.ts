@@ -1,6 +1,6 @@
 /** The flows in which designs are judged. Each needs new users, so that their drafts and direct messages are its own. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judged-designs.ts';
+import { createUnlistedDesign, LOST_CHARGE_DESIGN } from '../support/judge/judged-designs.ts';
 import type { TestDeployment } from './deployment.ts';
 import { createMatcher, type Episode, type UserFlow } from './episode.ts';
 import {

@@ -1,6 +1,6 @@
 /** Reads the resource usage of processes from Linux's /proc. See proc_pid_stat(5). */
 import { readdirSync, readFileSync } from 'node:fs';
-import { withPostgresClient } from '../support/postgres.ts';
+import { withPostgresClient } from '../support/database/postgres.ts';
 import type { TestDeployment } from './deployment.ts';
 
 const TICK_MS = 10;

@@ -8,8 +8,8 @@ import { Command } from '@commander-js/extra-typings';
 import { estimateMonthlyCost, HOURS_PER_MONTH } from '@quorum/sim/aws/cost';
 import { formatThousands } from '@quorum/util';
 import { runCliProgram, UsageError } from '../../src/cli/command-line.ts';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/database/postgres.ts';
 import { REAL_DISCORD_LIMITS } from '../support/discord/limits.ts';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../support/postgres.ts';
 import { COST_MEASUREMENT_RATE } from './benchmarks.ts';
 import { measureUnitCosts, type UnitCosts } from './unit-costs.ts';
 

@@ -1,5 +1,5 @@
 /** A team interview, from Join through its feedback. */
-import { getProblem } from '../support/interviews.ts';
+import { getProblem } from '../support/app/interviews.ts';
 import { createMatcher, type UserFlow } from './episode.ts';
 import { matchButton, pressButton, submitViaForm, typeCommand } from './flows.ts';
 import type { LoadTestUser, UserAction } from './platforms.ts';

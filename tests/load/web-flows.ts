@@ -2,7 +2,7 @@
 
 import { readPuzzle } from '../../src/content/puzzles.ts';
 import type { InterviewState } from '../../src/features/interview/interview.ts';
-import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../support/own-problems.ts';
+import { LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../support/judge/own-problems.ts';
 import type { TestDeployment } from './deployment.ts';
 import type { ExportedTables, UserFlow } from './episode.ts';
 import {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';
 import { type Member, TestGroup } from '../support/group/index.ts';
 import { answerPost, answerQuestion, giveFeedback, play } from '../support/group/steps.ts';
-import { IS_FULL_SWEEP } from '../support/sweep.ts';
+import { IS_FULL_SWEEP } from '../support/runner/sweep.ts';
 
 /** The full sweep proves that the minutes which the clock otherwise skips change nothing. */
 const openGroup = (platform: 'discord' | 'slack') =>

@@ -5,7 +5,7 @@
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { toPosixPath } from '../support/paths.ts';
+import { toPosixPath } from '../support/runner/paths.ts';
 import { findFilesInImportCycles, listLocalImports } from './import-graph.ts';
 
 const root = join(import.meta.dirname, '../..');

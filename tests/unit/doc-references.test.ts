@@ -1,7 +1,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { isProjectCommand, listDocumentedCommands } from '../support/doc-commands.ts';
+import { isProjectCommand, listDocumentedCommands } from '../support/processes/doc-commands.ts';
 
 const root = join(import.meta.dirname, '../..');
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { toPosixPath } from '../support/paths.ts';
+import { toPosixPath } from '../support/runner/paths.ts';
 
 /** Returns the project files that a file imports, including type imports, as paths from the root. */
 export function listLocalImports(root: string, file: string): readonly string[] {

@@ -5,16 +5,21 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { expect, it, onTestFinished } from 'vitest';
-import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
 import {
   connectAssistant,
   createHttpTransport,
   getResultImages,
   getResultText,
   MCP_REVISIONS,
-} from '../../support/mcp-client.ts';
-import { BotProcess, findFreePort, getMcpLaunchOptions, WITHOUT_JAVA } from '../../support/process.ts';
-import { WebUser } from '../../support/web-user.ts';
+} from '../../support/platforms/mcp-client.ts';
+import {
+  BotProcess,
+  findFreePort,
+  getMcpLaunchOptions,
+  WITHOUT_JAVA,
+} from '../../support/processes/process.ts';
+import { WebUser } from '../../support/web/web-user.ts';
 
 it('keeps an assistant’s progress and shares it with the web app, over both transports and revisions', {
   timeout: 240_000,

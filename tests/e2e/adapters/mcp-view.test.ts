@@ -16,15 +16,15 @@ import { offerPlayable } from '../../../src/chat/request-context.ts';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
 import type { PlayableCounterexample } from '../../../src/features/design/api.ts';
 import { createEchoBot } from '../../contracts/adapter.ts';
-import { launchBrowser, WEB_CLIENT_FOLDER } from '../../support/browser.ts';
-import { showToolResult } from '../../support/mcp-app-host.ts';
+import { showToolResult } from '../../support/platforms/mcp-app-host.ts';
 import {
   connectMcpClient,
   createToolCaller,
   getResultMessages,
   getResultText,
-} from '../../support/mcp-client.ts';
-import { getMcpLaunchOptions } from '../../support/process.ts';
+} from '../../support/platforms/mcp-client.ts';
+import { getMcpLaunchOptions } from '../../support/processes/process.ts';
+import { launchBrowser, WEB_CLIENT_FOLDER } from '../../support/web/browser.ts';
 
 const problem = 'tutorial-2-conditions';
 const design = readFileSync(`content/tutorials/${problem}/rejected/1-check-then-write.design`, 'utf8');

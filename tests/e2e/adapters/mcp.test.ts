@@ -6,8 +6,14 @@ import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { encodeToolResult } from '../../../adapters/mcp/encode.ts';
 import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
-import { getRequirement } from '../../support/interviews.ts';
-import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
+import { getRequirement } from '../../support/app/interviews.ts';
+import { DEADLOCKING_WALLET_DESIGN, LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
+import {
+  findOwnProblemId,
+  LOCKER_PROBLEM,
+  RIGHT_LOCKER_DESIGN,
+  WRONG_LOCKER_DESIGN,
+} from '../../support/judge/own-problems.ts';
 import {
   connectMcpClient,
   createMcpTestChat,
@@ -15,14 +21,8 @@ import {
   getResultImages,
   getResultMessages,
   getResultText,
-} from '../../support/mcp-client.ts';
-import {
-  findOwnProblemId,
-  LOCKER_PROBLEM,
-  RIGHT_LOCKER_DESIGN,
-  WRONG_LOCKER_DESIGN,
-} from '../../support/own-problems.ts';
-import { getMcpLaunchOptions } from '../../support/process.ts';
+} from '../../support/platforms/mcp-client.ts';
+import { getMcpLaunchOptions } from '../../support/processes/process.ts';
 
 describeAdapterContract({
   name: 'an assistant',

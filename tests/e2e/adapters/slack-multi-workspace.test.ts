@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/processes/process.ts';
 import { PUBLIC_URL, SECRET_KEY } from '../../support/slack/distributed.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../support/slack/driver.ts';
 import {

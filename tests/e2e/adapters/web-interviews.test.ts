@@ -4,7 +4,11 @@
 import { afterAll, beforeAll } from 'vitest';
 import type { Bot } from '../../../src/chat/adapter.ts';
 import { INTERVIEW_CONTRACTS } from '../../contracts/threads.ts';
-import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
+import {
+  type BrowserFixture,
+  createBrowserFixture,
+  createWebTestChat,
+} from '../../support/web/web-driver.ts';
 
 let browser: BrowserFixture;
 beforeAll(async () => {

@@ -10,7 +10,7 @@ import {
   getComposer,
   openUserPage,
   sendComposerMessage,
-} from '../../support/web-driver.ts';
+} from '../../support/web/web-driver.ts';
 
 /** Dropping an invalid file on the web app shows an error immediately and never discards typed text. */
 

@@ -9,8 +9,8 @@ import type { Bot } from '../../../src/chat/adapter.ts';
 import { buttons, privateReply, type Reply, text } from '../../../src/chat/index.ts';
 import { createEchoBot, describeAdapterContract } from '../../contracts/adapter.ts';
 import { describeThreadContract } from '../../contracts/threads.ts';
-import { interceptRequests } from '../../support/browser.ts';
-import { findFreePort } from '../../support/process.ts';
+import { findFreePort } from '../../support/processes/process.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
@@ -19,7 +19,7 @@ import {
   getComposer,
   openUserPage,
   sendComposerMessage,
-} from '../../support/web-driver.ts';
+} from '../../support/web/web-driver.ts';
 
 let browserSession: BrowserFixture;
 beforeAll(async () => {

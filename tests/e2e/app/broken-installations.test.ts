@@ -10,9 +10,13 @@ import { openCertificateKeyStore } from '../../../src/features/exam/certificate/
 import { isTransactionPooler } from '../../../src/infra/db/postgres/pooler.ts';
 import { SqliteProcessLock } from '../../../src/infra/db/sqlite/process-lock.ts';
 import type { HealthReport } from '../../../src/infra/ops/health.ts';
+import {
+  createTestDatabase,
+  isPostgresUnavailable,
+  withPostgresClient,
+} from '../../support/database/postgres.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { createTestDatabase, isPostgresUnavailable, withPostgresClient } from '../../support/postgres.ts';
-import { BotProcess, findFreePort, runCliAsync } from '../../support/process.ts';
+import { BotProcess, findFreePort, runCliAsync } from '../../support/processes/process.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 

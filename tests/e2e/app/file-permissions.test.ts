@@ -17,7 +17,7 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BotProcess, QUORUM_MAIN } from '../../support/process.ts';
+import { BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';

@@ -3,14 +3,18 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { createHealthMonitor, type HealthReport } from '../../../src/infra/ops/health.ts';
+import {
+  createTestDatabase,
+  isPostgresUnavailable,
+  type TestDatabase,
+} from '../../support/database/postgres.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
 import { containsText } from '../../support/discord/scripted-bot.ts';
-import { createTestDatabase, isPostgresUnavailable, type TestDatabase } from '../../support/postgres.ts';
-import { BotProcess } from '../../support/process.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
+import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
 
 /**
  * These tests share one process and run in order. User input, user names and secrets all contain the word

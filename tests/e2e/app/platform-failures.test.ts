@@ -10,11 +10,11 @@ import { openStore } from '../../../src/app/store/index.ts';
 import { createSingleProcessCluster } from '../../../src/chat/cluster.ts';
 import type { HealthReport } from '../../../src/infra/ops/health.ts';
 import { createEchoBot } from '../../contracts/adapter.ts';
-import { createDailySchedule } from '../../support/daily.ts';
+import { createDailySchedule } from '../../support/app/daily.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { getMainDiscordChannel } from '../../support/discord/scripted-bot.ts';
-import { silentLog } from '../../support/log.ts';
-import { BotProcess, runCliAsync } from '../../support/process.ts';
+import { BotProcess, runCliAsync } from '../../support/processes/process.ts';
+import { silentLog } from '../../support/runner/log.ts';
 import { APP_TOKEN, BOT_TOKEN, FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 

@@ -10,11 +10,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BotProcess } from '../../support/process.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
+import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
 
 /**
  * Every acknowledged request is answered exactly once, no matter when the process exits. The process also

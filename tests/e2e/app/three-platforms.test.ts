@@ -6,18 +6,18 @@ import Database from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { BROWSER_REQUIRED_MESSAGE, isBrowserUnavailable } from '../../support/browser.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { BotProcess, QUORUM_MAIN } from '../../support/process.ts';
+import { BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { BROWSER_REQUIRED_MESSAGE, isBrowserUnavailable } from '../../support/web/browser.ts';
 import {
   type BrowserFixture,
   createBrowserFixture,
   createWebTestChat as pageChat,
-} from '../../support/web-driver.ts';
+} from '../../support/web/web-driver.ts';
 
 /**
  * Runs the whole bot as one process that serves a browser, Discord and Slack at once, including kills and

@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import fixture from '../../fixtures/upgrade/from-2.0.json' with { type: 'json' };
-import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/process.ts';
-import { loadUsedDatabase } from '../../support/used-database.ts';
-import { type WebFormFields, WebUser } from '../../support/web-user.ts';
+import { loadUsedDatabase } from '../../support/database/used-database.ts';
+import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/processes/process.ts';
+import { type WebFormFields, WebUser } from '../../support/web/web-user.ts';
 
 /** The server's clock is frozen this long after the kill, so the interview and the exam never expire. */
 const DOWNTIME_MS = 15_000;
@@ -56,7 +56,7 @@ beforeAll(async () => {
     ...WITHOUT_JAVA,
     PORT: String(await findFreePort()),
     DATABASE_URL: `file:${db.name}`,
-    NODE_OPTIONS: `--import=${new URL('../../support/frozen-clock.ts', import.meta.url)}`,
+    NODE_OPTIONS: `--import=${new URL('../../support/processes/frozen-clock.ts', import.meta.url)}`,
     FROZEN_TIME: new Date(Date.parse(fixture.stoppedAt) + DOWNTIME_MS).toISOString(),
   });
   await server.start();

@@ -24,10 +24,15 @@ import {
   createTestDatabase,
   isPrivatePostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../support/postgres.ts';
-import { postgresBinFolder } from '../../support/postgres-server.ts';
-import { runCliAsync } from '../../support/process.ts';
-import { createAnswer, createChatUser, createFixedDecider, TEST_NOON_MS } from '../../support/store.ts';
+} from '../../support/database/postgres.ts';
+import { postgresBinFolder } from '../../support/database/postgres-server.ts';
+import {
+  createAnswer,
+  createChatUser,
+  createFixedDecider,
+  TEST_NOON_MS,
+} from '../../support/database/store.ts';
+import { runCliAsync } from '../../support/processes/process.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-backup-'));
 const PATH = [postgresBinFolder, process.env.PATH].join(delimiter);

@@ -6,12 +6,12 @@ import { pathToFileURL } from 'node:url';
 import Database from 'better-sqlite3';
 import { afterAll, describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { type CliResult, CliRunner, runCliCommand } from '../../support/commands.ts';
-import { BOOKING_DRAWING } from '../../support/drawings.ts';
-import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judged-designs.ts';
-import { toPosixPath } from '../../support/paths.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
-import { createAnswer, createCardState, createChatUser, TEST_NOON_MS } from '../../support/store.ts';
+import { BOOKING_DRAWING } from '../../support/app/drawings.ts';
+import { createAnswer, createCardState, createChatUser, TEST_NOON_MS } from '../../support/database/store.ts';
+import { BAD_DESIGNS, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
+import { type CliResult, CliRunner, runCliCommand } from '../../support/processes/commands.ts';
+import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { toPosixPath } from '../../support/runner/paths.ts';
 
 /** Tests the CLI from the outside, through its arguments, exit statuses and one-line errors on stderr. */
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-cli-'));

@@ -20,20 +20,20 @@ import {
 } from '../../../src/cli/doctor/machine.ts';
 import { diagnoseNativeModules } from '../../../src/cli/doctor/native-modules.ts';
 import { openDatabaseForReading } from '../../../src/infra/db/inspect.ts';
-import { createDailySchedule } from '../../support/daily.ts';
+import { createDailySchedule } from '../../support/app/daily.ts';
+import {
+  createTestDatabase,
+  isPostgresUnavailable,
+  POSTGRES_REQUIRED_MESSAGE,
+} from '../../support/database/postgres.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import {
   closeOpenResources,
   getMainDiscordChannel,
   openResources,
 } from '../../support/discord/scripted-bot.ts';
-import { silentLog as log } from '../../support/log.ts';
-import {
-  createTestDatabase,
-  isPostgresUnavailable,
-  POSTGRES_REQUIRED_MESSAGE,
-} from '../../support/postgres.ts';
-import { BotProcess, runCliAsync } from '../../support/process.ts';
+import { BotProcess, runCliAsync } from '../../support/processes/process.ts';
+import { silentLog as log } from '../../support/runner/log.ts';
 import { APP_TOKEN, BOT_TOKEN, FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 

@@ -5,8 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
-import { CliRunner } from '../../support/commands.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
+import { CliRunner } from '../../support/processes/commands.ts';
+import { QUORUM_MAIN } from '../../support/processes/process.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-own-problems-'));
 const commands = new CliRunner(root);

@@ -20,8 +20,12 @@ import { showRunDetails } from '../../../src/features/run-view/message.ts';
 import simulateCommand from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toCanonicalJson } from '../../../src/infra/db/content-id.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
-import { createComparisonOutput, createFakeWorkers, createOverviewOutput } from '../../support/workers.ts';
+import {
+  createComparisonOutput,
+  createFakeWorkers,
+  createOverviewOutput,
+} from '../../support/app/workers.ts';
+import { QUORUM_MAIN } from '../../support/processes/process.ts';
 
 /**
  * Repeating a printed command must reproduce the run that was shown, including its faults, parameters and

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { createUpload } from '../../contracts/adapter.ts';
-import { createUnpublishedSolution } from '../../support/grading.ts';
-import { startFromLobby } from '../../support/interviews.ts';
-import { isPrivatePostgresUnavailable } from '../../support/postgres.ts';
-import { QUORUM_MAIN } from '../../support/process.ts';
-import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/two-process-cluster.ts';
+import { startFromLobby } from '../../support/app/interviews.ts';
+import { isPrivatePostgresUnavailable } from '../../support/database/postgres.ts';
+import { createUnpublishedSolution } from '../../support/grader/grading.ts';
+import { QUORUM_MAIN } from '../../support/processes/process.ts';
+import { createTwoProcessCluster, waitForOnlyMessage } from '../../support/processes/two-process-cluster.ts';
 
 const EVENT_OWNER_QUERY = 'select owner as id from inbox';
 const buildLeaseHolderQuery = (name: string) =>

@@ -2,17 +2,17 @@
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp, type GradingTestApp } from '../../support/grading.ts';
-import { run } from '../../support/guest-bot.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { expandReply } from '../../support/replies.ts';
+import { expandReply } from '../../support/app/replies.ts';
+import { createGradingTestApp, type GradingTestApp } from '../../support/grader/grading.ts';
+import { run } from '../../support/platforms/guest-bot.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 import {
   createBrowserFixture,
   getComposer,
   openUserPage,
   sendComposerMessage,
-} from '../../support/web-driver.ts';
+} from '../../support/web/web-driver.ts';
 
 let site: GradingTestApp;
 beforeAll(async () => {

@@ -8,11 +8,11 @@ import { expect, it, onTestFinished } from 'vitest';
 import { listPuzzles } from '../../../src/content/puzzles.ts';
 import { createDailyScheduler } from '../../../src/features/daily/index.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createRecordingLog } from '../../support/daily.ts';
-import { getMoveButton, getPuzzleSolution } from '../../support/daily-puzzles.ts';
+import { createRecordingLog } from '../../support/app/daily.ts';
+import { createTestApp } from '../../support/app/test-app.ts';
 import { allCommands } from '../../support/group/index.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { createTestApp } from '../../support/test-app.ts';
+import { getMoveButton, getPuzzleSolution } from '../../support/judge/daily-puzzles.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
 
 const listMessages = (user: TestChatUser) => user.waitForMessages(() => true);
 

@@ -20,18 +20,22 @@ import {
   DEADLOCKING_WALLET_DESIGN,
   LOST_CHARGE_DESIGN,
   RIGHT_DESIGN,
-} from '../../support/judged-designs.ts';
+} from '../../support/judge/judged-designs.ts';
 import {
   findOwnProblemId,
   LOCKER_PROBLEM,
   RIGHT_LOCKER_DESIGN,
   WRONG_LOCKER_DESIGN,
-} from '../../support/own-problems.ts';
-import { BotProcess } from '../../support/process.ts';
+} from '../../support/judge/own-problems.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { type BrowserFixture, createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
+import {
+  type BrowserFixture,
+  createBrowserFixture,
+  createWebTestChat,
+} from '../../support/web/web-driver.ts';
 
 /**
  * Tests `/design` in a browser and through the Discord and Slack clients, whose fake servers enforce the

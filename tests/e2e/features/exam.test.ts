@@ -13,12 +13,12 @@ import { getOptionKeys } from '../../../src/content/questions/option-keys.ts';
 import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
 import { createUpload, type TestChatUser, type VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { qualifyForCertificate } from '../../support/exam.ts';
-import { BotProcess } from '../../support/process.ts';
+import { qualifyForCertificate } from '../../support/exam/exam.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { createBrowserFixture, createWebTestChat } from '../../support/web-driver.ts';
+import { createBrowserFixture, createWebTestChat } from '../../support/web/web-driver.ts';
 
 const RESTART_AT_QUESTION = 12;
 

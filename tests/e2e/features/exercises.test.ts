@@ -10,8 +10,8 @@ import {
   createUnpublishedSolution,
   type GradingTestApp,
   getBuggyRaftSource,
-} from '../../support/grading.ts';
-import { platformStarters } from '../../support/platforms.ts';
+} from '../../support/grader/grading.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
 
 /**
  * Tests `/exercise` in a browser and through the Discord and Slack clients, whose fake servers enforce the

@@ -4,9 +4,9 @@ import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { getListedDesign, startFromLobby } from '../../support/interviews.ts';
-import { createErrorCollectingLog } from '../../support/log.ts';
-import { platformStarters } from '../../support/platforms.ts';
+import { getListedDesign, startFromLobby } from '../../support/app/interviews.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
+import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
 const errors: string[] = [];
 /** The clock starts in the morning, so that the number of days left can't change during a test. */

@@ -4,11 +4,11 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import { getListedDesign, getRequirement, startFromLobby } from '../../support/app/interviews.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { earnPoints } from '../../support/group/steps.ts';
-import { getListedDesign, getRequirement, startFromLobby } from '../../support/interviews.ts';
-import { silentLog } from '../../support/log.ts';
+import { silentLog } from '../../support/runner/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 
 /** What differs between the platforms. Users act in the main channel, and `admin` can also act in a second one. */

@@ -12,13 +12,13 @@ import { createWorkerQuestionGenerator } from '../../../src/content/questions/jo
 import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
 import { createLearningService } from '../../../src/features/practice/learning.ts';
 import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createDailySchedule, createRecordingLog } from '../../support/daily.ts';
+import { createDailySchedule, createRecordingLog } from '../../support/app/daily.ts';
+import { expandReply } from '../../support/app/replies.ts';
+import { createFakeWorkers } from '../../support/app/workers.ts';
 import { FakePlatform } from '../../support/group/chat.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { expandReply } from '../../support/replies.ts';
-import { sampleSweep } from '../../support/sweep.ts';
-import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web-driver.ts';
-import { createFakeWorkers } from '../../support/workers.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
+import { createBrowserFixture, openUserPage, sendComposerMessage } from '../../support/web/web-driver.ts';
 
 const HOUR_MS = 3_600_000;
 const log = createRecordingLog();

@@ -11,15 +11,15 @@ import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import { getTopic, listTopicIds } from '../../../src/features/interview/agenda.ts';
 import type { InterviewState } from '../../../src/features/interview/interview.ts';
 import type { TestChatUser } from '../../contracts/adapter.ts';
+import { getProblem, startFromLobby } from '../../support/app/interviews.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { getProblem, startFromLobby } from '../../support/interviews.ts';
-import { type ScriptedTurn, startScriptedModelServer } from '../../support/llm-server.ts';
-import { BotProcess } from '../../support/process.ts';
+import { type ScriptedTurn, startScriptedModelServer } from '../../support/models/llm-server.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
-import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
-import { WebUser } from '../../support/web-user.ts';
+import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
+import { WebUser } from '../../support/web/web-user.ts';
 
 /**
  * Interviews on all three platforms survive a kill -9 at any moment, without losing or repeating a message.

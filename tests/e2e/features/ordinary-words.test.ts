@@ -7,7 +7,13 @@ import type { Outbox } from '../../../src/chat/adapter.ts';
 import { heading, toPlainText } from '../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
-import { GUEST_PLATFORMS, press, run, startInDiscord, waitForChange } from '../../support/guest-bot.ts';
+import {
+  GUEST_PLATFORMS,
+  press,
+  run,
+  startInDiscord,
+  waitForChange,
+} from '../../support/platforms/guest-bot.ts';
 
 describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
   async function open() {

@@ -4,10 +4,10 @@ import { createRandomStream } from '@quorum/sim';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Outbox } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp } from '../../support/grading.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { TEST_SEED } from '../../support/seed.ts';
-import { TestUser } from '../../support/test-app.ts';
+import { TestUser } from '../../support/app/test-app.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
+import { TEST_SEED } from '../../support/runner/seed.ts';
 
 async function waitForTextOrButton(user: TestChatUser, expectedText: string): Promise<VisibleMessage> {
   const isMatch = ({ text, buttons }: VisibleMessage) =>

@@ -4,9 +4,9 @@ import sharp from 'sharp';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { SimulateApi } from '../../../src/features/simulate/api.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp } from '../../support/grading.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { expandReply } from '../../support/replies.ts';
+import { expandReply } from '../../support/app/replies.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
 
 let app: Awaited<ReturnType<typeof createGradingTestApp>>;
 beforeAll(async () => {

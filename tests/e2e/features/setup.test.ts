@@ -12,7 +12,7 @@ import {
   startInDiscord,
   startInSlack,
   waitForChange,
-} from '../../support/guest-bot.ts';
+} from '../../support/platforms/guest-bot.ts';
 
 const openServices = async () => (await openSampleGroup()).services;
 

@@ -5,9 +5,9 @@ import { stories } from '../../../scenarios/saga/stories.ts';
 import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
 import type { ChatEvent } from '../../../src/chat/index.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { createGradingTestApp } from '../../support/grading.ts';
-import { platformStarters } from '../../support/platforms.ts';
-import { expandReply, inOrder } from '../../support/replies.ts';
+import { expandReply, inOrder } from '../../support/app/replies.ts';
+import { createGradingTestApp } from '../../support/grader/grading.ts';
+import { platformStarters } from '../../support/platforms/platforms.ts';
 
 const story = stories['orchestrated-compensate']!;
 

@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import type { Page } from 'playwright-core';
-import { launchBrowser } from '../../support/browser.ts';
-import { startPrivatePostgres } from '../../support/postgres.ts';
-import { BotProcess, findFreePort } from '../../support/process.ts';
-import { openUserPage } from '../../support/web-driver.ts';
+import { startPrivatePostgres } from '../../support/database/postgres.ts';
+import { BotProcess, findFreePort } from '../../support/processes/process.ts';
+import { launchBrowser } from '../../support/web/browser.ts';
+import { openUserPage } from '../../support/web/web-driver.ts';
 import { startLoadBalancer } from './balancer.ts';
 
 const WEB_TOKEN = 'open-sesame';

@@ -9,10 +9,10 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import type { Locator, Page } from 'playwright-core';
-import { createUnpublishedSolution } from '../../support/grading.ts';
-import { type BotProcess, QUORUM_MAIN } from '../../support/process.ts';
-import { sendComposerMessage } from '../../support/web-driver.ts';
-import { followEventStream } from '../../support/web-event-stream.ts';
+import { createUnpublishedSolution } from '../../support/grader/grading.ts';
+import { type BotProcess, QUORUM_MAIN } from '../../support/processes/process.ts';
+import { sendComposerMessage } from '../../support/web/web-driver.ts';
+import { followEventStream } from '../../support/web/web-event-stream.ts';
 import { createBalancedCluster, pollUntil } from './cluster.ts';
 
 const cluster = await createBalancedCluster();

@@ -17,7 +17,7 @@ import {
 import { daily, exporting, review } from '../../load/flows.ts';
 import { createGuestFlow, GUEST_SETTINGS, submission } from '../../load/judge-flows.ts';
 import { seedAnswerHistory } from '../../load/seed-history.ts';
-import { TEST_SEED } from '../../support/seed.ts';
+import { TEST_SEED } from '../../support/runner/seed.ts';
 
 const random = createRandomStream(TEST_SEED, 'episodes');
 

@@ -3,8 +3,8 @@
 /** The chat view with the real bot. `tests/e2e/adapters/web.test.ts` covers the client in depth with an echo bot. */
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { getComposer, sendComposerMessage } from '../../support/web-driver.ts';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { getComposer, sendComposerMessage } from '../../support/web/web-driver.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 // @module-tag slow
 
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { auditView, borrowWorkspace, type Workspace } from '../../support/workspace.ts';
+import { auditView, borrowWorkspace, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {

@@ -14,11 +14,11 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { requireJudgedTarget } from '../../../src/content/problems/judged-targets.ts';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
 import { encodeDesignLink } from '../../../web/problems/design-link.ts';
-import { breakOwnDesign } from '../../support/attack-journey.ts';
-import { interceptRequests, launchBrowser } from '../../support/browser.ts';
-import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
-import { createVersion1Solution } from '../../support/version-1-solutions.ts';
-import { auditView, VIEWPORTS } from '../../support/workspace.ts';
+import { createVersion1Solution } from '../../support/database/version-1-solutions.ts';
+import { breakOwnDesign } from '../../support/web/attack-journey.ts';
+import { interceptRequests, launchBrowser } from '../../support/web/browser.ts';
+import { reviseProblem, writeAndProveProblem } from '../../support/web/own-problem-journey.ts';
+import { auditView, VIEWPORTS } from '../../support/web/workspace.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'quorum-site-'));
 const site = path.join(folder, 'team/quorum');

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 /** Someone who has only a mouse. A click, a drag and a choice from a menu each count as one action. */
 class MouseUser {

@@ -7,23 +7,23 @@ import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
-import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
+import { BOOKING_DRAWING, createExcalidrawBox, createExcalidrawFile } from '../../support/app/drawings.ts';
+import { createVersion1Solution } from '../../support/database/version-1-solutions.ts';
 import {
   DEADLOCKING_WALLET_DESIGN,
   HYBRID_FEED_DESIGN,
   LOST_CHARGE_DESIGN,
   ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
-} from '../../support/judged-designs.ts';
-import { reviseProblem, writeAndProveProblem } from '../../support/own-problem-journey.ts';
-import { createVersion1Solution } from '../../support/version-1-solutions.ts';
+} from '../../support/judge/judged-designs.ts';
+import { reviseProblem, writeAndProveProblem } from '../../support/web/own-problem-journey.ts';
 import {
   auditView,
   auditViewOn,
   startWorkspace,
   VIEWPORTS,
   type Workspace,
-} from '../../support/workspace.ts';
+} from '../../support/web/workspace.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-design-'));
 const DATABASE_URL = `file:${folder}/quorum.db`;

@@ -3,8 +3,12 @@
 /** Draws on a sketch's whiteboard with a mouse, a keyboard and a finger. */
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { createExcalidrawArrow, createExcalidrawBox, createExcalidrawFile } from '../../support/drawings.ts';
-import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import {
+  createExcalidrawArrow,
+  createExcalidrawBox,
+  createExcalidrawFile,
+} from '../../support/app/drawings.ts';
+import { auditViewOn, borrowWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {

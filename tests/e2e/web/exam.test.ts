@@ -3,9 +3,9 @@
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { DESIGN_VARIANTS } from '../../../src/features/exam/design/variants.ts';
-import { solveVariant } from '../../support/design-exam.ts';
-import { qualifyForCertificate } from '../../support/exam.ts';
-import { auditView, startWorkspace } from '../../support/workspace.ts';
+import { solveVariant } from '../../support/exam/design-exam.ts';
+import { qualifyForCertificate } from '../../support/exam/exam.ts';
+import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
 const FIRST_LEARNER_ID = 1;
 

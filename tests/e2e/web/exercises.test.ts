@@ -3,14 +3,14 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
-import { interceptRequests, WEB_CLIENT_FOLDER } from '../../support/browser.ts';
 import {
   createGradingTestApp,
   createUnpublishedSolution,
   type GradingTestApp,
-} from '../../support/grading.ts';
-import { startTestWebApp } from '../../support/web-server.ts';
-import { auditView, startWorkspaceBrowser, VIEWPORTS } from '../../support/workspace.ts';
+} from '../../support/grader/grading.ts';
+import { interceptRequests, WEB_CLIENT_FOLDER } from '../../support/web/browser.ts';
+import { startTestWebApp } from '../../support/web/web-server.ts';
+import { auditView, startWorkspaceBrowser, VIEWPORTS } from '../../support/web/workspace.ts';
 
 const FEW_SEEDS = 12;
 

@@ -6,8 +6,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { MAX_MESSAGE_LENGTH } from '../../../adapters/web/limits.ts';
 import { chooseDeepDives, getTopic } from '../../../src/features/interview/agenda.ts';
-import { interceptRequests } from '../../support/browser.ts';
-import { getProblem, getRequirement, VAGUE_ANSWER } from '../../support/interviews.ts';
+import { getProblem, getRequirement, VAGUE_ANSWER } from '../../support/app/interviews.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
 import {
   auditView,
   auditViewOn,
@@ -15,7 +15,7 @@ import {
   startWorkspace,
   VIEWPORTS,
   type Workspace,
-} from '../../support/workspace.ts';
+} from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {

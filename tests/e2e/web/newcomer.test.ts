@@ -4,8 +4,8 @@
 import { describe, expect, it } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { EXAM_RULES } from '../../../src/features/exam/item-selection.ts';
-import { getComposer } from '../../support/web-driver.ts';
-import { auditView, startWorkspace } from '../../support/workspace.ts';
+import { getComposer } from '../../support/web/web-driver.ts';
+import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
 describe('a newcomer', () => {
   it('sees the whole plan, and resumes an exam until its time runs out', async ({ onTestFinished }) => {

@@ -5,14 +5,14 @@ import { globSync, readFileSync } from 'node:fs';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { readPuzzle } from '../../../src/content/puzzles.ts';
-import { breakOwnDesign } from '../../support/attack-journey.ts';
+import { breakOwnDesign } from '../../support/web/attack-journey.ts';
 import {
   auditView,
   auditViewOn,
   borrowWorkspace,
   VIEWPORTS,
   type Workspace,
-} from '../../support/workspace.ts';
+} from '../../support/web/workspace.ts';
 
 const puzzle = readPuzzle('shelter-adoption');
 

@@ -4,8 +4,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { interceptRequests } from '../../support/browser.ts';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { interceptRequests } from '../../support/web/browser.ts';
+import { auditView, startWorkspace, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 beforeAll(async () => {

@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 const TOKEN = 'a-long-token-for-tests';
 /** The browser resolves this name to the loopback address, but the page takes it for a shared server. */

@@ -9,13 +9,13 @@ import type { Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
-import { launchBrowser } from '../../support/browser.ts';
+import { startFromLobby } from '../../support/app/interviews.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { startFromLobby } from '../../support/interviews.ts';
-import { BotProcess } from '../../support/process.ts';
+import { BotProcess } from '../../support/processes/process.ts';
 import { createSlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
+import { launchBrowser } from '../../support/web/browser.ts';
 
 const WEB_TOKEN = 'the-access-token';
 const LABEL = 'Open in browser';

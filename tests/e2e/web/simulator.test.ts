@@ -8,8 +8,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import type { RunRequest } from '../../../web/simulator/worker-messages.ts';
-import { sampleSweep } from '../../support/sweep.ts';
-import { auditView, borrowWorkspace, type Workspace } from '../../support/workspace.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
+import { auditView, borrowWorkspace, type Workspace } from '../../support/web/workspace.ts';
 
 let workspace: Workspace;
 let page: Page;

@@ -8,9 +8,13 @@ import type { Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { getRuntimeFolder, getSpeechFolder } from '../../../src/infra/local-models/installation.ts';
 import { canContainSpeech, decodePcm, SAMPLE_RATE_HZ } from '../../../src/lib/audio.ts';
-import { locateRecording, readRecording } from '../../support/audio.ts';
-import { isSpeechUnavailable, MODEL_FOLDER, SPEECH_REQUIRED_MESSAGE } from '../../support/speech-model.ts';
-import { auditView, startWorkspace, type Workspace } from '../../support/workspace.ts';
+import { locateRecording, readRecording } from '../../support/models/audio.ts';
+import {
+  isSpeechUnavailable,
+  MODEL_FOLDER,
+  SPEECH_REQUIRED_MESSAGE,
+} from '../../support/models/speech-model.ts';
+import { auditView, startWorkspace, type Workspace } from '../../support/web/workspace.ts';
 
 const modelFolder = mkdtempSync(join(tmpdir(), 'quorum-speech-'));
 let workspace: Workspace;

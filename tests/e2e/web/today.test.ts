@@ -7,9 +7,9 @@ import type { Store } from '../../../src/app/store/index.ts';
 import { openStore } from '../../../src/app/store/index.ts';
 import { getQuestionKindHandler, loadQuestionBank } from '../../../src/content/questions/index.ts';
 import { createLearningService } from '../../../src/features/practice/index.ts';
-import { qualifyForCertificate } from '../../support/exam.ts';
-import { createChatUser, DAY_MS } from '../../support/store.ts';
-import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/workspace.ts';
+import { createChatUser, DAY_MS } from '../../support/database/store.ts';
+import { qualifyForCertificate } from '../../support/exam/exam.ts';
+import { auditView, startWorkspace, VIEWPORTS, type Workspace } from '../../support/web/workspace.ts';
 
 const FIRST_SIMULATION_PATH = '/simulate/cache?preset=stampede';
 

@@ -1,8 +1,8 @@
 // @module-tag slow
 
 import { expect, it, onTestFinished } from 'vitest';
-import { PAYMENTS_CASE, startStrictModelServer } from '../../support/translations.ts';
-import { auditViewOn, startWorkspace, VIEWPORTS } from '../../support/workspace.ts';
+import { PAYMENTS_CASE, startStrictModelServer } from '../../support/models/translations.ts';
+import { auditViewOn, startWorkspace, VIEWPORTS } from '../../support/web/workspace.ts';
 
 const { asSaid, description, quotes } = PAYMENTS_CASE;
 

@@ -8,9 +8,9 @@ import { reply, text } from '../../../src/chat/index.ts';
 import { readConfig } from '../../../src/lib/config.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { containsText, getMainDiscordChannel } from '../../support/discord/scripted-bot.ts';
-import { silentLog as log } from '../../support/log.ts';
+import { silentLog as log } from '../../support/runner/log.ts';
+import { waitFor } from '../../support/runner/wait.ts';
 import { getMainSlackChannel, startDistributedSlackApp } from '../../support/slack/distributed.ts';
-import { waitFor } from '../../support/wait.ts';
 
 const allowedWorkspaces: string[] = [];
 let outbox: Outbox;

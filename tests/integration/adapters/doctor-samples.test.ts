@@ -5,7 +5,7 @@ import { openSlackSampleChannel } from '../../../adapters/slack/sample-channel.t
 import type { SampleChannel } from '../../../src/chat/diagnostics.ts';
 import { checkSampleMessages, parseSampleTarget } from '../../../src/cli/doctor/samples.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { silentLog as log } from '../../support/log.ts';
+import { silentLog as log } from '../../support/runner/log.ts';
 import { BOT_TOKEN, FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 

@@ -5,11 +5,11 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import * as z from 'zod';
 import { acceptLooseArguments } from '../../../adapters/mcp/schemas.ts';
 import { consistencyCheckMcpTool } from '../../../src/app/check-history-tool.ts';
+import { createTestApp, type TestApp } from '../../support/app/test-app.ts';
 import { allCommands } from '../../support/group/index.ts';
-import { LOST_CHARGE_DESIGN } from '../../support/judged-designs.ts';
-import { connectMcpClient, getResultMessages, getResultText } from '../../support/mcp-client.ts';
-import { findOwnProblemId, LOCKER_PROBLEM } from '../../support/own-problems.ts';
-import { createTestApp, type TestApp } from '../../support/test-app.ts';
+import { LOST_CHARGE_DESIGN } from '../../support/judge/judged-designs.ts';
+import { findOwnProblemId, LOCKER_PROBLEM } from '../../support/judge/own-problems.ts';
+import { connectMcpClient, getResultMessages, getResultText } from '../../support/platforms/mcp-client.ts';
 
 let site: TestApp;
 let mcp: Awaited<ReturnType<typeof connectMcpClient>>;

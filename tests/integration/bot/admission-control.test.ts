@@ -20,10 +20,10 @@ import { createPrometheusMetrics } from '../../../src/infra/ops/metrics.ts';
 import type { TestChatUser } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { containsText } from '../../support/discord/scripted-bot.ts';
-import { silentLog } from '../../support/log.ts';
+import { silentLog } from '../../support/runner/log.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
-import { joinWebAppOverHttp } from '../../support/web-http-user.ts';
-import { startTestWebApp } from '../../support/web-server.ts';
+import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
+import { startTestWebApp } from '../../support/web/web-server.ts';
 
 /** Blocks work until the test opens the gate, so that nothing depends on the speed of the machine. */
 function createGate() {

@@ -10,11 +10,11 @@ import { createAssistantTokens } from '../../../src/features/account/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import type { ModelTurnRequest } from '../../../src/infra/llm/interviewer-model.ts';
 import { getExerciseDraftName, getInterviewDraftName, getProblemDraftName } from '../../../src/lib/drafts.ts';
-import { qualifyForCertificate } from '../../support/exam.ts';
+import { qualifyForCertificate } from '../../support/exam/exam.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
 import { earnPoints, linkAccounts, play, startInterview } from '../../support/group/steps.ts';
-import { createUnlistedDesign, RIGHT_DESIGN } from '../../support/judged-designs.ts';
-import { findOwnProblemId, LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/own-problems.ts';
+import { createUnlistedDesign, RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
+import { findOwnProblemId, LOCKER_PROBLEM, RIGHT_LOCKER_DESIGN } from '../../support/judge/own-problems.ts';
 import {
   getControlName,
   listShownControls,

@@ -7,7 +7,7 @@ import { createBot } from '../../../src/bot/index.ts';
 import { toPlainText } from '../../../src/chat/index.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
 import { earnPoints, play, startInterview } from '../../support/group/steps.ts';
-import { createErrorCollectingLog, silentLog } from '../../support/log.ts';
+import { createErrorCollectingLog, silentLog } from '../../support/runner/log.ts';
 import {
   getControlName,
   listShownControls,

@@ -6,10 +6,10 @@ import { createBot } from '../../../src/bot/index.ts';
 import { type ClusterCoordination, createSingleProcessCluster } from '../../../src/chat/cluster.ts';
 import { EMPTY_REPLY, reply, text } from '../../../src/chat/index.ts';
 import { getCurrentRequester } from '../../../src/chat/request-context.ts';
+import { storeOrphanedEvent } from '../../support/app/orphaned-event.ts';
 import { allCommands, type Member, openSampleGroup, type TestGroup } from '../../support/group/index.ts';
 import { play } from '../../support/group/steps.ts';
-import { createErrorCollectingLog } from '../../support/log.ts';
-import { storeOrphanedEvent } from '../../support/orphaned-event.ts';
+import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -36,13 +36,13 @@ import {
 import { createConversationQueue } from '../../../src/chat/ordering.ts';
 import { getCurrentRequester, type Requester } from '../../../src/chat/request-context.ts';
 import { createStandaloneAppCluster } from '../../../src/infra/cluster/index.ts';
+import { storeOrphanedEvent } from '../../support/app/orphaned-event.ts';
+import { openStore } from '../../support/database/engine.ts';
+import { buildCommandEvent } from '../../support/database/store.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { openStore } from '../../support/engine.ts';
-import { silentLog } from '../../support/log.ts';
-import { storeOrphanedEvent } from '../../support/orphaned-event.ts';
+import { silentLog } from '../../support/runner/log.ts';
 import { createImageBlock } from '../../support/slack/scripted-bot.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
-import { buildCommandEvent } from '../../support/store.ts';
 
 /**
  * Checks that each event gets exactly one reply, even if its command makes no effort to be idempotent. Each

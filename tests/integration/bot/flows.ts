@@ -2,12 +2,12 @@
 import type { MessageBlock } from '../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../src/content/questions/generated.ts';
-import { qualifyForCertificate } from '../../support/exam.ts';
-import { generateStubQuestion } from '../../support/examinees.ts';
+import { VAGUE_ANSWER } from '../../support/app/interviews.ts';
+import { sampleBank } from '../../support/app/test-app.ts';
+import { qualifyForCertificate } from '../../support/exam/exam.ts';
+import { generateStubQuestion } from '../../support/exam/examinees.ts';
 import { allScenarios, type Member, type TestGroup } from '../../support/group/index.ts';
 import { giveFeedback, play, startInterview } from '../../support/group/steps.ts';
-import { VAGUE_ANSWER } from '../../support/interviews.ts';
-import { sampleBank } from '../../support/test-app.ts';
 
 /** A word that appears in everything the members write, so that tests can detect leaks. */
 export const PRIVATE_MARKER = 'marzipan';

@@ -3,8 +3,8 @@ import { encodeDiscordForm } from '../../../adapters/discord/form.ts';
 import { encodeSlackModal } from '../../../adapters/slack/form.ts';
 import { assertFieldsAreComplete, fitFormToPlatform } from '../../../src/bot/form-limits.ts';
 import type { ChatEvent, Form, Platform } from '../../../src/chat/index.ts';
-import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
-import { TestUser } from '../../support/test-app.ts';
+import { TestUser } from '../../support/app/test-app.ts';
+import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grader/grading.ts';
 
 let site: GradingTestApp;
 beforeAll(async () => {

@@ -18,7 +18,7 @@ import {
   type TestGroup,
 } from '../../support/group/index.ts';
 import { earnPoints, startInterview } from '../../support/group/steps.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -4,7 +4,10 @@ import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import dailyCommand from '../../../src/features/daily/commands/index.ts';
 import { createDailyScheduler } from '../../../src/features/daily/scheduler.ts';
 import mock from '../../../src/features/interview/commands/index.ts';
-import { createDailySchedule, createRecordingLog } from '../../support/daily.ts';
+import { createDailySchedule, createRecordingLog } from '../../support/app/daily.ts';
+import { startFromLobby } from '../../support/app/interviews.ts';
+import { createTestApp } from '../../support/app/test-app.ts';
+import { DAY_MS, TEST_NOON_MS } from '../../support/database/store.ts';
 import { getShardId } from '../../support/discord/gateway.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import {
@@ -14,9 +17,6 @@ import {
 } from '../../support/discord/scripted-bot.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { earnPoints, linkAccounts } from '../../support/group/steps.ts';
-import { startFromLobby } from '../../support/interviews.ts';
-import { DAY_MS, TEST_NOON_MS } from '../../support/store.ts';
-import { createTestApp } from '../../support/test-app.ts';
 import { studyGroupFlows } from './flows.ts';
 
 afterEach(closeOpenResources);

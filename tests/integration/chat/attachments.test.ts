@@ -5,7 +5,7 @@ import { type Attachment, readTextAttachment } from '../../../src/chat/attachmen
 import { createUpload, type TestChatUser, type TestUpload } from '../../contracts/adapter.ts';
 import { createEchoBot, NOTES_FILE_RULES } from '../../contracts/echo.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { silentLog } from '../../support/log.ts';
+import { silentLog } from '../../support/runner/log.ts';
 import type { SlackTestChat } from '../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
 

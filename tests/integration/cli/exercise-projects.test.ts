@@ -20,7 +20,7 @@ import type { SubmittedProgramError } from '../../../src/grader/program.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { formatErrorLocation } from '../../../src/grader/source-files.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
-import { runCliCommand } from '../../support/commands.ts';
+import { runCliCommand } from '../../support/processes/commands.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorum-projects-'));
 afterAll(() => rmSync(root, { recursive: true }));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { loadExercise } from '../../../src/grader/index.ts';
 import type { RunTraceLine } from '../../../src/grader/run-trace.ts';
-import { runCliCommand } from '../../support/commands.ts';
+import { runCliCommand } from '../../support/processes/commands.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-debugging-'));
 afterAll(() => rmSync(folder, { recursive: true }));

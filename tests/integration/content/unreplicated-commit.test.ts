@@ -7,7 +7,7 @@ import {
   isPrivatePostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
   startPrivatePostgres,
-} from '../../support/postgres.ts';
+} from '../../support/database/postgres.ts';
 
 const INSERT_ORDER = 'insert into orders values (1)';
 const POLL_OPTIONS = { timeout: 20_000 };

@@ -5,7 +5,7 @@ import { createGradingService, loadExercise } from '../../../src/grader/index.ts
 import { parseProgramResponse } from '../../../src/grader/lines/response.ts';
 import { decodeLocalGradeToken, encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import { NONDETERMINISM_MESSAGE } from '../../../src/grader/submission-runner.ts';
-import { runCliCommand } from '../../support/commands.ts';
+import { runCliCommand } from '../../support/processes/commands.ts';
 
 const localGrading = createGradingService({ seeds: 1, threads: 1 }, undefined, { onWarning() {} });
 afterAll(() => localGrading.close());

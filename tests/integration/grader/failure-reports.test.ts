@@ -8,7 +8,7 @@ import { listExerciseIds, loadExercise } from '../../../src/grader/library.ts';
 import { formatRunTrace } from '../../../src/grader/run-trace.ts';
 import { buildFailureStory } from '../../../src/grader/story.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { IS_FULL_SWEEP } from '../../support/runner/sweep.ts';
 
 /** Returns everything that a learner is shown about a mutant's first failing run, starting with its known one. */
 async function reportMutant(exerciseId: string, mutantId: string) {

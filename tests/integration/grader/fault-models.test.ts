@@ -8,7 +8,7 @@ import { buildGradeReport } from '../../../src/grader/report.ts';
 import { FULL_RUN_COUNT, planRuns } from '../../../src/grader/run-plan.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 const MIN_SEEDS_PER_STAGE = chooseSweepSize({ quick: 2, full: 30 });
 const BURST_LENGTH = 3;

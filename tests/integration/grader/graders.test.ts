@@ -5,7 +5,7 @@ import {
   testCorrectSolutions,
   testIncorrectSolutions,
 } from '../../../src/grader/self-test.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 async function expectAllProven(rows: AsyncIterable<GraderSelfTestResult>): Promise<number> {
   const all: GraderSelfTestResult[] = [];

@@ -19,8 +19,8 @@ import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { encodeLocalGradeToken } from '../../../src/grader/submission-code.ts';
 import { SubmissionRunner } from '../../../src/grader/submission-runner.ts';
 import { GradingThreadPool } from '../../../src/grader/threads.ts';
-import { createGradingAppWithStubImages } from '../../support/grading.ts';
-import { TestUser } from '../../support/test-app.ts';
+import { TestUser } from '../../support/app/test-app.ts';
+import { createGradingAppWithStubImages } from '../../support/grader/grading.ts';
 
 /**
  * Each file costs a second of compilation, so only `npm run bench -- grade-java` covers all references and

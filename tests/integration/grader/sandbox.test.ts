@@ -6,8 +6,8 @@ import { planRuns } from '../../../src/grader/run-plan.ts';
 import { createSandboxedProgram } from '../../../src/grader/sandbox/index.ts';
 import { GradingTrialScheduler } from '../../../src/grader/seed-scheduler.ts';
 import type { SeedGradingResult } from '../../../src/grader/submission-runner.ts';
-import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grading.ts';
-import { loadHostileSubmissions, submitHostileFile } from '../../support/hostile-submissions.ts';
+import { createGradingAppWithStubImages, type GradingTestApp } from '../../support/grader/grading.ts';
+import { loadHostileSubmissions, submitHostileFile } from '../../support/grader/hostile-submissions.ts';
 
 const { id, reference } = await loadExercise('leader-election');
 const correctRequest = { exercise: id, source: reference };

@@ -2,13 +2,13 @@
 
 /** The judge's contract for PostgreSQL holds on a real server. `npm run bench -- judge-servers` runs more, and other stores. */
 import { beforeEach, expect, it } from 'vitest';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/database/postgres.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 import { ANOMALIES, LEVELS, observeAnomaly, toSequence } from '../../support/servers/anomalies.ts';
 import { compareWithServer } from '../../support/servers/compare.ts';
 import { compareFailover, POSTGRES_COPIES } from '../../support/servers/failover.ts';
 import { JudgeSession } from '../../support/servers/judge-session.ts';
 import { POSTGRES_UNDER_TEST } from '../../support/servers/postgres.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 const SEQUENCES = chooseSweepSize({ quick: 800, full: 3000 });
 

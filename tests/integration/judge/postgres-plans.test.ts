@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { partition, range } from 'es-toolkit';
 import { expect, it } from 'vitest';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/database/postgres.ts';
 import {
   comparePlans,
   isAgreement,

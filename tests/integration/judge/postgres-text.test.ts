@@ -3,9 +3,9 @@
 /** The judge reads SQL as PostgreSQL does. `npm run bench -- judge-servers postgres` can run more texts. */
 import { sum } from 'es-toolkit';
 import { expect, it } from 'vitest';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/postgres.ts';
+import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../support/database/postgres.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 import { compareTexts } from '../../support/servers/compare-texts.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
 
 const TEXTS = chooseSweepSize({ quick: 2000, full: 10_000 });
 

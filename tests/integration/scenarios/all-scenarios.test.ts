@@ -3,7 +3,7 @@ import { createRunConfig, simulate, simulateSeeds, validateAndResolveRunConfig }
 import { generateRandomFaults, minimizeInjectedFaults } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 
 /**
  * Every scenario keeps its guarantees over many seeds, with and without random faults. `npm run task -- soak` runs the same checks

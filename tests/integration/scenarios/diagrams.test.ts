@@ -12,8 +12,8 @@ import {
 } from '../../../src/infra/render/overview/phone-timeline.ts';
 import { buildComparisonView } from '../../../src/infra/render/timeline/comparison.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../support/diagrams/sheet-layout.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 const commands = await loadCommands<Command>();

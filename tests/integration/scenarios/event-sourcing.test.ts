@@ -13,8 +13,8 @@ import {
 } from '../../../scenarios/event-sourcing/domain.ts';
 import type { EventSourcingParams } from '../../../scenarios/event-sourcing/params.ts';
 import eventSourcing from '../../../scenarios/event-sourcing/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 function checkRuns(configs: Iterable<RunConfig>) {
   const failures: string[] = [];

@@ -9,8 +9,8 @@ import {
 } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const RUNS_PER_SCENARIO = chooseSweepSize({ quick: 4, full: 200 });
 

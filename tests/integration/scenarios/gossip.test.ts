@@ -2,7 +2,7 @@ import { createRunConfig, simulate, simulateSeeds } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { estimatePushGossipRounds } from '../../../scenarios/gossip/rumor/params.ts';
 import gossip from '../../../scenarios/gossip/scenario.ts';
-import { chooseSweepSize, sampleSweep } from '../../support/sweep.ts';
+import { chooseSweepSize, sampleSweep } from '../../support/runner/sweep.ts';
 
 const RUNS = chooseSweepSize({ quick: 40, full: 150 });
 const COMPARISON_RUNS = chooseSweepSize({ quick: 20, full: 80 });

@@ -1,18 +1,18 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import scenario from '../../../scenarios/isolation/scenario.ts';
 import {
+  createTestDatabase,
+  isPostgresUnavailable,
+  POSTGRES_REQUIRED_MESSAGE,
+  type TestDatabase,
+} from '../../support/database/postgres.ts';
+import {
   connectToPostgres,
   generateInterleaving,
   getPresetInterleaving,
   observeSimulation,
   POSTGRES_LEVELS,
-} from '../../support/isolation.ts';
-import {
-  createTestDatabase,
-  isPostgresUnavailable,
-  POSTGRES_REQUIRED_MESSAGE,
-  type TestDatabase,
-} from '../../support/postgres.ts';
+} from '../../support/simulation/isolation.ts';
 
 /** Seed 5 has a race between two waiters. `npm run bench -- isolation` compares hundreds more. */
 const RANDOM_SEEDS = [1, 2, 3, 4, 6, 7, 8];

@@ -9,7 +9,7 @@ import {
   type PbftMessage,
   serializeViewChange,
 } from '../../../scenarios/pbft/state.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 /** Tests specific to PBFT. The checks that apply to every scenario are in all-scenarios.test.ts. */
 describe('pbft', () => {

@@ -4,7 +4,7 @@ import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/raft/event-data.ts';
 import scenario from '../../../scenarios/raft/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 /** Tests specific to Raft. The checks that apply to every scenario are in all-scenarios.test.ts. */
 

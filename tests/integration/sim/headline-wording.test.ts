@@ -2,7 +2,7 @@ import type { AnyProtocol, ProtocolEffect, Scenario } from '@quorum/sim';
 import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 /**
  * Rewording a protocol's notes, message labels, and state labels must not change its headlines, metrics,

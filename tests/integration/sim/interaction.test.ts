@@ -8,7 +8,7 @@ import {
 import { requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 const configure = (id: string, preset: string, settings: Record<string, string>, seed?: number) =>

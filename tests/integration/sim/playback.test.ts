@@ -12,7 +12,7 @@ import {
 import { getElementOrThrow, requireDefined } from '@quorum/util';
 import { describe, expect, test } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 const raft = scenarios.get('raft');

@@ -4,7 +4,7 @@ import { requireDefined } from '@quorum/util';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { waitFor } from '../../support/wait.ts';
+import { waitFor } from '../../support/runner/wait.ts';
 import type { UserAction } from '../platforms.ts';
 import type { Group } from './simulation.ts';
 

@@ -4,9 +4,9 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import { toVisibleDiscordMessage } from '../../support/discord/client.ts';
-import { BotProcess } from '../../support/process.ts';
+import { BotProcess } from '../../support/processes/process.ts';
+import { waitFor } from '../../support/runner/wait.ts';
 import { toVisibleSlackMessage } from '../../support/slack/client.ts';
-import { waitFor } from '../../support/wait.ts';
 import type { TestDeployment } from '../deployment.ts';
 import type { LoadTestChannel, LoadTestUser, PostedBotMessage, UserAction } from '../platforms.ts';
 

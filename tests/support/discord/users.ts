@@ -9,7 +9,7 @@ import {
   MessageType,
 } from 'discord.js';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
-import { waitFor, waitForVisibleMessages } from '../wait.ts';
+import { waitFor, waitForVisibleMessages } from '../runner/wait.ts';
 import { uploadAttachment } from './cdn.ts';
 import {
   buildModalSubmission,

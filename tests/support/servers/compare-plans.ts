@@ -5,7 +5,7 @@
 import { type Specification, START_TIME } from '@quorum/judge/problem';
 import { groupBy, mapValues, range, sumBy } from 'es-toolkit';
 import pg from 'pg';
-import { startPrivatePostgres, withPostgresClient } from '../postgres.ts';
+import { startPrivatePostgres, withPostgresClient } from '../database/postgres.ts';
 import { estimateAccesses, readDesign } from './judge-accesses.ts';
 import { createEmptyProblem } from './sequences.ts';
 

@@ -7,7 +7,7 @@ import { type Specification, START_TIME } from '@quorum/judge/problem';
 import { compileProgram, createSearchBudget, Machine, SearchLimitError } from '@quorum/judge/races';
 import { cloneDeepWith, countBy, isEqualWith, mapValues, range, sortBy } from 'es-toolkit';
 import pg from 'pg';
-import { startPrivatePostgres, withPostgresClient } from '../postgres.ts';
+import { startPrivatePostgres, withPostgresClient } from '../database/postgres.ts';
 import { readDesign } from './judge-accesses.ts';
 import { createEmptyProblem } from './sequences.ts';
 import { generateSqlText, PARAMETER_TYPES, type SqlText, TABLE } from './sql-texts.ts';

@@ -4,7 +4,7 @@ import type { Fields } from '@quorum/judge/problem';
 import { CONTRACTS } from '@quorum/judge/races';
 import { sortBy } from 'es-toolkit';
 import pg from 'pg';
-import { startPrivatePostgres } from '../postgres.ts';
+import { startPrivatePostgres } from '../database/postgres.ts';
 import { type Difference, omitEachRefusal, type ServerUnderTest } from './compare.ts';
 import {
   type ConnectionId,

@@ -2,7 +2,7 @@ import { SLACK_EVENTS_PATH, startSlackAdapter } from '../../../adapters/slack/in
 import type { MultiWorkspaceConfig } from '../../../adapters/slack/installed.ts';
 import type { Bot, Inbox } from '../../../src/chat/adapter.ts';
 import type { SlackInstallationStore } from '../../../src/chat/installations.ts';
-import { silentLog } from '../log.ts';
+import { silentLog } from '../runner/log.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from './driver.ts';
 import { authorizeInBrowser, CLIENT_ID, CLIENT_SECRET, followOAuthRedirect } from './oauth.ts';
 import { FakeSlackServer, SIGNING_SECRET } from './server.ts';

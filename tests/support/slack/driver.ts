@@ -1,6 +1,6 @@
 import type { PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChat, TestChatUser, TestUpload, VisibleMessage } from '../../contracts/adapter.ts';
-import { waitFor, waitForVisibleMessages } from '../wait.ts';
+import { waitFor, waitForVisibleMessages } from '../runner/wait.ts';
 import { checkSlackView } from './api.ts';
 import type { SlackJson } from './blockkit.ts';
 import { getBlockText, getButtonLabels, listVisibleMessages } from './client.ts';

@@ -4,7 +4,7 @@ import { Hono } from 'hono';
 import { parse } from 'yaml';
 import { SLACK_EVENTS_PATH, startSlackAdapter } from '../../../adapters/slack/index.ts';
 import type { Bot, Inbox, PlatformAdapter } from '../../../src/chat/adapter.ts';
-import { silentLog } from '../log.ts';
+import { silentLog } from '../runner/log.ts';
 import { createSlackTestChat, type SlackTestChat } from './driver.ts';
 import { APP_TOKEN, BOT_TOKEN, FakeSlackServer, SIGNING_SECRET } from './server.ts';
 

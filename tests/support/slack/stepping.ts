@@ -1,5 +1,5 @@
 import { buttons, text } from '../../../src/chat/index.ts';
-import { waitFor } from '../wait.ts';
+import { waitFor } from '../runner/wait.ts';
 import { toVisibleSlackMessage } from './client.ts';
 import type { SlackTestUser } from './driver.ts';
 import { createImageBlock, createScriptedSlackBot } from './scripted-bot.ts';

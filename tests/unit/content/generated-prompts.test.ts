@@ -8,7 +8,7 @@ import {
 } from '@quorum/sim/checkers';
 import { expect, it } from 'vitest';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 const generators = scenarios.ids.flatMap((scenarioId) =>

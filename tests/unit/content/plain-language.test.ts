@@ -7,7 +7,7 @@ import { runOverviewJob } from '../../../src/features/run-view/jobs.ts';
 import { buildComparisonPicker } from '../../../src/features/simulate/commands/comparison-options.ts';
 import simulate from '../../../src/features/simulate/commands/index.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { FakeWorkers } from '../../support/workers.ts';
+import { FakeWorkers } from '../../support/app/workers.ts';
 
 /** Users who know no commands or IDs should still get the run that they meant. */
 const scenarios = await loadScenarios();

@@ -12,8 +12,8 @@ import {
 import { countBy, uniq } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
 import { listPuzzles, readPuzzle } from '../../../src/content/puzzles.ts';
-import { listEmptiedDesigns } from '../../support/judge.ts';
-import { IS_FULL_SWEEP, sampleSweep } from '../../support/sweep.ts';
+import { listEmptiedDesigns } from '../../support/judge/judge.ts';
+import { IS_FULL_SWEEP, sampleSweep } from '../../support/runner/sweep.ts';
 
 describe('the puzzles', () => {
   const puzzles = listPuzzles();

@@ -14,7 +14,7 @@ import {
   createExcalidrawArrow,
   createExcalidrawBox,
   createExcalidrawFile,
-} from '../../support/drawings.ts';
+} from '../../support/app/drawings.ts';
 
 /** Lists the connections, the notes and the notice. */
 function readLines(source: string): string[] {

@@ -12,7 +12,7 @@ import {
   createExcalidrawArrow,
   createExcalidrawBox,
   createExcalidrawFile,
-} from '../../support/drawings.ts';
+} from '../../support/app/drawings.ts';
 
 const createFlowchart = (body: string) => `flowchart LR\n${body}`;
 

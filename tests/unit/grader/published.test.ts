@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { loadExercise } from '../../../src/grader/library.ts';
 import { compareWithPublishedSolutions, isPublishedSolution } from '../../../src/grader/published.ts';
-import { scoreDisguisedSolutions, scoreIndependentSolutions } from '../../support/copies.ts';
+import { scoreDisguisedSolutions, scoreIndependentSolutions } from '../../support/grader/copies.ts';
 
 it('recognizes every published solution after it is renamed, reordered, reformatted and padded', {
   tags: 'slow',

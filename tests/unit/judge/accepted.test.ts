@@ -3,7 +3,7 @@ import { createBrief } from '@quorum/judge/notation';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { DEADLOCKING_WALLET_DESIGN } from '../../support/judged-designs.ts';
+import { DEADLOCKING_WALLET_DESIGN } from '../../support/judge/judged-designs.ts';
 
 const digitalWallet = (await loadJudgedProblem('digital-wallet'))!.specification;
 const promoCodes = (await loadJudgedProblem('promo-codes'))!.specification;

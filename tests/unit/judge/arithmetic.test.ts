@@ -4,7 +4,7 @@ import { formatFlowDesign, parseFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp, type Rule } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { createRule, judgeScenario, judgeVariant } from '../../support/judge-scenarios.ts';
+import { createRule, judgeScenario, judgeVariant } from '../../support/judge/judge-scenarios.ts';
 
 const replies = (expected: number, holds: Rule['holds'] = 'normally') =>
   createRule(holds, (history) => history.getTotal('C', 'read') !== expected);

@@ -12,7 +12,7 @@ import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { expect, it } from 'vitest';
 import notifications from '../../../content/problems/notifications/judge.ts';
 import tutorial from '../../../content/tutorials/tutorial-4-background-work/judge.ts';
-import { judgeSampled, searchRaces } from '../../support/judge.ts';
+import { judgeSampled, searchRaces } from '../../support/judge/judge.ts';
 
 const brief = createBrief(tutorial);
 const TABLE = 'table t in dynamodb, key (user)\n';

@@ -3,8 +3,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { judgeDesign } from '@quorum/judge';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { expect, it } from 'vitest';
-import { toPosixPath } from '../../support/paths.ts';
-import { IS_FULL_SWEEP } from '../../support/sweep.ts';
+import { toPosixPath } from '../../support/runner/paths.ts';
+import { IS_FULL_SWEEP } from '../../support/runner/sweep.ts';
 
 const FOLDER = 'tools/eval/blind-problems';
 

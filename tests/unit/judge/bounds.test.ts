@@ -9,7 +9,7 @@ import type { Specification } from '@quorum/judge/problem';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
 
 type Case = [description: string, design: string, ...edits: Edit[]];
 

@@ -2,8 +2,8 @@ import { findBug } from '@quorum/judge/bugs';
 import { createUnjudgedVerdict } from '@quorum/judge/verdict';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
-import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
+import { RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
 
 const judge = async (problem: string, text: string) =>
   judgeSampled((await loadJudgedProblem(problem))!.specification, text);

@@ -2,8 +2,8 @@ import { findHintTopic, listRejectionHints } from '@quorum/judge/hints';
 import { formatAmount } from '@quorum/judge/rounding';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
-import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
+import { RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
 
 async function expectCause(
   problem: string,

@@ -5,8 +5,8 @@ import { getFollowUp } from '@quorum/judge/problem';
 import { uniqBy } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { listUnits } from '../../../src/content/syllabus.ts';
-import { judgeSampled, loadAllJudgedProblems } from '../../support/judge.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { judgeSampled, loadAllJudgedProblems } from '../../support/judge/judge.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 /** The mutants that are not rejected, by problem and folder. Each needs a comment that says why that is right. */
 const SURVIVORS: Readonly<Record<string, readonly string[]>> = {

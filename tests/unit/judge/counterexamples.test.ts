@@ -1,7 +1,7 @@
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 async function judgeText(problem: string, text: string) {
   return judgeSampled((await loadJudgedProblem(problem))!.specification, text);

@@ -2,7 +2,7 @@ import { createBrief, formatFlowDesign, readFlowDesign } from '@quorum/judge/not
 import { parseProblem } from '@quorum/judge/problem-text';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const PROBLEM = `problem "Searchable notes"
 

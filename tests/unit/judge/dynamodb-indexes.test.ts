@@ -3,7 +3,7 @@
 import { judgeDesign } from '@quorum/judge';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeSampled, loadEdited } from '../../support/judge.ts';
+import { type Edit, judgeSampled, loadEdited } from '../../support/judge/judge.ts';
 
 const load = async (problem: string) => (await loadJudgedProblem(problem))!.specification;
 

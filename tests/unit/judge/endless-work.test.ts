@@ -2,7 +2,7 @@
 /** A random run whose work never ends decides the verdict, and one that is merely long does not. */
 import { judgeDesign } from '@quorum/judge';
 import { describe, expect, it } from 'vitest';
-import { COUNTER_PROBLEM, createCounterDesign, INCREMENT } from '../../support/counter-problem.ts';
+import { COUNTER_PROBLEM, createCounterDesign, INCREMENT } from '../../support/judge/counter-problem.ts';
 
 function judge(rarePath: string) {
   const verdict = judgeDesign(COUNTER_PROBLEM, createCounterDesign(rarePath), { effort: 0.15 });

@@ -8,8 +8,8 @@ import type { Verdict } from '@quorum/judge/verdict';
 import { requireDefined } from '@quorum/util';
 import { cloneDeepWith, pick } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
-import { describeRaces, REWRITES, rewriteDesign } from '../../support/equivalent-designs.ts';
-import { loadAllJudgedProblems } from '../../support/judge.ts';
+import { describeRaces, REWRITES, rewriteDesign } from '../../support/judge/equivalent-designs.ts';
+import { loadAllJudgedProblems } from '../../support/judge/judge.ts';
 
 const listed = (await loadAllJudgedProblems()).flatMap(({ id, specification, designs }) =>
   designs.map(({ folder, name, followUp, text }) => ({

@@ -1,7 +1,7 @@
 import { createBrief, formatFlowDesign, listCompletions, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const { specification } = (await loadJudgedProblem('tutorial-3-transactions'))!;
 const brief = createBrief(specification);

@@ -3,7 +3,7 @@
 import { formatVerdict, summarizeVerdict } from '@quorum/judge/report';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const judge = async (problem: string, text: string) =>
   judgeSampled((await loadJudgedProblem(problem))!.specification, text);

@@ -3,7 +3,7 @@ import { formatVerdict } from '@quorum/judge/report';
 import { describeBox, listStressParagraphs } from '@quorum/judge/stress-report';
 import { requireDefined } from '@quorum/util';
 import { describe, expect, it } from 'vitest';
-import { judgeSampled, loadAllJudgedProblems } from '../../support/judge.ts';
+import { judgeSampled, loadAllJudgedProblems } from '../../support/judge/judge.ts';
 
 const problems = await loadAllJudgedProblems();
 const getSpecification = (id: string) =>

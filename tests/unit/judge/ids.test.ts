@@ -5,7 +5,7 @@ import { getFollowUp, type Scenario, type Specification, succeeds } from '@quoru
 import { createReadback } from '@quorum/judge/readback';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled, searchRaces } from '../../support/judge.ts';
+import { judgeSampled, searchRaces } from '../../support/judge/judge.ts';
 
 const chat = (await loadJudgedProblem('chat'))!.specification;
 const shortener = (await loadJudgedProblem('url-shortener'))!;

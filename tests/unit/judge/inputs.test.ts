@@ -5,7 +5,7 @@
 
 import { judgeDesign } from '@quorum/judge';
 import { describe, expect, it } from 'vitest';
-import { type Edit, judgeSampled, loadEdited } from '../../support/judge.ts';
+import { type Edit, judgeSampled, loadEdited } from '../../support/judge/judge.ts';
 
 /** Judges a design that is named as `problem/design`. */
 async function judgeCase(design: string, edits: readonly Edit[], judge = judgeSampled) {

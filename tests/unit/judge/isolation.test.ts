@@ -2,7 +2,7 @@
 import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeEdited, judgeSampled, searchRaces } from '../../support/judge.ts';
+import { judgeEdited, judgeSampled, searchRaces } from '../../support/judge/judge.ts';
 import { ANOMALIES, LEVELS, observeAnomaly, toSequence } from '../../support/servers/anomalies.ts';
 import { JudgeSession } from '../../support/servers/judge-session.ts';
 

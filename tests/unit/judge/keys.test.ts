@@ -3,7 +3,7 @@ import { judgeDesign } from '@quorum/judge';
 import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
 
 const judge = async (id: string, text: string) =>
   judgeDesign((await loadJudgedProblem(id))!.specification, text);

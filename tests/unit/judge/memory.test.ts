@@ -10,7 +10,7 @@ import type { Specification } from '@quorum/judge/problem';
 import { createReadback, formatReadback } from '@quorum/judge/readback';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled, searchRaces } from '../../support/judge.ts';
+import { judgeSampled, searchRaces } from '../../support/judge/judge.ts';
 
 const load = async (id: string) => (await loadJudgedProblem(id))!.specification;
 const [deposits, limiter, scheduler, clicks, chat] = [

@@ -5,7 +5,7 @@ import { listConstantReplies, listMutants } from '@quorum/judge/mutants';
 import { createBrief, formatFlowDesign, parseFlowDesign } from '@quorum/judge/notation';
 import { getFollowUp } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
-import { loadAllJudgedProblems } from '../../../tests/support/judge.ts';
+import { loadAllJudgedProblems } from '../../support/judge/judge.ts';
 
 const problems = await loadAllJudgedProblems();
 

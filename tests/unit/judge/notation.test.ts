@@ -10,7 +10,7 @@ import {
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 const { specification, designs } = (await loadJudgedProblem('payments'))!;
 const brief = createBrief(specification);

@@ -2,7 +2,7 @@
 import { createBrief, extractDesign, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { RIGHT_DESIGN } from '../../support/judged-designs.ts';
+import { RIGHT_DESIGN } from '../../support/judge/judged-designs.ts';
 
 const brief = createBrief((await loadJudgedProblem('payments'))!.specification);
 const listErrors = (text: string) => readFlowDesign(brief, text).errors;

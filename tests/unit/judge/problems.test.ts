@@ -15,8 +15,8 @@ import { describe, expect, it } from 'vitest';
 import { scoreFrequency } from '../../../src/content/frequency.ts';
 import { getProblemCatalog } from '../../../src/content/problems/index.ts';
 import type { ListedDesign } from '../../../src/content/problems/judged.ts';
-import { judgeEdited, listEmptiedDesigns, loadAllJudgedProblems } from '../../../tests/support/judge.ts';
-import { IS_FULL_SWEEP } from '../../../tests/support/sweep.ts';
+import { judgeEdited, listEmptiedDesigns, loadAllJudgedProblems } from '../../support/judge/judge.ts';
+import { IS_FULL_SWEEP } from '../../support/runner/sweep.ts';
 
 const problems = await loadAllJudgedProblems();
 

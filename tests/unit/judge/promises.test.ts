@@ -1,7 +1,7 @@
 /** Designs that break a promise of the brief in a way that is easy to miss, each beside similar ones that keep it. */
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeEdited, judgeSampled } from '../../support/judge.ts';
+import { judgeEdited, judgeSampled } from '../../support/judge/judge.ts';
 
 const judge = async (id: string, text: string) =>
   judgeSampled((await loadJudgedProblem(id))!.specification, text);

@@ -6,8 +6,8 @@ import { createBrief } from '@quorum/judge/notation';
 import { createRandomStream } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { createRandomDesign, searchRaces } from '../../../tests/support/judge.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { createRandomDesign, searchRaces } from '../../support/judge/judge.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const { specification: tutorial } = (await loadJudgedProblem('tutorial-3-transactions'))!;
 /** Only the scenarios about counting once are kept, so that a design may add a deposit in the background. */

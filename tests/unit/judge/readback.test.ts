@@ -4,8 +4,8 @@ import { type Brief, createBrief, readFlowDesign } from '@quorum/judge/notation'
 import { getFollowUp } from '@quorum/judge/problem';
 import { createReadback, formatReadback, summarizeDesign } from '@quorum/judge/readback';
 import { describe, expect, it } from 'vitest';
-import { loadAllJudgedProblems } from '../../support/judge.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { loadAllJudgedProblems } from '../../support/judge/judge.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const problems = await loadAllJudgedProblems();
 

@@ -10,7 +10,7 @@ import {
 } from '@quorum/judge/problem-text';
 import { formatVerdict, formatVerdictTitle } from '@quorum/judge/report';
 import { expect, it } from 'vitest';
-import { judgeEdited, loadAllJudgedProblems } from '../../support/judge.ts';
+import { judgeEdited, loadAllJudgedProblems } from '../../support/judge/judge.ts';
 
 const isReply = (value: Expression) => value.kind === 'column' && value.name === 'reply';
 

@@ -4,7 +4,7 @@ import { judgeDesign } from '@quorum/judge';
 import { formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeEdited, judgeSampled, loadEdited } from '../../support/judge.ts';
+import { type Edit, judgeEdited, judgeSampled, loadEdited } from '../../support/judge/judge.ts';
 
 const FIXTURES = join(import.meta.dirname, '../../fixtures/replies-and-records');
 

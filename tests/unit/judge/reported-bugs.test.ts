@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { judgeDesign } from '@quorum/judge';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { expect, it } from 'vitest';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const EXAMPLES = join(import.meta.dirname, '../../../docs/examples');
 

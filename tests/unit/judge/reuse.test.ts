@@ -9,8 +9,8 @@ import {
   loadJudgedProblem,
 } from '../../../src/content/problems/judged.ts';
 import { judgeJob } from '../../../src/features/design/jobs.ts';
-import { loadEdited } from '../../support/judge.ts';
-import { computeJobOutput } from '../../support/workers.ts';
+import { computeJobOutput } from '../../support/app/workers.ts';
+import { loadEdited } from '../../support/judge/judge.ts';
 
 const PROBLEM = `problem "Usernames"
 operation claim (username, user): "Someone asks for a username.", can refuse with taken

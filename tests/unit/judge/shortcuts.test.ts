@@ -1,7 +1,7 @@
 /** Each case changes a listed design into one that would be wrong in production, in a way that a small scenario can hide. */
 
 import { expect, it } from 'vitest';
-import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
 
 it.each<[string, string, ...Edit[]]>([
   ['leaves out one follower', 'Capacity', ['author = :author:', 'author = :author and reader != :author:']],

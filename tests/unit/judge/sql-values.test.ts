@@ -3,7 +3,7 @@ import { judgeDesign } from '@quorum/judge';
 import type { Value } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { createRule, judgeScenario } from '../../support/judge-scenarios.ts';
+import { createRule, judgeScenario } from '../../support/judge/judge-scenarios.ts';
 import { createEmptyProblem } from '../../support/servers/sequences.ts';
 
 const SCHEMA = `CREATE TABLE t (k INT PRIMARY KEY, value BIGINT CHECK (value IN (10,200)), cents INT DEFAULT '25', price NUMERIC(8, 2), note TEXT, tag UUID);`;

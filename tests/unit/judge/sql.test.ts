@@ -4,7 +4,7 @@ import { createBrief, formatFlowDesign, parseFlowDesign, readFlowDesign } from '
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 const { specification } = (await loadJudgedProblem('ticket-sales'))!;
 const brief = createBrief(specification);

@@ -7,7 +7,7 @@ import { memoize } from 'es-toolkit';
 import { expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
 import { buildSequenceView } from '../../../src/infra/render/judge/sequence.ts';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const INSTALLMENTS = `problem "Three installments"
 field part: tested with 1 or 2 or 3

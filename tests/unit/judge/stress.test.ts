@@ -4,8 +4,8 @@ import { type StressResult, TRAFFIC_STOPS } from '@quorum/judge/stress-report';
 import { MAX_TRAFFIC, type Saturation } from '@quorum/judge/verdict';
 import { clamp } from 'es-toolkit';
 import { describe, expect, it } from 'vitest';
-import { loadAllJudgedProblems } from '../../support/judge.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { loadAllJudgedProblems } from '../../support/judge/judge.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 
 const listStatuses = ({ flows }: StressResult) => flows.map(({ status }) => status);
 const isBroken = (result: StressResult) =>

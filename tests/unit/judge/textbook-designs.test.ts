@@ -4,7 +4,7 @@ import { judgeDesign } from '@quorum/judge';
 import { parseProblem } from '@quorum/judge/problem-text';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
 
 const FOLDER = new URL('../../fixtures/textbook-designs/', import.meta.url);
 const read = (name: string) => readFileSync(new URL(name, FOLDER), 'utf8');

@@ -6,7 +6,7 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { type Edit, judgeEdited } from '../../support/judge.ts';
+import { type Edit, judgeEdited } from '../../support/judge/judge.ts';
 
 type Design = [problem: string, name: string];
 type Case = [description: string, design: Design, ...edits: Edit[]];

@@ -3,8 +3,8 @@
 import { createCardCalls, isPaid, type Rule, type Scenario } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { judgeSampled } from '../../support/judge.ts';
-import { createRule, judgeScenario, judgeVariant } from '../../support/judge-scenarios.ts';
+import { judgeSampled } from '../../support/judge/judge.ts';
+import { createRule, judgeScenario, judgeVariant } from '../../support/judge/judge-scenarios.ts';
 
 const WORK = {
   work: {

@@ -3,7 +3,7 @@
 import type { Specification } from '@quorum/judge/problem';
 import { describe, expect, it } from 'vitest';
 import { loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { type Edit, judgeSampled } from '../../support/judge.ts';
+import { type Edit, judgeSampled } from '../../support/judge/judge.ts';
 
 /** Judges a text, or a listed design, in only those scenarios whose titles match, which saves most of the time. */
 async function judge(problem: string, title: RegExp | undefined, design: string, ...edits: Edit[]) {

@@ -3,7 +3,7 @@ import { judgeDesign } from '@quorum/judge';
 import { createBrief, readFlowDesign } from '@quorum/judge/notation';
 import { describe, expect, it } from 'vitest';
 import { runJudge } from '../../../src/cli/design-judgment.ts';
-import { COUNTER_PROBLEM, createCounterDesign, INCREMENT } from '../../support/counter-problem.ts';
+import { COUNTER_PROBLEM, createCounterDesign, INCREMENT } from '../../support/judge/counter-problem.ts';
 
 /** The statement is on line 10, where `:ks` is a list that only a run shows, and `:page` one that the text does. */
 const createDesign = (

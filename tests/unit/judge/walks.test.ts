@@ -2,7 +2,7 @@ import { judgeDesign } from '@quorum/judge';
 import type { Scenario, Specification } from '@quorum/judge/problem';
 import { describeVerdict, formatVerdict } from '@quorum/judge/report';
 import { describe, expect, it } from 'vitest';
-import { createRule } from '../../support/judge-scenarios.ts';
+import { createRule } from '../../support/judge/judge-scenarios.ts';
 
 const createSpecification = (changes: Partial<Scenario> = {}): Specification => ({
   simplifications: [],

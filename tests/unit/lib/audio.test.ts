@@ -6,7 +6,7 @@ import {
   SAMPLE_RATE_HZ,
   splitAtPauses,
 } from '../../../src/lib/audio.ts';
-import { generateAudio, joinAudio, readRecording, SILENCES } from '../../support/audio.ts';
+import { generateAudio, joinAudio, readRecording, SILENCES } from '../../support/models/audio.ts';
 
 it('encodes samples without loss, and clips those that are too loud', () => {
   const samples = readRecording('estimate');

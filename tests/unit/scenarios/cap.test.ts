@@ -7,7 +7,7 @@ import {
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/cap/event-data.ts';
 import scenario from '../../../scenarios/cap/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 /**
  * These tests are specific to CAP. The checks shared by all scenarios are in presets.test.ts and

@@ -21,7 +21,7 @@ import {
   isTimestampBefore,
   parseClockTimestamp,
 } from '../../../scenarios/clocks/timestamps.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 type Settings = Record<string, string>;
 const runPreset = (

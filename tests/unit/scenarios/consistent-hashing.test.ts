@@ -4,7 +4,7 @@ import { assignSlots, computeJumpHash } from '../../../scenarios/consistent-hash
 import scenario from '../../../scenarios/consistent-hashing/scenario.ts';
 import { layoutTimeline } from '../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../support/sheet-layout.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../support/diagrams/sheet-layout.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));

@@ -16,7 +16,7 @@ import {
   computeExpectedCrdtValue,
   type RegisteredCrdtUpdate,
 } from '../../../scenarios/crdt/spec.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 type Settings = Record<string, string>;
 const runPreset = (preset: string, settings: Settings = {}, seed?: number) =>

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/dynamodb/copies/replicas/event-data.ts';
 import type { DynamoDbTransactionStates } from '../../../scenarios/dynamodb/copies/transactions/roles.ts';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const runPreset = (
   preset: string,

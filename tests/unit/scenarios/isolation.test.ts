@@ -5,7 +5,7 @@ import { ISOLATION_LEVELS } from '../../../scenarios/isolation/database.ts';
 import { ANOMALY_METRICS } from '../../../scenarios/isolation/metrics.ts';
 import scenario from '../../../scenarios/isolation/scenario.ts';
 import { buildTimelineView } from '../../../src/infra/render/timeline/view.ts';
-import { generateInterleaving, observeSimulation } from '../../support/isolation.ts';
+import { generateInterleaving, observeSimulation } from '../../support/simulation/isolation.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings }));

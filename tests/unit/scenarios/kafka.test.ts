@@ -2,7 +2,7 @@ import { createRunConfig, simulate } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { choosePartition } from '../../../scenarios/kafka/consumers/partitioner.ts';
 import kafka from '../../../scenarios/kafka/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(kafka, createRunConfig(kafka, preset, { settings, seed }));

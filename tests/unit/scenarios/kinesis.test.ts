@@ -15,7 +15,7 @@ import {
   mergeShardWithUpperNeighbor,
   splitShard,
 } from '../../../scenarios/kinesis/shards.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed = 1) =>
   simulate(scenario, createRunConfig(scenario, preset, { settings, seed }));

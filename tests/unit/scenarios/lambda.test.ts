@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { findEvents as findStreamEvents } from '../../../scenarios/lambda/records/stream.ts';
 import { findEvents } from '../../../scenarios/lambda/requests/event-data.ts';
 import lambda from '../../../scenarios/lambda/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const runPreset = (preset: string, settings: Record<string, string> = {}, seed?: number) =>
   simulate(lambda, createRunConfig(lambda, preset, { settings, ...(seed !== undefined && { seed }) }));

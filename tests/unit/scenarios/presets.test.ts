@@ -14,7 +14,7 @@ import exampleScenario from '../../../docs/example-scenario/scenario.ts';
 import { loadCurriculum } from '../../../src/content/lessons/curriculum.ts';
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../support/sweep.ts';
+import { sampleSweep } from '../../support/runner/sweep.ts';
 import { replayGoldenFile } from './golden.ts';
 
 // These checks run each preset once or twice. The sweeps over many seeds are in tests/integration/scenarios.

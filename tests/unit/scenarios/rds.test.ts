@@ -2,7 +2,7 @@ import { createRunConfig, simulate, simulateSeeds, validateAndResolveRunConfig }
 import { describe, expect, it } from 'vitest';
 import { findEvents } from '../../../scenarios/rds/event-data.ts';
 import scenario from '../../../scenarios/rds/scenario.ts';
-import { chooseSweepSize } from '../../support/sweep.ts';
+import { chooseSweepSize } from '../../support/runner/sweep.ts';
 
 /** These tests are specific to RDS. The checks shared by all scenarios are in all-scenarios.test.ts. */
 

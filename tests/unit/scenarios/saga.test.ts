@@ -3,7 +3,7 @@ import { createRandomStream, createRunConfig, simulate } from '@quorum/sim';
 import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import saga from '../../../scenarios/saga/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 const describeRun = (run: SimulationRun) =>
   `${run.runConfig.preset} seed=${run.runConfig.seed} ${JSON.stringify(run.runConfig.settings)} ${run.runConfig.interventions

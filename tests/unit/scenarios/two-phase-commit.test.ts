@@ -3,7 +3,7 @@ import { createRunConfig, simulate } from '@quorum/sim';
 import { exploreStateSpace } from '@quorum/sim/exploration';
 import { describe, expect, it } from 'vitest';
 import twoPhaseCommit from '../../../scenarios/two-phase-commit/scenario.ts';
-import { listViolatedGuarantees } from '../../support/guarantees.ts';
+import { listViolatedGuarantees } from '../../support/simulation/guarantees.ts';
 
 /**
  * The cost of a fault-free transaction that writes at n participants (Mohan, Lindsay & Obermarck 1986,

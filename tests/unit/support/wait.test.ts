@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { waitForVisibleMessages } from '../../support/wait.ts';
+import { waitForVisibleMessages } from '../../support/runner/wait.ts';
 
 it('fails with what the user sees when it gives up', async () => {
   const message = {

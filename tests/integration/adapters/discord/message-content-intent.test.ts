@@ -4,10 +4,10 @@ import { expect, it } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
 import { reply, text } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { startFromLobby } from '../../../support/app/interviews.ts';
+import { createTestApp } from '../../../support/app/test-app.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
-import { startFromLobby } from '../../../support/interviews.ts';
-import { silentLog } from '../../../support/log.ts';
-import { createTestApp } from '../../../support/test-app.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const POLL_OPTIONS = { timeout: 60_000 };
 

@@ -8,6 +8,7 @@ import { type ClusterCoordination, createSingleProcessCluster } from '../../../.
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { privateReply, reply, text } from '../../../../src/chat/index.ts';
 import { joinCluster } from '../../../../src/infra/cluster/membership.ts';
+import { createTestDatabase, isPostgresUnavailable } from '../../../support/database/postgres.ts';
 import { getShardId } from '../../../support/discord/gateway.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import type { DiscordRateLimits } from '../../../support/discord/limits.ts';
@@ -20,8 +21,7 @@ import {
   filterByText,
   openResources,
 } from '../../../support/discord/scripted-bot.ts';
-import { silentLog } from '../../../support/log.ts';
-import { createTestDatabase, isPostgresUnavailable } from '../../../support/postgres.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 afterEach(closeOpenResources);
 

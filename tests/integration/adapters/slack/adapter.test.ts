@@ -14,7 +14,7 @@ import {
 } from '../../../../src/chat/index.ts';
 import { createEchoBot, describeAdapterContract, type VisibleMessage } from '../../../contracts/adapter.ts';
 import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
-import { silentLog } from '../../../support/log.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 import type { SlackTestChat, SlackTestUser } from '../../../support/slack/driver.ts';
 import manifestSchema from '../../../support/slack/manifest.schema.json' with { type: 'json' };
 import {

@@ -7,7 +7,7 @@ import { authenticateSlackBot } from '../../../../adapters/slack/register.ts';
 import { createSlackMessageCache } from '../../../../adapters/slack/shown-images.ts';
 import { uploadSlackFile } from '../../../../adapters/slack/upload.ts';
 import { text } from '../../../../src/chat/index.ts';
-import { silentLog as log } from '../../../support/log.ts';
+import { silentLog as log } from '../../../support/runner/log.ts';
 import { MAIN_SLACK_CHANNEL_ID as channel } from '../../../support/slack/driver.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 import { BOT_TOKEN, FakeSlackServer } from '../../../support/slack/server.ts';

@@ -4,7 +4,7 @@ import type { Store } from '../../../../src/app/store/index.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { buttons, reply, text } from '../../../../src/chat/index.ts';
-import { silentLog } from '../../../support/log.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 import {
   getMainSlackChannel,
   PUBLIC_URL,

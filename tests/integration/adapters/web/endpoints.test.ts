@@ -6,9 +6,9 @@ import { ENDPOINT_RATE_LIMIT, NETWORK_ENDPOINT_RATE_LIMIT } from '../../../../ad
 import { allowAll, type Command, PermissionError } from '../../../../src/bot/command.ts';
 import { defineEndpoints } from '../../../../src/bot/endpoints.ts';
 import { getCurrentRequester } from '../../../../src/chat/request-context.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { createTestApp, type TestApp } from '../../../support/test-app.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+import { createTestApp, type TestApp } from '../../../support/app/test-app.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 type ProbeApi = {
   'probe/echo': { input: { text: string }; output: { text: string; name: string; eventKey: string } };

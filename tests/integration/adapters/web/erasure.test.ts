@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
 import { openSampleGroup } from '../../../support/group/index.ts';
-import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
+import { joinWebAppOverHttp } from '../../../support/web/web-http-user.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 it('tells nobody else in the channel that a member has erased their data', { tags: 'slow' }, async () => {
   const { bot, store } = await openSampleGroup();

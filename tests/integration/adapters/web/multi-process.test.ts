@@ -11,9 +11,9 @@ import { type ClusterCoordination, createSingleProcessCluster } from '../../../.
 import { createNonDurableInbox, type UnansweredChatEvent } from '../../../../src/chat/inbox.ts';
 import { getChatEventKey, reply, text } from '../../../../src/chat/index.ts';
 import { createEchoBot } from '../../../contracts/echo.ts';
-import { silentLog } from '../../../support/log.ts';
-import { followEventStream } from '../../../support/web-event-stream.ts';
-import { startTestWebApp, type TestWebAppOptions } from '../../../support/web-server.ts';
+import { silentLog } from '../../../support/runner/log.ts';
+import { followEventStream } from '../../../support/web/web-event-stream.ts';
+import { startTestWebApp, type TestWebAppOptions } from '../../../support/web/web-server.ts';
 
 /**
  * Tests the web app with several servers and many users. `npm run task -- test:page` does the same with real

@@ -8,8 +8,8 @@ import type { SignedForm, WebChatMessage } from '../../../../adapters/web/wire.t
 import type { Bot, PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { type Form, privateReply, type Reply, reply, text } from '../../../../src/chat/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 /** Tests the web app's HTTP endpoints from a client's point of view, including hostile clients. */
 let folder: string;

@@ -14,18 +14,18 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import { createAssistantTokens } from '../../../../src/features/account/index.ts';
 import assess from '../../../../src/features/exam/commands/index.ts';
 import { createEchoBot } from '../../../contracts/adapter.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { createErrorCollectingLog, silentLog } from '../../../support/log.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   connectAssistant,
   createHttpTransport,
   getResultMessages,
   getResultText,
   MCP_REVISIONS,
-} from '../../../support/mcp-client.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
-import { WebUser } from '../../../support/web-user.ts';
+} from '../../../support/platforms/mcp-client.ts';
+import { createErrorCollectingLog, silentLog } from '../../../support/runner/log.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
+import { WebUser } from '../../../support/web/web-user.ts';
 
 const TOKEN_PATTERN = /quorum-[0-9a-f]{64}/;
 const LIST_TOOLS = { jsonrpc: '2.0', id: 1, method: 'tools/list' };

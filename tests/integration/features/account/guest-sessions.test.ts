@@ -22,11 +22,11 @@ import mock from '../../../../src/features/interview/commands/index.ts';
 import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
 import plan from '../../../../src/features/plan/commands/plan/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { WEB_CLIENT_FOLDER } from '../../../support/browser.ts';
-import { skipToTopic, startMockInterview, startTeamInterview } from '../../../support/interviews.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+import { skipToTopic, startMockInterview, startTeamInterview } from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const WEB_TOKEN = 'the-access-token';
 const COMMANDS = [settings, privacy, design, exercise, help, mock, plan, quiz, leaderboard, assess];

@@ -11,8 +11,8 @@ import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../../support/postgres.ts';
-import { createChatUser } from '../../../support/store.ts';
+} from '../../../support/database/postgres.ts';
+import { createChatUser } from '../../../support/database/store.ts';
 
 const tablesWithNotes = defineTables((schema) => ({
   ...allTables(schema),

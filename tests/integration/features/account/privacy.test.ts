@@ -14,10 +14,10 @@ import leaderboard from '../../../../src/features/leaderboard/commands/index.ts'
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames } from '../../../../src/infra/db/sql/migrations.ts';
-import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { storeOrphanedEvent } from '../../../support/orphaned-event.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+import { storeOrphanedEvent } from '../../../support/app/orphaned-event.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { openStore, resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
 /** These ids have the format that the web app assigns. */

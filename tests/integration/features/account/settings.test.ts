@@ -8,8 +8,8 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import leaderboard from '../../../../src/features/leaderboard/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
-import { expectRejection } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
 const MINUTE_MS = 60_000;

@@ -24,11 +24,11 @@ import { createStudyPlanAdvisor } from '../../../../src/features/plan/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { createTokenBudget } from '../../../../src/infra/llm/token-budget.ts';
 import { getLanguageModelSettings, readConfig } from '../../../../src/lib/config.ts';
-import { openStore, resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { createFakeLlmClient, startFakeLlmServer } from '../../../support/llm-server.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
-import { type TestApp, TestUser } from '../../../support/test-app.ts';
-import { createFakeWorkers } from '../../../support/workers.ts';
+import { type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { createFakeWorkers } from '../../../support/app/workers.ts';
+import { openStore, resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
+import { createFakeLlmClient, startFakeLlmServer } from '../../../support/models/llm-server.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-portal-'));
 const databaseUrl = `file:${join(folder, 'quorum.db')}`;

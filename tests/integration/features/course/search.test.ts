@@ -12,8 +12,8 @@ import {
   getRealModel,
   isModelUnavailable,
   MODEL_REQUIRED_MESSAGE,
-} from '../../../support/embedding-model.ts';
-import { readSearchQueries } from '../../../support/search-queries.ts';
+} from '../../../support/models/embedding-model.ts';
+import { readSearchQueries } from '../../../support/models/search-queries.ts';
 
 const content = await loadCourseContent();
 const search = await getLessonSearch(content);

@@ -7,13 +7,13 @@ import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { NO_QUESTION_GENERATORS } from '../../../../src/content/questions/generated.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { startPersonalSchedule } from '../../../../src/features/daily/personal.ts';
-import { createWebChannelRef } from '../../../support/daily.ts';
+import { createWebChannelRef } from '../../../support/app/daily.ts';
+import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Control, type FakePlatform, listControls } from '../../../support/group/chat.ts';
 import { fullBank, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerQuestion } from '../../../support/group/steps.ts';
-import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

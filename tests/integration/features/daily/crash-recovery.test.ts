@@ -11,11 +11,11 @@ import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { DAILY_POST_LEASE_MS } from '../../../../src/features/daily/post.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import { localTimeToEpochMs } from '../../../../src/lib/time/index.ts';
-import { createCrashInjector } from '../../../support/crash-injector.ts';
-import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/daily.ts';
-import { openStore } from '../../../support/engine.ts';
+import { createCrashInjector } from '../../../support/app/crash-injector.ts';
+import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/app/daily.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
 
 /**
  * Crashes the bot at every step of posting and closing, both before and after the step takes effect, and

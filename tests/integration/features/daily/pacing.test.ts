@@ -2,12 +2,12 @@ import { createScenarioRegistry } from '@quorum/sim';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openStore } from '../../../../src/app/store/index.ts';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
-import { createDailySchedule, createTestScheduler } from '../../../support/daily.ts';
+import { createDailySchedule, createTestScheduler } from '../../../support/app/daily.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
+import { TEST_NOON_MS } from '../../../support/database/store.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { TEST_NOON_MS } from '../../../support/store.ts';
-import { sampleBank } from '../../../support/test-app.ts';
-import { createErrorList } from '../../../support/unexpected-errors.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { createErrorList } from '../../../support/runner/unexpected-errors.ts';
 
 /** Schedules a channel that is due at noon in each workspace. `beforePost` runs before every post. */
 async function setUpDueChannels(

@@ -2,9 +2,9 @@ import { DAY_MS } from '@quorum/util';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { buildTodaysPostBlocks } from '../../../../src/features/daily/index.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, earnPoints, play } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
 
 let group: TestGroup;
 let mia: Member;

@@ -4,12 +4,12 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { postTodaysQuestionNow } from '../../../../src/features/daily/post-now.ts';
-import { createDailySchedule, createTestScheduler } from '../../../support/daily.ts';
-import { openStore } from '../../../support/engine.ts';
+import { createDailySchedule, createTestScheduler } from '../../../support/app/daily.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { createErrorList } from '../../../support/unexpected-errors.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { createErrorList } from '../../../support/runner/unexpected-errors.ts';
 
 it.each([
   ['a scheduled day', [], 'posted'],

@@ -5,11 +5,11 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { findPuzzle, listPuzzles } from '../../../../src/content/puzzles.ts';
 import { buildPuzzleSolutionBlocks } from '../../../../src/features/daily/puzzle.ts';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts';
-import { getPuzzleSolution } from '../../../support/daily-puzzles.ts';
 import type { Control } from '../../../support/group/chat.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts } from '../../../support/group/steps.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+import { getPuzzleSolution } from '../../../support/judge/daily-puzzles.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const shelter = findPuzzle('shelter-adoption')!;
 const sibling = listPuzzles().find((one) => one !== shelter && one.kind.id === shelter.kind.id)!;

@@ -6,12 +6,12 @@ import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Platform, toPlainText } from '../../../../src/chat/index.ts';
 import { createDailyScheduler } from '../../../../src/features/daily/index.ts';
 import type { TestChatUser } from '../../../contracts/adapter.ts';
-import { createRecordingLog } from '../../../support/daily.ts';
+import { createRecordingLog } from '../../../support/app/daily.ts';
+import { type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
-import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { platformStarters } from '../../../support/platforms.ts';
-import { type TestApp, TestUser } from '../../../support/test-app.ts';
+import { platformStarters } from '../../../support/platforms/platforms.ts';
 
 /** It is Thursday, 07:00 in New York, three days before daylight saving time begins. */
 const START = Date.UTC(2027, 2, 11, 12);

@@ -15,13 +15,13 @@ import {
   createRecordingLog,
   createTestScheduler,
   createWebChannelRef,
-} from '../../../support/daily.ts';
-import { openStore } from '../../../support/engine.ts';
+} from '../../../support/app/daily.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { createFakeWorkers } from '../../../support/app/workers.ts';
+import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { createErrorList } from '../../../support/unexpected-errors.ts';
-import { createFakeWorkers } from '../../../support/workers.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { createErrorList } from '../../../support/runner/unexpected-errors.ts';
 import { unusedServices } from './unused-services.ts';
 
 const MINUTE_MS = 60_000;

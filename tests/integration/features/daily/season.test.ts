@@ -7,10 +7,10 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { loadCurrentStreak } from '../../../../src/features/leaderboard/index.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerPost, earnPoints, play } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 const inStudy = (member: Member) => member.visit({ channel: 'study' });
 const units = listUnits();

@@ -16,10 +16,10 @@ import {
   toLocalTimeMs,
 } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
-import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/daily.ts';
+import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/app/daily.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+import { chooseSweepSize } from '../../../support/runner/sweep.ts';
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;

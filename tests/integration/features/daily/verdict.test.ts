@@ -3,11 +3,11 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { getOptionKeys } from '../../../../src/content/questions/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
 import { findQuestionSection, getCurriculum } from '../../../../src/features/course/index.ts';
+import { getSampleOptionKeys } from '../../../support/app/questions.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerQuestion, linkAccounts, play } from '../../../support/group/steps.ts';
-import { getSampleOptionKeys } from '../../../support/questions.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 const EXPLANATION = 'A vote is a promise.';
 const question = sampleBank.get('one-vote')!;

@@ -2,7 +2,7 @@
 import { NOTATION_HELP } from '@quorum/judge/notation';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import design from '../../../../src/features/design/commands/index.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const NOW_MS = 1_800_000_000_000;
 

@@ -5,8 +5,8 @@ import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
-import { loadOwnInterview, skipToTopic, startMockInterview } from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { loadOwnInterview, skipToTopic, startMockInterview } from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const FREE_FORM =
   'Shop\nusers: client, 40/s\nweb: service, 4 boxes x 8 cores\nusers -> web\navailability 99%';

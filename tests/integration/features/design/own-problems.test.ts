@@ -5,18 +5,18 @@ import type { DesignApi } from '../../../../src/features/design/api.ts';
 import { removeSpoilers } from '../../../../src/features/design/browser.ts';
 import { judgeJob, readProblemJob } from '../../../../src/features/design/jobs.ts';
 import { WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
-import { waitForIdleStores } from '../../../support/engine.ts';
+import { FakeWorkers } from '../../../support/app/workers.ts';
+import { waitForIdleStores } from '../../../support/database/engine.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { earnPoints, play, startInterview } from '../../../support/group/steps.ts';
-import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
+import { RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
 import {
   findOwnProblemId,
   LOCKER_PROBLEM,
   LOCKER_RULES,
   RIGHT_LOCKER_DESIGN,
   WRONG_LOCKER_DESIGN,
-} from '../../../support/own-problems.ts';
-import { FakeWorkers } from '../../../support/workers.ts';
+} from '../../../support/judge/own-problems.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -7,10 +7,13 @@ import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { MAX_KEPT_SUBMISSIONS } from '../../../../src/features/design/judge/rules.ts';
 import { JobTimeoutError, WorkerQueueFullError } from '../../../../src/infra/workers/errors.ts';
-import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
-import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { ASYNC_REPLICA_DESIGN, createVersion1Solution } from '../../../support/version-1-solutions.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import {
+  ASYNC_REPLICA_DESIGN,
+  createVersion1Solution,
+} from '../../../support/database/version-1-solutions.ts';
+import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
+import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
 let site: TestApp;
 let ana: TestUser;

@@ -4,8 +4,12 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { requireJudgedTarget } from '../../../../src/content/problems/judged-targets.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { judgeSampled } from '../../../support/judge.ts';
-import { createUnlistedDesign, LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
+import { judgeSampled } from '../../../support/judge/judge.ts';
+import {
+  createUnlistedDesign,
+  LOST_CHARGE_DESIGN,
+  RIGHT_DESIGN,
+} from '../../../support/judge/judged-designs.ts';
 
 const payments = await requireJudgedTarget('payments');
 const judge = memoize((text: string) => judgeSampled(payments.specification, text));

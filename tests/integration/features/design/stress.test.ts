@@ -3,8 +3,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import design from '../../../../src/features/design/commands/index.ts';
 import assess from '../../../../src/features/exam/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judged-designs.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { LOST_CHARGE_DESIGN, RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
 
 let site: TestApp;
 let ana: TestUser;

@@ -9,15 +9,15 @@ import design from '../../../../src/features/design/commands/index.ts';
 import { judgeJob } from '../../../../src/features/design/jobs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { BOOKING_DRAWING } from '../../../support/drawings.ts';
+import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   BAD_DESIGNS,
   LOST_CHARGE_DESIGN,
   ONE_SHARD_DESIGN,
   RIGHT_DESIGN,
   SAME_DOOR_DESIGN,
-} from '../../../support/judged-designs.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/judge/judged-designs.ts';
 
 /** These tests drive `/design submit` as a user would. The judge is real, and images are stubbed. */
 let site: TestApp;

@@ -17,16 +17,16 @@ import {
   startMockInterview,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/judge/own-problems.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
   startScriptedModelServer,
-} from '../../../support/llm-server.ts';
-import { connectMcpClient, getResultMessages, getResultText } from '../../../support/mcp-client.ts';
-import { LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { PAYMENTS_CASE, startStrictModelServer, WALLET_CASE } from '../../../support/translations.ts';
+} from '../../../support/models/llm-server.ts';
+import { PAYMENTS_CASE, startStrictModelServer, WALLET_CASE } from '../../../support/models/translations.ts';
+import { connectMcpClient, getResultMessages, getResultText } from '../../../support/platforms/mcp-client.ts';
 
 let site: TestApp;
 let ana: TestUser;

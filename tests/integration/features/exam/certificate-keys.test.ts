@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { openCertificateKeyStore } from '../../../../src/features/exam/certificate/keys.ts';
-import { openStore } from '../../../support/engine.ts';
+import { openStore } from '../../../support/database/engine.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../../support/postgres.ts';
+} from '../../../support/database/postgres.ts';
 
 describe.each(['SQLite', 'Postgres'])('certificate keys on %s', (engine) => {
   beforeEach(({ skip }) => skip(engine === 'Postgres' && isPostgresUnavailable, POSTGRES_REQUIRED_MESSAGE));

@@ -15,11 +15,11 @@ import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/cer
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
 import { convertSvgToPng, renderLayoutSvg } from '../../../../src/infra/render/render.ts';
 import { PIXEL_PNG } from '../../../contracts/echo.ts';
-import { qualifyForCertificate } from '../../../support/exam.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
-import { QUORUM_MAIN } from '../../../support/process.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { qualifyForCertificate } from '../../../support/exam/exam.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
+import { QUORUM_MAIN } from '../../../support/processes/process.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { verifyCredentialIndependently } from './independent-verifier.ts';
 
 async function awardCertificate() {

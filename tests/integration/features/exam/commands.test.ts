@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { getLocalDate } from '../../../../src/bot/learner-days.ts';
 import { isGeneratedQuestionId } from '../../../../src/content/questions/generated.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
-import { passExercise, qualifyForCertificate } from '../../../support/exam.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
-import { expectRejection } from '../../../support/replies.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
+import { passExercise, qualifyForCertificate } from '../../../support/exam/exam.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
 
 const DAY_MS = 86_400_000;
 

@@ -3,8 +3,8 @@ import { getLocalDate } from '../../../../src/bot/learner-days.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import assess from '../../../../src/features/exam/commands/index.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
-import { qualifyForCertificate } from '../../../support/exam.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
+import { qualifyForCertificate } from '../../../support/exam/exam.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
 
 const MINUTE_MS = 60_000;
 

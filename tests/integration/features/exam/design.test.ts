@@ -8,10 +8,10 @@ import { examBudgetJob, examJudgeJob } from '../../../../src/features/exam/jobs.
 import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
 import { DESIGN_EXAM_DRAFT_NAME } from '../../../../src/lib/drafts.ts';
-import { createTask, setInstances, solveVariant } from '../../../support/design-exam.ts';
-import { resolveTestDatabaseUrl } from '../../../support/engine.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
-import { type FakeWorkers, PIXEL_PICTURE } from '../../../support/workers.ts';
+import { type FakeWorkers, PIXEL_PICTURE } from '../../../support/app/workers.ts';
+import { resolveTestDatabaseUrl } from '../../../support/database/engine.ts';
+import { createTask, setInstances, solveVariant } from '../../../support/exam/design-exam.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
 
 async function createFixture() {
   const fixture = await createExamFixture();

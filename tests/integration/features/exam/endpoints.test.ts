@@ -9,9 +9,9 @@ import type {
 } from '../../../../src/features/exam/api.ts';
 import { DESIGN_VARIANTS } from '../../../../src/features/exam/design/variants.ts';
 import { EXAM_RULES } from '../../../../src/features/exam/item-selection.ts';
-import { solveVariant } from '../../../support/design-exam.ts';
-import { qualifyForCertificate } from '../../../support/exam.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
+import { solveVariant } from '../../../support/exam/design-exam.ts';
+import { qualifyForCertificate } from '../../../support/exam/exam.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
 
 async function createApiFixture() {
   const fixture = await createExamFixture();

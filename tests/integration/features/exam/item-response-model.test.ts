@@ -15,7 +15,7 @@ import {
   measureKindShares,
   simulateExamCohort,
   simulatePartialKnowledge,
-} from '../../../support/exam-cohorts.ts';
+} from '../../../support/exam/exam-cohorts.ts';
 
 const pool = await loadExamItemPool();
 

@@ -7,7 +7,7 @@ import { setTaskSkipped, tradeBasics } from '../../../../src/features/plan/skip.
 import { isProblemTask } from '../../../../src/features/plan/task.ts';
 import { describeTrade } from '../../../../src/features/plan/views.ts';
 import { addDays, formatIsoDate } from '../../../../src/lib/time/index.ts';
-import { createExamFixture } from '../../../support/examinees.ts';
+import { createExamFixture } from '../../../support/exam/examinees.ts';
 
 it('names the lessons behind missed questions, and adds no reviews or points', async () => {
   const { createExaminee, tools, store } = await createExamFixture();

@@ -2,9 +2,9 @@ import { beforeEach, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { createQuestionGeneratorRegistry } from '../../../../src/content/questions/generated.ts';
 import type { Question } from '../../../../src/content/questions/index.ts';
-import { generateStubQuestion } from '../../../support/examinees.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
+import { generateStubQuestion } from '../../../support/exam/examinees.ts';
 import { allScenarios, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { getCurriculum } from '../../../../src/features/course/index.ts';
 import type { KnowledgeExam } from '../../../../src/features/exam/api.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { fullBank, openSampleGroup } from '../../../support/group/index.ts';
-import { inOrder } from '../../../support/replies.ts';
 
 it('names a topic before the exam until it has a finished lesson or three answered questions', async () => {
   const group = await openSampleGroup({ bank: fullBank });

@@ -21,11 +21,11 @@ import {
 } from '../../../../src/grader/break-tasks.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { replayBreakItAnswer } from '../../../support/break-it.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
+import { replayBreakItAnswer } from '../../../support/grader/break-it.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { PIXEL_PICTURE } from '../../../support/workers.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 const tasks = listBreakItTasks(scenarios);

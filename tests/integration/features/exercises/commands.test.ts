@@ -19,15 +19,15 @@ import {
 import { saveAttemptAndAwardPoints } from '../../../../src/features/exercises/scoring.ts';
 import { listExerciseIds, loadExercise } from '../../../../src/grader/index.ts';
 import { encodeLocalGradeToken } from '../../../../src/grader/submission-code.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { TestUser } from '../../../support/app/test-app.ts';
+import { buildCommandEvent } from '../../../support/database/store.ts';
 import {
   createCachingGradingApp,
   createUnpublishedSolution,
   type GradingTestApp,
   getBuggyRaftSource,
-} from '../../../support/grading.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { buildCommandEvent } from '../../../support/store.ts';
-import { TestUser } from '../../../support/test-app.ts';
+} from '../../../support/grader/grading.ts';
 
 let site: GradingTestApp;
 beforeAll(async () => {

@@ -3,26 +3,26 @@ import { createBot } from '../../../../src/bot/index.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import type { DiscordTestUser } from '../../../support/discord/users.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   answerAndFinish,
   confirmEnd,
   getLiveCard,
   loadOwnInterview,
   TeamMember,
-} from '../../../support/interviews.ts';
+} from '../../../support/app/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import type { DiscordTestUser } from '../../../support/discord/users.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
   startScriptedModelServer,
-} from '../../../support/llm-server.ts';
-import { createErrorCollectingLog, silentLog } from '../../../support/log.ts';
-import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
-import { platformStarters } from '../../../support/platforms.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
+} from '../../../support/models/llm-server.ts';
+import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
+import { platformStarters } from '../../../support/platforms/platforms.ts';
+import { createErrorCollectingLog, silentLog } from '../../../support/runner/log.ts';
 import type { SlackTestUser } from '../../../support/slack/driver.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
 
 const HOUR_MS = 3_600_000;
 const START = '/mock start round=behavioral principle=bias for action';

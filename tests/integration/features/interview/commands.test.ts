@@ -14,9 +14,9 @@ import {
   getRequirement,
   startMockInterview,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { expectRejection } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const problem = getProblem('ticket-sales');
 const requirement = getRequirement(problem.id);

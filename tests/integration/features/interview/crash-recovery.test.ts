@@ -7,7 +7,7 @@ import { type ChatEvent, type Reply, toPlainText } from '../../../../src/chat/in
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { POSTGRES_UNREACHABLE_CODE } from '../../../../src/infra/db/postgres/errors.ts';
 import type { WorkerPool } from '../../../../src/infra/workers/pool.ts';
-import { createCrashInjector } from '../../../support/crash-injector.ts';
+import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import {
   getListedDesign,
   getRequirement,
@@ -17,9 +17,9 @@ import {
   startTeamInterview,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 
 const REPOSITORIES = ['interviews', 'behavioralRounds', 'threads', 'designSubmissions', 'drafts'] as const;
 const REJECTED_DESIGN = await getListedDesign('payments', 'rejected');

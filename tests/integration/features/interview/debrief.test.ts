@@ -14,9 +14,9 @@ import {
   startMockInterview,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const problem = getProblem('url-shortener');
 const codes = getTopic(problem, 'codes');

@@ -3,7 +3,6 @@ import { toPlainText } from '../../../../src/chat/index.ts';
 import { mockInterviewActions } from '../../../../src/features/interview/actions.ts';
 import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   answerAndFinish,
   getProblem,
@@ -14,14 +13,15 @@ import {
   TeamMember,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
+} from '../../../support/app/interviews.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
   startScriptedModelServer,
-} from '../../../support/llm-server.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/models/llm-server.ts';
 
 const NOW = 1_800_000_000_000;
 const TRACE = 'The judge ran your colleague’s design';

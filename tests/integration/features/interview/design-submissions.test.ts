@@ -18,8 +18,8 @@ import {
   startTeamInterview,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 let site: TestApp;
 let ana: TestUser;

@@ -12,19 +12,19 @@ import { tickActiveInterviews } from '../../../../src/features/interview/timekee
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   skipToTopic,
   startMockInterview,
   startTeamInterview,
   TeamMember,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/llm-server.ts';
-import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
-import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
-import { WebUser } from '../../../support/web-user.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
+import { WebUser } from '../../../support/web/web-user.ts';
 
 let site: TestApp;
 let now: number;

@@ -2,8 +2,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type ChannelRef, type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { getRequirement } from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { getRequirement } from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 /**
  * Tests interviews whose thread is deleted or whose bot is removed. Other endings are covered in

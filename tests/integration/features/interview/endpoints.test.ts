@@ -8,7 +8,6 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import type { InterviewApi } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { getInterviewDraftName } from '../../../../src/lib/drafts.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getListedDesign,
   getProblem,
@@ -17,10 +16,11 @@ import {
   startMockInterview,
   startTeamInterview,
   TeamMember,
-} from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
-import { joinWebAppOverHttp } from '../../../support/web-http-user.ts';
-import { startTestWebApp } from '../../../support/web-server.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
+import { joinWebAppOverHttp } from '../../../support/web/web-http-user.ts';
+import { startTestWebApp } from '../../../support/web/web-server.ts';
 
 let site: TestApp;
 let now: number;

@@ -3,7 +3,6 @@ import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getTopic, listHints } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getProblem,
   getRequirement,
@@ -11,9 +10,10 @@ import {
   startMockInterview,
   startTeamInterview,
   TeamMember,
-} from '../../../support/interviews.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 
 const api = getTopic(getProblem('payments'), 'api');
 

@@ -25,15 +25,15 @@ import {
   startTeamInterview,
   VAGUE_ANSWER,
   writeInThread,
-} from '../../../support/interviews.ts';
+} from '../../../support/app/interviews.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createFakeInterviewerModel,
   type ScriptedTurn,
   startScriptedModelServer,
-} from '../../../support/llm-server.ts';
-import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { createTestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/models/llm-server.ts';
+import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
 const NOW = 1_800_000_000_000;
 const problem = getProblem('ticket-sales');

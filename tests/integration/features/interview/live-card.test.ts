@@ -3,8 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createBot } from '../../../../src/bot/index.ts';
 import { type ChatEvent, toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { createCrashInjector } from '../../../support/crash-injector.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
+import { createCrashInjector } from '../../../support/app/crash-injector.ts';
 import {
   getProblem,
   loadOwnInterview,
@@ -12,9 +11,10 @@ import {
   startTeamInterview,
   TeamMember,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { silentLog } from '../../../support/log.ts';
-import { createTestApp } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 async function openApp(url = 'file::memory:') {
   let now = Date.parse('2026-12-17T18:00:00Z');

@@ -4,11 +4,11 @@ import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
 import type { TestChat, VisibleMessage } from '../../../contracts/adapter.ts';
+import { getProblem, startFromLobby } from '../../../support/app/interviews.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { play, startInterview } from '../../../support/group/steps.ts';
-import { getProblem, startFromLobby } from '../../../support/interviews.ts';
-import { platformStarters } from '../../../support/platforms.ts';
-import { inOrder } from '../../../support/replies.ts';
+import { platformStarters } from '../../../support/platforms/platforms.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { getRequirement } from '../../../support/interviews.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/llm-server.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { getRequirement } from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
 
 /**
  * A model lets the candidate finish: several consecutive messages get one reply, whatever happens in

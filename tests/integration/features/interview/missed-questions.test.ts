@@ -16,8 +16,8 @@ import {
   skipToTopic,
   startMockInterview,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const problem = getProblem('stock-exchange');
 

@@ -10,12 +10,12 @@ import { loadJudgedProblem } from '../../../../src/content/problems/judged.ts';
 import { judgeJob, sequenceRenderJob } from '../../../../src/features/design/jobs.ts';
 import { requireListedDesign } from '../../../../src/features/design/judge/listed-designs.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { checkDiscordMessage } from '../../../support/discord/rules.ts';
 import { findRequestSchemaErrors } from '../../../support/discord/schema.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 import { findBlockErrors } from '../../../support/slack/blockkit.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
-import { PIXEL_PICTURE } from '../../../support/workers.ts';
 
 let site: TestApp;
 beforeAll(async () => {

@@ -3,8 +3,8 @@ import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import { findListedDesign } from '../../../../src/content/problems/judged.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { getProblem, startMockInterview } from '../../../support/interviews.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { getProblem, startMockInterview } from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const problem = getProblem('web-crawler');
 

@@ -10,17 +10,17 @@ import {
   NO_VETTED_ANSWER_TEXT,
 } from '../../../../src/features/interview/general-problems.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
-import { openSampleGroup } from '../../../support/group/index.ts';
 import {
   answerAndFinish,
   loadOwnInterview,
   startMockInterview,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/llm-server.ts';
-import { connectMcpClient, getResultText } from '../../../support/mcp-client.ts';
-import { findOwnProblemId, LOCKER_PROBLEM } from '../../../support/own-problems.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
+import { findOwnProblemId, LOCKER_PROBLEM } from '../../../support/judge/own-problems.ts';
+import { createFakeInterviewerModel, startScriptedModelServer } from '../../../support/models/llm-server.ts';
+import { connectMcpClient, getResultText } from '../../../support/platforms/mcp-client.ts';
 
 const NOW = 1_800_000_000_000;
 const QUESTION = 'Design online chess';

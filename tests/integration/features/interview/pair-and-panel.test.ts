@@ -2,7 +2,6 @@ import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
 import {
   getLiveCard,
   getProblem,
@@ -11,9 +10,10 @@ import {
   startTeamInterview,
   TeamMember,
   writeInThread,
-} from '../../../support/interviews.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { createTestApp, type TestApp, type TestUser } from '../../../support/test-app.ts';
+} from '../../../support/app/interviews.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, type TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 
 let site: TestApp;
 let now: number;

@@ -13,14 +13,19 @@ import { listTopicIds } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts';
 import type { TestChatUser, TestUpload, VisibleMessage } from '../../../contracts/adapter.ts';
-import { createRecordingLog } from '../../../support/daily.ts';
+import { createRecordingLog } from '../../../support/app/daily.ts';
+import { BOOKING_DRAWING } from '../../../support/app/drawings.ts';
+import {
+  getListedDesign,
+  getProblem,
+  getRequirement,
+  startFromLobby,
+} from '../../../support/app/interviews.ts';
+import { createTestApp } from '../../../support/app/test-app.ts';
+import { PIXEL_PICTURE } from '../../../support/app/workers.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
-import { BOOKING_DRAWING } from '../../../support/drawings.ts';
-import { getListedDesign, getProblem, getRequirement, startFromLobby } from '../../../support/interviews.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { manifestScopes, startSlackOverSocket } from '../../../support/slack/start.ts';
-import { createTestApp } from '../../../support/test-app.ts';
-import { PIXEL_PICTURE } from '../../../support/workers.ts';
 import { signInAsGuest } from './guests.ts';
 
 const START = '/mock start problem=ticket-sales';

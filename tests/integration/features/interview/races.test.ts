@@ -4,12 +4,12 @@ import type { Store } from '../../../../src/app/store/index.ts';
 import type { Bot } from '../../../../src/chat/adapter.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import type { InterviewRecord } from '../../../../src/features/interview/store/interviews.ts';
+import { startFromLobby } from '../../../support/app/interviews.ts';
+import { createTestApp } from '../../../support/app/test-app.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
-import { startFromLobby } from '../../../support/interviews.ts';
-import { silentLog } from '../../../support/log.ts';
+import { silentLog } from '../../../support/runner/log.ts';
+import { chooseSweepSize } from '../../../support/runner/sweep.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
-import { createTestApp } from '../../../support/test-app.ts';
 
 const THREADS = chooseSweepSize({ quick: 2, full: 20 });
 /** The number of participants besides the candidate. */

@@ -5,8 +5,8 @@ import type { AppServices } from '../../../../src/app/services.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { bookTime } from '../../../../src/features/interview/lobby/lifecycle.ts';
-import { createCrashInjector } from '../../../support/crash-injector.ts';
-import { openStore } from '../../../support/engine.ts';
+import { createCrashInjector } from '../../../support/app/crash-injector.ts';
+import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { play, startInterview } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
 
 const TOMORROW = Date.parse('2026-12-18T18:00:00Z');
 let group: TestGroup;

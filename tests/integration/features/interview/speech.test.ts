@@ -4,9 +4,9 @@ import { createBot } from '../../../../src/bot/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { createSpeechRecognizer } from '../../../../src/infra/speech/recognizer.ts';
 import { encodePcm } from '../../../../src/lib/audio.ts';
-import { generateAudio, readRecording } from '../../../support/audio.ts';
-import { silentLog } from '../../../support/log.ts';
-import { createTestApp } from '../../../support/test-app.ts';
+import { createTestApp } from '../../../support/app/test-app.ts';
+import { generateAudio, readRecording } from '../../../support/models/audio.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const site = await createTestApp('file::memory:', [mock], () => 1_800_000_000_000);
 afterAll(() => site.store.close());

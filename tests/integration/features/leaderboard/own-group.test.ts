@@ -1,8 +1,8 @@
 import { beforeEach, expect, it } from 'vitest';
 import { listUnits, type Unit } from '../../../../src/content/syllabus.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 let group: TestGroup;
 let ana: Member;

@@ -3,6 +3,9 @@ import { HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { listUnits } from '../../../../src/content/syllabus.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
+import { createAnswer } from '../../../support/database/store.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import {
   answerPost,
@@ -13,9 +16,6 @@ import {
   openUnit,
   play,
 } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { createAnswer } from '../../../support/store.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 const scope = 'slack:T1';
 const copyQuestion = (id: string) => ({ ...sampleBank.get('one-vote')!, id });

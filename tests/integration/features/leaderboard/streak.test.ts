@@ -6,7 +6,7 @@ import progress from '../../../../src/features/plan/commands/progress/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { addDays } from '../../../../src/lib/time/index.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const NOON = Date.UTC(2026, 10, 22, 12);
 

@@ -15,12 +15,12 @@ import { loadStudyPlan } from '../../../../src/features/plan/plan.ts';
 import { getTaskKey } from '../../../../src/features/plan/task.ts';
 import { type Review, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
 import type { PuzzleState } from '../../../../src/features/puzzles/api.ts';
+import { getListedDesign, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
+import { expectRejection } from '../../../support/app/replies.ts';
+import { createVersion1Solution } from '../../../support/database/version-1-solutions.ts';
 import { type Member, TestGroup } from '../../../support/group/index.ts';
 import { linkAccounts, play } from '../../../support/group/steps.ts';
-import { getListedDesign, VAGUE_ANSWER } from '../../../support/interviews.ts';
-import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
-import { expectRejection } from '../../../support/replies.ts';
-import { createVersion1Solution } from '../../../support/version-1-solutions.ts';
+import { LOST_CHARGE_DESIGN } from '../../../support/judge/judged-designs.ts';
 
 let group: TestGroup;
 let userCount = 0;

@@ -7,9 +7,9 @@ import type { PlanTask, ProgressOverview, UnitCard, WholePlan } from '../../../.
 import { loadStudyHistory } from '../../../../src/features/plan/history.ts';
 import { markUnits } from '../../../../src/features/plan/marks.ts';
 import { trackQuestions } from '../../../../src/features/plan/unit-questions.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { fullBank, TestGroup } from '../../../support/group/index.ts';
 import { holdInterview, openUnit } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
 
 const MONDAY = Date.UTC(2027, 0, 4, 12);
 const [first, second, third] = listUnits() as [Unit, Unit, Unit];

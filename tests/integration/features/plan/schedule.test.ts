@@ -17,8 +17,8 @@ import { markUnits } from '../../../../src/features/plan/marks.ts';
 import { buildSchedule } from '../../../../src/features/plan/schedule.ts';
 import { getTaskKey, isProblemTask, type StudyTask, sumMinutes } from '../../../../src/features/plan/task.ts';
 import { addDays, getIsoWeekday } from '../../../../src/lib/time/index.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
-import { IS_FULL_SWEEP } from '../../../support/sweep.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
+import { IS_FULL_SWEEP } from '../../../support/runner/sweep.ts';
 
 const START = '2027-01-04';
 const { services, cluster } = await createAppCore('file::memory:', createErrorCollectingLog([]), {

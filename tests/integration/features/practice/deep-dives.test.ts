@@ -7,9 +7,9 @@ import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { findDeepDive } from '../../../../src/features/practice/deep-dives.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../../../src/features/practice/index.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { DAY_MS, TEST_NOON_MS } from '../../../support/store.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { DAY_MS, TEST_NOON_MS } from '../../../support/database/store.ts';
 
 const codes = findDeepDive('dive/url-shortener/codes')!;
 let site: TestApp;

@@ -4,9 +4,9 @@ import plan from '../../../../src/features/plan/commands/plan/index.ts';
 import progress from '../../../../src/features/plan/commands/progress/index.ts';
 import type { QuestionView, QuizItemRef, QuizResponse } from '../../../../src/features/practice/api.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
-import { getSampleOptionKeys } from '../../../support/questions.ts';
-import { createChatUser, DAY_MS, TEST_NOON_MS } from '../../../support/store.ts';
-import { createTestApp, type TestApp } from '../../../support/test-app.ts';
+import { getSampleOptionKeys } from '../../../support/app/questions.ts';
+import { createTestApp, type TestApp } from '../../../support/app/test-app.ts';
+import { createChatUser, DAY_MS, TEST_NOON_MS } from '../../../support/database/store.ts';
 
 let site: TestApp;
 let now: number;

@@ -34,9 +34,9 @@ import { createLearningService } from '../../../../src/features/practice/learnin
 import { deriveFsrsGrade, isNewOrDue } from '../../../../src/features/practice/scoring.ts';
 import type { FsrsGrade } from '../../../../src/features/practice/store/cards.ts';
 import { parseExpectedNumericAnswer } from '../../../../src/lib/units.ts';
-import { openStore } from '../../../support/engine.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
-import { createCardState, createChatUser } from '../../../support/store.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { openStore } from '../../../support/database/engine.ts';
+import { createCardState, createChatUser } from '../../../support/database/store.ts';
 
 const parseSource = (source: string) => parseQuestion(source, 'questions/consensus/q.md');
 

@@ -5,8 +5,8 @@ import { loadCurrentStreak } from '../../../../src/features/leaderboard/streak.t
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import { computeReviewWorkload } from '../../../../src/features/practice/load.ts';
-import { getSampleOptionKeys } from '../../../support/questions.ts';
-import { createTestApp, type TestApp, TestUser } from '../../../support/test-app.ts';
+import { getSampleOptionKeys } from '../../../support/app/questions.ts';
+import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;

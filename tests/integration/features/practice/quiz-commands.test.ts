@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
+import { getSampleOptionKeys } from '../../../support/app/questions.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { sampleBank } from '../../../support/app/test-app.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
-import { getSampleOptionKeys } from '../../../support/questions.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { sampleBank } from '../../../support/test-app.ts';
 
 /** Tests the commands through the bot, as users run them, with restarts in between. */
 const NOON = Date.UTC(2026, 10, 22, 12);

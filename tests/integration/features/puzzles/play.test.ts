@@ -4,11 +4,15 @@ import { readPuzzle } from '../../../../src/content/puzzles.ts';
 import { attackJob } from '../../../../src/features/design/jobs.ts';
 import type { PuzzleRequest, PuzzleState, PuzzlesApi } from '../../../../src/features/puzzles/api.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
-import { waitForIdleStores } from '../../../support/engine.ts';
+import { waitForIdleStores } from '../../../support/database/engine.ts';
 import { type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { startInterview } from '../../../support/group/steps.ts';
-import { LOST_CHARGE_DESIGN } from '../../../support/judged-designs.ts';
-import { findOwnProblemId, LOCKER_PROBLEM, WRONG_LOCKER_DESIGN } from '../../../support/own-problems.ts';
+import { LOST_CHARGE_DESIGN } from '../../../support/judge/judged-designs.ts';
+import {
+  findOwnProblemId,
+  LOCKER_PROBLEM,
+  WRONG_LOCKER_DESIGN,
+} from '../../../support/judge/own-problems.ts';
 
 const puzzle = readPuzzle('shelter-adoption');
 const { id, answer } = puzzle;

@@ -8,10 +8,10 @@ import { listUnits } from '../../../../src/content/syllabus.ts';
 import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import { loadExposure } from '../../../../src/features/season/index.ts';
 import { getWorkspaceScope } from '../../../../src/infra/db/index.ts';
+import { inOrder } from '../../../support/app/replies.ts';
 import { fullBank, type Member, openSampleGroup, type TestGroup } from '../../../support/group/index.ts';
 import { answerPost, answerQuestion, play, startInterview } from '../../../support/group/steps.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { chooseSweepSize } from '../../../support/sweep.ts';
+import { chooseSweepSize } from '../../../support/runner/sweep.ts';
 
 const bank = fullBank;
 const [first, second] = [listUnits()[0]!, listUnits()[1]!];

@@ -1,8 +1,8 @@
 import { afterAll, expect, it } from 'vitest';
 import simulate from '../../../../src/features/simulate/commands/index.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { expectRejection, inOrder } from '../../../support/replies.ts';
-import { createTestApp, TestUser } from '../../../support/test-app.ts';
+import { expectRejection, inOrder } from '../../../support/app/replies.ts';
+import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 
 const scenarios = await loadScenarios();
 const site = await createTestApp('file::memory:', [simulate], () => 0);

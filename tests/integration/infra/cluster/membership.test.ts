@@ -2,8 +2,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { SELECT_NOTIFY_CHANNEL_SQL } from '../../../../src/infra/cluster/connection.ts';
 import { openAppCluster } from '../../../../src/infra/cluster/index.ts';
 import { joinCluster } from '../../../../src/infra/cluster/membership.ts';
-import { silentLog } from '../../../support/log.ts';
-import { createTestDatabase, isPostgresUnavailable } from '../../../support/postgres.ts';
+import { createTestDatabase, isPostgresUnavailable } from '../../../support/database/postgres.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const waitUntilPasses = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 20 });
 

@@ -18,7 +18,7 @@ import { openStore } from '../../../../src/app/store/index.ts';
 import { diagnoseBackups } from '../../../../src/cli/doctor/state.ts';
 import { AutomaticBackups } from '../../../../src/infra/backup/automatic.ts';
 import { createBackup, createDeploymentStorage } from '../../../../src/infra/backup/index.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 
 const getNoon = (day: number) => Date.UTC(2027, 0, day, 12);
 

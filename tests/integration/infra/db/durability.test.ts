@@ -23,7 +23,7 @@ beforeAll(async () => {
   mkdirSync(cache, { recursive: true });
   program = join(mkdtempSync(join(cache, 'kill-')), 'answering.mjs');
   await build({
-    entryPoints: [join(projectRoot, 'tests/support/answering.ts')],
+    entryPoints: [join(projectRoot, 'tests/support/processes/answering.ts')],
     outfile: program,
     bundle: true,
     platform: 'node',

@@ -13,14 +13,14 @@ import { allTables } from '../../../../src/app/store/schema.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { listSchemasInForeignKeyOrder } from '../../../../src/infra/db/table-copy.ts';
+import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../../support/postgres.ts';
-import { QUORUM_MAIN, runCliAsync } from '../../../support/process.ts';
-import { TEST_NOON_MS } from '../../../support/store.ts';
-import { createTestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/database/postgres.ts';
+import { TEST_NOON_MS } from '../../../support/database/store.ts';
+import { QUORUM_MAIN, runCliAsync } from '../../../support/processes/process.ts';
 
 let folder = '';
 const getFileUrl = (name = 'source') => `file:${join(folder, name)}`;

@@ -17,7 +17,7 @@ import { POSTGRES_CONNECT_TIMEOUT_MS } from '../../../../src/infra/db/postgres/s
 import { prepareQuery } from '../../../../src/infra/db/sql/index.ts';
 import { listSchemasInForeignKeyOrder } from '../../../../src/infra/db/table-copy.ts';
 import { describeStoreContract } from '../../../contracts/store.ts';
-import { createErrorCollectingLog } from '../../../support/log.ts';
+import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
@@ -25,9 +25,14 @@ import {
   POSTGRES_REQUIRED_MESSAGE,
   startPrivatePostgres,
   type TestDatabase,
-} from '../../../support/postgres.ts';
-import { createAnswer, createFixedDecider, openStoreFixture, TEST_NOON_MS } from '../../../support/store.ts';
-import { createTestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/database/postgres.ts';
+import {
+  createAnswer,
+  createFixedDecider,
+  openStoreFixture,
+  TEST_NOON_MS,
+} from '../../../support/database/store.ts';
+import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 
 beforeEach(({ skip }) => skip(isPostgresUnavailable, POSTGRES_REQUIRED_MESSAGE));
 

@@ -16,7 +16,7 @@ import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../../support/postgres.ts';
+} from '../../../support/database/postgres.ts';
 
 const noteTables = defineTables(({ table, integer, real, text, json }) => ({
   notes: table('notes', {

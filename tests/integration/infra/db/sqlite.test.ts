@@ -9,7 +9,7 @@ import { postgresSchemaBuilder } from '../../../../src/infra/db/postgres/schema-
 import { readMigrations } from '../../../../src/infra/db/sql/migrations.ts';
 import { sqliteSchemaBuilder } from '../../../../src/infra/db/sqlite/schema-builder.ts';
 import { describeStoreContract } from '../../../contracts/store.ts';
-import { openStoreFixture } from '../../../support/store.ts';
+import { openStoreFixture } from '../../../support/database/store.ts';
 
 let folder: string;
 let fileCount = 0;

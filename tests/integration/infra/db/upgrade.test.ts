@@ -18,9 +18,10 @@ import { openDatabase } from '../../../../src/infra/db/open.ts';
 import { listTableNames, MIGRATIONS_TABLE } from '../../../../src/infra/db/sql/migrations.ts';
 import from2 from '../../../fixtures/upgrade/from-2.0.json' with { type: 'json' };
 import played from '../../../fixtures/upgrade/played.json' with { type: 'json' };
-import { silentLog } from '../../../support/log.ts';
-import { isPrivatePostgresUnavailable, POSTGRES_REQUIRED_MESSAGE } from '../../../support/postgres.ts';
-import { runCliAsync } from '../../../support/process.ts';
+import {
+  isPrivatePostgresUnavailable,
+  POSTGRES_REQUIRED_MESSAGE,
+} from '../../../support/database/postgres.ts';
 import {
   createEmptyDatabase,
   createUsedDatabase,
@@ -28,7 +29,9 @@ import {
   query,
   readSchema,
   readTables,
-} from '../../../support/used-database.ts';
+} from '../../../support/database/used-database.ts';
+import { runCliAsync } from '../../../support/processes/process.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const TOO_OLD = '52b8efd11';
 const listUpgradeBackups = (folder: string) => globSync(`${folder}/backups/*-before-upgrade/quorum.db`);

@@ -15,8 +15,8 @@ import {
   getSpeechFolder,
   RUNTIME_MANIFEST_FOLDER,
 } from '../../../../src/infra/local-models/installation.ts';
-import { silentLog } from '../../../support/log.ts';
-import { runCliAsync } from '../../../support/process.ts';
+import { runCliAsync } from '../../../support/processes/process.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const WEIGHTS = Buffer.alloc(1000, 'weights');
 const files = [{ path: 'onnx/model.onnx', sizeBytes: WEIGHTS.length, sha256: hash('sha256', WEIGHTS) }];

@@ -12,7 +12,7 @@ import {
   getRealModel,
   isModelUnavailable,
   MODEL_REQUIRED_MESSAGE,
-} from '../../../support/embedding-model.ts';
+} from '../../../support/models/embedding-model.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorum-embeddings-'));
 afterAll(() => rmSync(folder, { recursive: true }));

@@ -4,14 +4,14 @@ import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { createLanguageModelClient } from '../../../../src/infra/llm/index.ts';
 import { requestLlmFeedback } from '../../../../src/infra/llm/opinion.ts';
 import { UNLIMITED_BUDGET } from '../../../../src/infra/llm/token-budget.ts';
+import { createTestApp, TestUser } from '../../../support/app/test-app.ts';
 import {
   createFakeLlmClient,
   type FakeLlmServer,
   PARSEABLE_LLM_BEHAVIORS,
   startFakeLlmServer,
   UNPARSEABLE_LLM_BEHAVIORS,
-} from '../../../support/llm-server.ts';
-import { createTestApp, TestUser } from '../../../support/test-app.ts';
+} from '../../../support/models/llm-server.ts';
 
 const MINUTE_MS = 60_000;
 

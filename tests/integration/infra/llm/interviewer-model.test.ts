@@ -16,7 +16,7 @@ import {
   type ScriptedTurn,
   startFakeLlmServer,
   startScriptedModelServer,
-} from '../../../support/llm-server.ts';
+} from '../../../support/models/llm-server.ts';
 
 const REQUEST: ModelTurnRequest = {
   account: { learner: 1, interviewKey: 'interview:1' },

@@ -9,7 +9,7 @@ import {
 } from '../../../../src/infra/llm/interviewer-model.ts';
 import { UNLIMITED_BUDGET } from '../../../../src/infra/llm/token-budget.ts';
 import { getLanguageModelEndpoint, readConfig } from '../../../../src/lib/config.ts';
-import { CONNECTION_RESET, createCompletion, startModelServer } from '../../../support/llm-server.ts';
+import { CONNECTION_RESET, createCompletion, startModelServer } from '../../../support/models/llm-server.ts';
 
 type Settings = Record<string, string | undefined>;
 type Respond = Parameters<typeof startModelServer>[0];

@@ -9,13 +9,13 @@ import type { AppLogger } from '../../../../src/chat/adapter.ts';
 import { runWithCurrentChatEvent } from '../../../../src/chat/request-context.ts';
 import { createLogger, formatLogLineForTerminal } from '../../../../src/infra/ops/log.ts';
 import { readConfig } from '../../../../src/lib/config.ts';
-import { startFakeDiscord } from '../../../support/discord/index.ts';
 import {
   createTestDatabase,
   isPostgresUnavailable,
   POSTGRES_REQUIRED_MESSAGE,
-} from '../../../support/postgres.ts';
-import { createChatUser } from '../../../support/store.ts';
+} from '../../../support/database/postgres.ts';
+import { createChatUser } from '../../../support/database/store.ts';
+import { startFakeDiscord } from '../../../support/discord/index.ts';
 
 /** Every value that must stay out of the log contains the word "canary". */
 const config = readConfig({

@@ -11,9 +11,13 @@ import { type ColorTheme, THEME_PALETTES } from '../../../../src/infra/render/pa
 import { convertSvgToPng, renderOverviewSvg, renderTimeline } from '../../../../src/infra/render/render.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createAllFaultsRun, createPartitionRun, raftPresentation } from '../../../support/run-fixtures.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
-import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../../support/diagrams/sheet-layout.ts';
+import {
+  createAllFaultsRun,
+  createPartitionRun,
+  raftPresentation,
+} from '../../../support/simulation/run-fixtures.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/simulation/trace.ts';
 
 beforeAll(() => {
   configureFonts();

@@ -12,9 +12,13 @@ import {
 import { openSpeechRecognizer } from '../../../../src/infra/speech/index.ts';
 import { createSpeechProcess } from '../../../../src/infra/speech/process.ts';
 import { createSpeechRecognizer } from '../../../../src/infra/speech/recognizer.ts';
-import { NOISES, readRecording } from '../../../support/audio.ts';
-import { silentLog } from '../../../support/log.ts';
-import { isSpeechUnavailable, MODEL_FOLDER, SPEECH_REQUIRED_MESSAGE } from '../../../support/speech-model.ts';
+import { NOISES, readRecording } from '../../../support/models/audio.ts';
+import {
+  isSpeechUnavailable,
+  MODEL_FOLDER,
+  SPEECH_REQUIRED_MESSAGE,
+} from '../../../support/models/speech-model.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const SPEECH = readRecording('claim');
 

@@ -6,8 +6,8 @@ import { runAsRequester } from '../../../../src/chat/request-context.ts';
 import { BusyError } from '../../../../src/chat/user-error.ts';
 import { createSpeechRecognizer } from '../../../../src/infra/speech/recognizer.ts';
 import { cleanTranscript } from '../../../../src/infra/speech/vocabulary.ts';
-import { readRecording, SILENCES } from '../../../support/audio.ts';
-import { silentLog } from '../../../support/log.ts';
+import { readRecording, SILENCES } from '../../../support/models/audio.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 const SPEECH = readRecording('estimate');
 afterEach(() => vi.useRealTimers());

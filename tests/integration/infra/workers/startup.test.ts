@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { globSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
 import { createWorkerPool } from '../../../../src/infra/workers/pool.ts';
-import { toPosixPath } from '../../../support/paths.ts';
+import { toPosixPath } from '../../../support/runner/paths.ts';
 
 it('reports a thread that cannot start as an error, and not as a job that ran out of time', async () => {
   const pool = createWorkerPool({ workerFile: `${import.meta.dirname}/missing-worker.ts` });

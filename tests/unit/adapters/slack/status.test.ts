@@ -10,7 +10,7 @@ import {
   reply,
   toPlainText,
 } from '../../../../src/chat/index.ts';
-import { silentLog as log } from '../../../support/log.ts';
+import { silentLog as log } from '../../../support/runner/log.ts';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -6,7 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { loadCookieSecret } from '../../../../adapters/web/cookie-secret.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { WEB_RETENTION_LIMITS } from '../../../../src/chat/web-store.ts';
-import { silentLog } from '../../../support/log.ts';
+import { silentLog } from '../../../support/runner/log.ts';
 
 async function openEmptyStore() {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-web-'));

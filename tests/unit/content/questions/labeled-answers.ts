@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createRubricPhraseMatcher } from '../../../../src/content/questions/matching/index.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { projectRoot } from '../../../../src/infra/content-loader.ts';
-import { toPosixPath } from '../../../support/paths.ts';
+import { toPosixPath } from '../../../support/runner/paths.ts';
 
 /** The development (`open`) or held-out (`apart`) answers. See tests/fixtures/free-text-answers/README.md. */
 export type AnswerSplit = 'open' | 'apart';

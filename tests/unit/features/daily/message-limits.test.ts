@@ -20,8 +20,8 @@ import {
 import { addSeasonBlocks } from '../../../../src/features/daily/season/present.ts';
 import type { DailyPost } from '../../../../src/features/daily/store/daily-posts.ts';
 import { loadScenarios, projectRoot } from '../../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
-import { createFakeWorkers } from '../../../support/workers.ts';
+import { createFakeWorkers } from '../../../support/app/workers.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 /**
  * A daily post is edited in place when it closes, so content that overflowed one message would be posted

@@ -20,8 +20,8 @@ import {
   parseTimeOfDay,
   parseWeekdays,
 } from '../../../../src/lib/time/parse-and-format.ts';
-import { createDailySchedule } from '../../../support/daily.ts';
-import { SAMPLE_QUESTION_SOURCES } from '../../../support/questions.ts';
+import { createDailySchedule } from '../../../support/app/daily.ts';
+import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;

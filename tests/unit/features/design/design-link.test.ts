@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { deflateSync } from 'node:zlib';
 import { expect, it } from 'vitest';
 import { decodeDesignLink, encodeDesignLink } from '../../../../web/problems/design-link.ts';
-import { RIGHT_DESIGN } from '../../../support/judged-designs.ts';
+import { RIGHT_DESIGN } from '../../../support/judge/judged-designs.ts';
 
 const DESIGN = { problem: 'payments', followUp: 1, text: `# Café ☕\n${RIGHT_DESIGN}` };
 const fragment = (await encodeDesignLink(DESIGN))!;

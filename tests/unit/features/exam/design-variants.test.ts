@@ -18,8 +18,8 @@ import {
   listVariantsAtOrBelow,
   setInstances,
   solveVariant,
-} from '../../../support/design-exam.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+} from '../../../support/exam/design-exam.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const READ_TOTAL = `
 on total:

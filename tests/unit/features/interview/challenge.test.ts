@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import tutorial from '../../../../content/tutorials/tutorial-4-background-work/judge.ts';
 import { formatChallenge } from '../../../../src/features/interview/design/challenge.ts';
-import { judgeSampled } from '../../../support/judge.ts';
+import { judgeSampled } from '../../../support/judge/judge.ts';
 
 it('doesn’t contradict the story of a wrong answer', () => {
   const verdict = judgeSampled(tutorial, 'on sign_up:\n  call welcome\n  call welcome');

@@ -23,7 +23,7 @@ import {
 } from '../../../../src/features/interview/interview.ts';
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
 import { isBriefRevealed } from '../../../../src/features/interview/transitions.ts';
-import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
+import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('url-shortener');
 const central = getTopic(problem, 'codes');

@@ -3,7 +3,7 @@ import { answerQuestions } from '../../../../src/features/interview/conversation
 import { say } from '../../../../src/features/interview/effects.ts';
 import { createInterviewState } from '../../../../src/features/interview/interview.ts';
 import { findClarifyingQuestions } from '../../../../src/features/interview/reading/clarifying-questions.ts';
-import { getProblem } from '../../../support/interviews.ts';
+import { getProblem } from '../../../support/app/interviews.ts';
 
 const problem = getProblem('rate-limiter');
 

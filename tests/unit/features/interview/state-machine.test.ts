@@ -28,9 +28,9 @@ import {
 import { formatBrief } from '../../../../src/features/interview/interviewer/brief.ts';
 import type { MessageReading } from '../../../../src/features/interview/jobs.ts';
 import { applyInterviewMove, type InterviewMove } from '../../../../src/features/interview/state-machine.ts';
-import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/interviews.ts';
-import { inOrder } from '../../../support/replies.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+import { getProblem, getRequirement, VAGUE_ANSWER } from '../../../support/app/interviews.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const problem = getProblem('payments');
 const requirement = getRequirement(problem.id);

@@ -15,7 +15,7 @@ import { listPuzzles } from '../../../../src/content/puzzles.ts';
 import type { Part, Wording } from '../../../../src/features/puzzles/actions.ts';
 import { CODE_COLUMNS, wrapCode, wrapDiffLine } from '../../../../src/features/puzzles/chat/layout.ts';
 import { buildPuzzleMessage } from '../../../../src/features/puzzles/chat/message.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 /** Lists every turn of a game at par, every move that leaves it, a given-up attack and every fix. */
 function listViews(puzzle: Puzzle): PuzzleView[] {

@@ -20,8 +20,8 @@ import {
 } from '../../../../src/features/run-view/jobs.ts';
 import { showRunDetails, simulateAndShowRun } from '../../../../src/features/run-view/message.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
-import { createComparisonOutput, createOverviewOutput, FakeWorkers } from '../../../support/workers.ts';
+import { createComparisonOutput, createOverviewOutput, FakeWorkers } from '../../../support/app/workers.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 /**
  * Stepping through a run edits one message in place, so content that did not fit would be posted in pieces.

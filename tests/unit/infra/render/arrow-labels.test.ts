@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { type DiagramRect, doOverlap } from '../../../../src/infra/render/architecture/place/diagram.ts';
 import { measureLabel } from '../../../../src/infra/render/drawing/geometry.ts';
 import { type CallEdgeRoute, layOutGraph, toDesignGraph } from '../../../../web/design/layout.ts';
-import { loadAllJudgedProblems } from '../../../support/judge.ts';
-import { HYBRID_FEED_DESIGN } from '../../../support/judged-designs.ts';
+import { loadAllJudgedProblems } from '../../../support/judge/judge.ts';
+import { HYBRID_FEED_DESIGN } from '../../../support/judge/judged-designs.ts';
 
 const doesCross = ({ corners }: CallEdgeRoute, area: DiagramRect) =>
   corners.slice(1).some(({ x, y }, i) => {

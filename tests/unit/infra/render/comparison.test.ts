@@ -8,10 +8,14 @@ import {
   buildComparisonHeadline,
   findFirstTraceDifference,
 } from '../../../../src/infra/render/timeline/contrast.ts';
-import { formatComparisonView } from '../../../support/format-view.ts';
-import { createAllFaultsRun, createCrashRun, createPartitionRun } from '../../../support/run-fixtures.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
-import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
+import { formatComparisonView } from '../../../support/diagrams/format-view.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../../support/diagrams/sheet-layout.ts';
+import {
+  createAllFaultsRun,
+  createCrashRun,
+  createPartitionRun,
+} from '../../../support/simulation/run-fixtures.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/simulation/trace.ts';
 
 beforeAll(() => {
   configureFonts();

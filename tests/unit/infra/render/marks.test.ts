@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { buildComparisonView } from '../../../../src/infra/render/timeline/comparison.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { createPartitionRun } from '../../../support/run-fixtures.ts';
+import { createPartitionRun } from '../../../support/simulation/run-fixtures.ts';
 
 const run = createPartitionRun();
 

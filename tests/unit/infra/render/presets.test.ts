@@ -8,8 +8,8 @@ import { buildOverviewView, rewordSentence } from '../../../../src/infra/render/
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { MAX_LEGEND_ENTRIES, selectLegendEntries } from '../../../../src/infra/render/timeline/legend.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
-import { sampleSweep } from '../../../support/sweep.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../../support/diagrams/sheet-layout.ts';
+import { sampleSweep } from '../../../support/runner/sweep.ts';
 
 const scenarios = await loadScenarios();
 

@@ -15,7 +15,7 @@ import {
   explainSummary,
 } from '../../../../src/infra/render/overview/story-view.ts';
 import { rewordSentence } from '../../../../src/infra/render/overview/view.ts';
-import { findClippedLabels, findOverlappingLabels } from '../../../support/sheet-layout.ts';
+import { findClippedLabels, findOverlappingLabels } from '../../../support/diagrams/sheet-layout.ts';
 
 const PHONE_WIDTH_PX = 350;
 const scenarios = await loadScenarios();

@@ -7,7 +7,7 @@ import {
   sanitizeLabel,
   truncateToWidth,
 } from '../../../../src/infra/render/text-metrics.ts';
-import { measureFonts } from '../../../support/measure-fonts.ts';
+import { measureFonts } from '../../../support/diagrams/measure-fonts.ts';
 
 beforeAll(() => {
   configureFonts();

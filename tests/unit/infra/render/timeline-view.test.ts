@@ -6,14 +6,14 @@ import {
 } from '../../../../src/infra/render/timeline/messages.ts';
 import { computeValueTicks } from '../../../../src/infra/render/timeline/tracks.ts';
 import { buildTimelineView, MAX_TIMELINE_LANES } from '../../../../src/infra/render/timeline/view.ts';
-import { formatTimelineView } from '../../../support/format-view.ts';
+import { formatTimelineView } from '../../../support/diagrams/format-view.ts';
 import {
   createAllFaultsRun,
   createPartitionRun,
   createStaleReadRun,
   raftPresentation,
-} from '../../../support/run-fixtures.ts';
-import { createPropertyResult, TraceBuilder } from '../../../support/trace.ts';
+} from '../../../support/simulation/run-fixtures.ts';
+import { createPropertyResult, TraceBuilder } from '../../../support/simulation/trace.ts';
 
 const getSnapshotPath = (name: string) => `../../../fixtures/timeline-views/${name}.txt`;
 

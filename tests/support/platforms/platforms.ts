@@ -1,0 +1,25 @@
+import { onTestFinished } from 'vitest';
+import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
+import type { Bot } from '../../../src/chat/adapter.ts';
+import type { TestChat } from '../../contracts/adapter.ts';
+import { startFakeDiscord } from '../discord/index.ts';
+import { silentLog } from '../runner/log.ts';
+import { startSlackOverSocket } from '../slack/start.ts';
+import { createBrowserFixture, createWebTestChat } from '../web/web-driver.ts';
+
+/** Functions that connect a bot to each platform's real client library for the duration of a test. */
+export const platformStarters: Record<string, (bot: Bot) => Promise<TestChat>> = {
+  async Discord(bot) {
+    const server = await startFakeDiscord();
+    onTestFinished(() => server.close());
+    const { apiUrl, token, guildId } = server;
+    const adapter = await startDiscordAdapter({ bot, log: silentLog, token, apiUrl, guildId });
+    return { adapter, person: (name) => server.person(name), close: () => adapter.close() };
+  },
+  Slack: startSlackOverSocket,
+  async 'the web app'(bot) {
+    const browser = await createBrowserFixture();
+    onTestFinished(() => browser.close());
+    return createWebTestChat(browser, await browser.serve(bot));
+  },
+};
