@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { getTopic } from '../../src/features/interview/agenda.ts';
 import mock from '../../src/features/interview/commands/index.ts';
 import { formatFactSubject } from '../../src/features/interview/conversation/facts.ts';
+import { getTopic } from '../../src/features/interview/preparation/agenda.ts';
 import {
   confirmEnd,
   getListedDesign,

@@ -16,8 +16,8 @@ import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
 import { Debrief, nameDebrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
+import { KitPane } from './GuidePane.tsx';
 import { InterviewDrawing } from './InterviewDrawing.tsx';
-import { KitPane } from './KitPane.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
 

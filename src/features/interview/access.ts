@@ -7,8 +7,8 @@ import type { ChannelRef } from '../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../content/problems/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from './actions.ts';
 import { getCardAudience } from './card/posts.ts';
-import { getCardPosts, isInterviewOver, isTeamInterview } from './interview.ts';
-import type { InterviewParticipant } from './participants.ts';
+import { getCardPosts, isInterviewOver, isTeamInterview } from './running/interview.ts';
+import type { InterviewParticipant } from './running/participants.ts';
 import type { InterviewContext, InterviewServices } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
 

@@ -20,7 +20,6 @@
  * 10. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
  */
 
-export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './agenda.ts';
 export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
 export { listFullStories } from './behavioral/full-stories.ts';
 export {
@@ -32,9 +31,10 @@ export {
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
-export { getElapsedMs, wasAbandoned } from './clock.ts';
 export { creditPartners } from './credit/conclude.ts';
 export { hasWholeStory, isDesignCompleted } from './credit/rules.ts';
-export { type InterviewState, isTeamInterview } from './interview.ts';
-export { DEFAULT_LEVEL, getTargetLevel } from './level.ts';
+export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './preparation/agenda.ts';
+export { DEFAULT_LEVEL, getTargetLevel } from './preparation/level.ts';
+export { getElapsedMs, wasAbandoned } from './running/clock.ts';
+export { type InterviewState, isTeamInterview } from './running/interview.ts';
 export type { InterviewServices, InterviewUnitSource } from './services.ts';

@@ -1,1 +1,1 @@
-export { interviewTextJobHandlers as interviewJobHandlers } from './text-handlers.ts';
+export { interviewTextJobHandlers as interviewJobHandlers } from './reading/text-handlers.ts';

@@ -4,7 +4,7 @@ import { requireDefined } from '@quorum/util';
 import type { Button, Reply } from '../../../src/chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../src/content/problems/index.ts';
 import { type ListedDesign, loadJudgedProblem } from '../../../src/content/problems/judged.ts';
-import { getTopic } from '../../../src/features/interview/agenda.ts';
+import { getTopic } from '../../../src/features/interview/preparation/agenda.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import type { FakePlatform } from '../group/chat.ts';
 import { TestUser } from './test-app.ts';

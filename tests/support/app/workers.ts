@@ -12,7 +12,7 @@ import { designTextJobHandlers } from '../../../src/features/design/text-handler
 import { examBudgetJob, examImageJob, examJudgeJob } from '../../../src/features/exam/jobs.ts';
 import { examTextJobHandlers } from '../../../src/features/exam/text-handlers.ts';
 import { probeDesignJob } from '../../../src/features/interview/jobs.ts';
-import { interviewTextJobHandlers } from '../../../src/features/interview/text-handlers.ts';
+import { interviewTextJobHandlers } from '../../../src/features/interview/reading/text-handlers.ts';
 import { puzzleJobHandlers } from '../../../src/features/puzzles/worker.ts';
 import {
   chooseRunsToCompareJob,

@@ -8,13 +8,13 @@ import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { AMAZON_ROUND, formatThreadSubject, listToldStories, updateAmazonPart } from '../behavioral/round.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import { loadDisplayNames } from '../display-names.ts';
-import { isTeamInterview } from '../interview.ts';
+import { assertThreadIsFree, findListeningLimit } from '../card/thread.ts';
+import { buildOpeningBlocks, createInterview, requireChosenProblem } from '../preparation/start.ts';
 import { warmUpMatching } from '../reading/index.ts';
+import { isTeamInterview } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-import { buildOpeningBlocks, createInterview, requireChosenProblem } from '../start.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { assertThreadIsFree, findListeningLimit } from '../thread.ts';
+import { loadDisplayNames } from '../views/display-names.ts';
 
 /**
  * Creates the interview if a move has just left the last story, and returns the updated round. Call it in that move's

@@ -6,8 +6,8 @@
 
 import type { Reply } from '../../../chat/index.ts';
 import { startBehavioralRound } from '../behavioral/commands.ts';
+import { buildAlreadyRunningReply } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
-import { buildAlreadyRunningReply } from '../start.ts';
 import type { RoundSetup } from '../store/lobbies.ts';
 
 /** The interviewers are learner ids. The reply has no thread if another interview would be in the design's way. */

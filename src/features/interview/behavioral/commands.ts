@@ -23,17 +23,17 @@ import { countDaysBetween } from '../../../lib/time/index.ts';
 import { buildInvitationReply, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
-import { recordFeedback, recordStart } from '../credit/actions.ts';
-import { concludeIfOver } from '../credit/conclude.ts';
-import type { InterviewContext, InterviewServices } from '../services.ts';
-import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   assertThreadIsFree,
   claimThread,
   createInterviewThread,
   findListeningLimit,
   isSameConversation,
-} from '../thread.ts';
+} from '../card/thread.ts';
+import { recordFeedback, recordStart } from '../credit/actions.ts';
+import { concludeIfOver } from '../credit/conclude.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   createRoundNotFoundError,
   joinRoundPolicy,

@@ -16,13 +16,18 @@ import { presentDesign, startDesignIfReached } from '../amazon/design.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
+import {
+  isStillInChannel,
+  postInInterviewThread,
+  shareMoveInThread,
+  UNREAD_TEXT_NOTICE,
+} from '../card/thread.ts';
 import { parseTypedControl } from '../conversation/typed-controls.ts';
 import { recordAction, recordAnswer } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
-import { loadDisplayNames } from '../display-names.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { isStillInChannel, postInInterviewThread, shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
+import { loadDisplayNames } from '../views/display-names.ts';
 import { createRoundNotFoundError, getRoundRole } from './access.ts';
 import { findModel, requestModelFollowUp } from './model.ts';
 import { findOpenModelFollowUp, getCurrentStory, isRoundOver, parseThreadSubject } from './round.ts';

@@ -18,8 +18,8 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import { formatHowToAnswer } from '../card/thread.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import { formatHowToAnswer } from '../thread.ts';
 import { buildEndQuestion } from '../views/end-confirmation.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';

@@ -17,7 +17,7 @@ import { buildVerdictBlocks, ORIGIN_LABELS } from '../../design/index.ts';
 import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import { findLatestSubmission, isVerdictHeld } from '../design/task.ts';
-import { isInterviewOver } from '../interview.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { buildAgendaSelect } from '../views/agenda.ts';

@@ -17,25 +17,31 @@ import { findInterviewProblem, type Problem } from '../../../content/problems/in
 import { isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { getSectionId, INTERVIEW_DURATION_MS, LEVEL_NAMES, listTopicIds, SECTIONS } from '../agenda.ts';
-import { isLastTopic } from '../checklist.ts';
-import { getTimeLeft } from '../clock.ts';
 import { formatGivens } from '../conversation/facts.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
 import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../design/task.ts';
-import { loadInterviewDisplayNames } from '../display-names.ts';
 import { loadInterviewDrawing } from '../drawing/load.ts';
-import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../interview.ts';
+import {
+  getSectionId,
+  INTERVIEW_DURATION_MS,
+  LEVEL_NAMES,
+  listTopicIds,
+  SECTIONS,
+} from '../preparation/agenda.ts';
+import { isLastTopic } from '../running/checklist.ts';
+import { getTimeLeft } from '../running/clock.ts';
+import { getCardPosts, type InterviewState, isTeamInterview, setCardPosts } from '../running/interview.ts';
 import {
   FEEDBACK_PERIOD_MS,
   FEEDBACK_REMINDER_MS,
   type InterviewParticipant,
   MAX_INTERVIEWERS,
   owesFeedback,
-} from '../participants.ts';
+} from '../running/participants.ts';
+import { isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { isBriefRevealed } from '../transitions.ts';
+import { loadInterviewDisplayNames } from '../views/display-names.ts';
 import {
   createAnswerButton,
   createButtonFactory,

@@ -17,17 +17,17 @@ import {
 } from '../../../chat/index.ts';
 import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { createInterviewNotFoundError } from '../access.ts';
-import { MAX_INTERVIEWERS } from '../participants.ts';
+import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
+import { type CardSource, hashBlocks, listCardBlocks, syncCard } from './live-card.ts';
+import type { CardPosts } from './posts.ts';
 import {
   formatHowToAnswer,
   type InterviewThreadOptions,
   isSameConversation,
   NO_THREAD_LIMIT,
   postInInterviewThread,
-} from '../thread.ts';
-import { type CardSource, hashBlocks, listCardBlocks, syncCard } from './live-card.ts';
-import type { CardPosts } from './posts.ts';
+} from './thread.ts';
 
 /** Makes the message that a thread hangs from its invitation. On every platform, a thread has the id of that message. */
 const addInvitation = (

@@ -15,9 +15,9 @@ import {
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
-import { loadDisplayNames } from '../display-names.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import { loadDisplayNames } from '../views/display-names.ts';
 import { buildMentionBlocks } from './invitation.ts';
 import { buildCardButtons, type CardSource } from './live-card.ts';
 import type { Card } from './posts.ts';

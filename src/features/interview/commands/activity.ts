@@ -3,8 +3,8 @@
 import { mapValues } from 'es-toolkit';
 import type { BoundAction } from '../../../bot/command.ts';
 import { findOwnParticipant } from '../access.ts';
-import { getTimeLeft, recordActivity } from '../clock.ts';
 import { recordAction } from '../credit/actions.ts';
+import { getTimeLeft, recordActivity } from '../running/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 
 type Actions = Record<string, BoundAction<InterviewServices>>;

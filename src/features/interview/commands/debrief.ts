@@ -25,14 +25,14 @@ import {
   buildTopicReview,
 } from '../debrief/view.ts';
 import { buildReviewTrace } from '../design/review.ts';
-import { getInterviewTitle, loadInterviewDisplayNames } from '../display-names.ts';
 import { loadInterviewDrawing } from '../drawing/load.ts';
 import { listFeedbackEntries } from '../feedback/view.ts';
-import { getModelReview, isInterviewOver } from '../interview.ts';
 import { computeModelReview } from '../interviewer/reply.ts';
+import { getModelReview, isInterviewOver } from '../running/interview.ts';
+import { listPointResults } from '../running/ticks.ts';
+import { saveMove, saveSlowUpdate } from '../running/turn.ts';
 import type { InterviewContext } from '../services.ts';
-import { listPointResults } from '../ticks.ts';
-import { saveMove, saveSlowUpdate } from '../turn.ts';
+import { getInterviewTitle, loadInterviewDisplayNames } from '../views/display-names.ts';
 import { buildComparison } from '../views/effects.ts';
 
 /** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */

@@ -10,10 +10,10 @@ import { loadFinishedInterview, loadInterview, requireInterviewProblem } from '.
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { loadDraftDrawing, loadInterviewDrawing } from '../drawing/load.ts';
 import { buildAttachmentLinks, buildDrawingBlocks, buildDrawingComparison } from '../drawing/views.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../general-problems.ts';
-import { isInterviewOver } from '../interview.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
+import { requireProblem } from '../preparation/start.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-import { requireProblem } from '../start.ts';
 
 const EMPTY_TEXT = 'The whiteboard is empty.';
 

@@ -25,14 +25,14 @@ import {
 import { loadInterview } from '../access.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { listEstimates, SECTIONS } from '../agenda.ts';
 import { formatList } from '../conversation/facts.ts';
 import { describeFigureFormat } from '../conversation/figures.ts';
 import { loadDesignDraft, saveEnteredDesign } from '../design/draft.ts';
 import { getLoadedTask, isVerdictHeld, NOTATION_BUTTON, requireRevealedTask } from '../design/task.ts';
+import { listEstimates, SECTIONS } from '../preparation/agenda.ts';
+import { CLOSED_READBACK_MESSAGE } from '../running/state-machine.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewContext } from '../services.ts';
-import { CLOSED_READBACK_MESSAGE } from '../state-machine.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
 import { playMove } from './moves.ts';
 
 const MAX_QUESTION_LENGTH = 500;

@@ -9,17 +9,17 @@ import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import { REVIEW_TRACE_CUE_ID } from '../cues.ts';
+import { postInInterviewThread } from '../card/thread.ts';
 import { buildReviewTrace } from '../design/review.ts';
-import { formatReplyText } from '../effects.ts';
-import { isInterviewOver } from '../interview.ts';
-import { buildInterviewerGuide, buildInterviewerKit } from '../kit.ts';
+import { REVIEW_TRACE_CUE_ID } from '../guide/cues.ts';
+import { buildInterviewerGuide, buildInterviewerKit } from '../guide/guide.ts';
+import { assertCanReadAnswer } from '../preparation/sketch.ts';
+import { formatReplyText } from '../running/effects.ts';
+import { isInterviewOver } from '../running/interview.ts';
+import type { InterviewMove } from '../running/state-machine.ts';
+import { saveMove } from '../running/turn.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanReadAnswer } from '../sketch.ts';
-import type { InterviewMove } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { postInInterviewThread } from '../thread.ts';
-import { saveMove } from '../turn.ts';
 import { buildInterviewerBlocks, playMove } from './moves.ts';
 
 /** Once the interview is over, a topic's points come with the way to give feedback. */

@@ -27,7 +27,6 @@ import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
 import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
 import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
-import { endRoundsInRemovedChannels } from '../bot-removed.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
@@ -38,11 +37,12 @@ import { interviewEachOther, openLobby, requestRound, swapRoles } from '../lobby
 import { completeProblem, problemChoiceHandlers } from '../lobby/problem-choice.ts';
 import { findRoundKind, MAX_OWN_QUESTION_LENGTH, ROUND_OPTIONS } from '../lobby/rounds.ts';
 import { advanceLobbies, closeLobbiesInRemovedChannels } from '../lobby/tick.ts';
+import { requireProblem } from '../preparation/start.ts';
+import { endRoundsInRemovedChannels } from '../running/bot-removed.ts';
+import type { InterviewControlAction } from '../running/state-machine.ts';
+import { tickActiveInterviews } from '../running/timekeeper.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewServices } from '../services.ts';
-import { requireProblem } from '../start.ts';
-import type { InterviewControlAction } from '../state-machine.ts';
-import { tickActiveInterviews } from '../timekeeper.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../turn.ts';
 import { recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
@@ -106,7 +106,7 @@ const defineProblemOption = (description: string) =>
     .meta({ hasAutocomplete: true, takesFollowingWords: true, takesPhrase: true });
 
 /**
- * `/mock`. `../start.ts` begins an interview, `moves.ts` handles each move, and `debrief.ts` shows the
+ * `/mock`. `../preparation/start.ts` begins an interview, `moves.ts` handles each move, and `debrief.ts` shows the
  * result.
  */
 const mockCommand: Command<InterviewServices> = defineCommandGroup({

@@ -26,11 +26,11 @@ import { buildFigureBlock } from '../../course/index.ts';
 import { askAboutReservedAnswer, isAnswerReserved, presentListedDesign } from '../../design/index.ts';
 import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
-import { LEVEL_NAMES } from '../agenda.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../general-problems.ts';
+import { LEVEL_NAMES } from '../preparation/agenda.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
+import { assertCanReadAnswer, revealModelAnswer } from '../preparation/sketch.ts';
+import { requireProblem } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanReadAnswer, revealModelAnswer } from '../sketch.ts';
-import { requireProblem } from '../start.ts';
 
 /** These sections describe the problem and not its solution. */
 const PROBLEM_SECTIONS: readonly ModelAnswerSection[] = ['Requirements', 'Estimates'];

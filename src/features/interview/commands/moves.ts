@@ -27,25 +27,23 @@ import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.t
 import { endBehavioralRound } from '../behavioral/commands.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
+import { isStillInChannel, shareMoveInThread, UNREAD_TEXT_NOTICE } from '../card/thread.ts';
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt } from '../feedback/form.ts';
+import { buildInterviewerGuide } from '../guide/guide.ts';
+import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
+import { canReadAnswer } from '../preparation/sketch.ts';
 import {
   getPosition,
   type InterviewState,
   isInterviewOver,
   isLedByQuorum,
   isTeamInterview,
-} from '../interview.ts';
-import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
-import { buildInterviewerGuide } from '../kit.ts';
-import type { InterviewContext } from '../services.ts';
-import { canReadAnswer } from '../sketch.ts';
-import { assertCanMove } from '../state-machine.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
-import { isStillInChannel, shareMoveInThread, UNREAD_TEXT_NOTICE } from '../thread.ts';
+} from '../running/interview.ts';
+import { assertCanMove } from '../running/state-machine.ts';
 import {
   MAX_INTERVIEW_ANSWER_LENGTH,
   type RequestedMove,
@@ -53,7 +51,9 @@ import {
   type TurnResult,
   takeMessage,
   takeQuestion,
-} from '../turn.ts';
+} from '../running/turn.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 import { showEffects } from '../views/effects.ts';
 import { buildEndQuestion } from '../views/end-confirmation.ts';
 import {

@@ -14,11 +14,11 @@ import {
 } from '../card/interview-card.ts';
 import { buildMentionBlocks, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
+import { postInInterviewThread } from '../card/thread.ts';
 import { recordJoin } from '../credit/actions.ts';
-import { getFormat, isInterviewOver } from '../interview.ts';
+import { getFormat, isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { postInInterviewThread } from '../thread.ts';
 import { createButtonFactory } from '../views/interview.ts';
 import { playMove } from './moves.ts';
 

@@ -6,14 +6,14 @@ import { buttons, footnote, heading, privateReply, type Reply, text } from '../.
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { loadInterview, requireInterviewProblem } from '../access.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
-import { chooseDeepDives } from '../agenda.ts';
 import type { SheetPage } from '../api.ts';
-import { createInterviewState } from '../interview.ts';
 import { loadLobby } from '../lobby/access.ts';
+import { chooseDeepDives } from '../preparation/agenda.ts';
+import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../preparation/sheet.ts';
+import { revealModelAnswer } from '../preparation/sketch.ts';
+import { MAX_REMEMBERED_INTERVIEWS } from '../preparation/start.ts';
+import { createInterviewState } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../sheet.ts';
-import { revealModelAnswer } from '../sketch.ts';
-import { MAX_REMEMBERED_INTERVIEWS } from '../start.ts';
 import { recordPress } from './activity.ts';
 
 /** @throws UserError if the reader is being interviewed on the same problem. */

@@ -21,15 +21,15 @@ import { getSketchDraftName } from '../../../lib/drafts.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { loadDraftDrawing } from '../drawing/load.ts';
 import { buildDrawingComparison } from '../drawing/views.ts';
-import type { InterviewContext } from '../services.ts';
 import {
   assertCanReadAnswer,
   describeSketchTask,
   finishSketch,
   listSketchPoints,
   revealModelAnswer,
-} from '../sketch.ts';
-import { requireProblem } from '../start.ts';
+} from '../preparation/sketch.ts';
+import { requireProblem } from '../preparation/start.ts';
+import type { InterviewContext } from '../services.ts';
 
 /** Notes from a browser can be far longer than a message. */
 const MAX_SHOWN_NOTES_LENGTH = 1500;

@@ -16,13 +16,13 @@ import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
 import { describeOutcome } from '../credit/outcome.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
-import { getInterviewTitle } from '../display-names.ts';
-import { isInterviewOver, isTeamInterview } from '../interview.ts';
+import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
+import { assertCanMove } from '../running/state-machine.ts';
+import { formatPrompt } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanMove } from '../state-machine.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { formatPrompt } from '../transitions.ts';
+import { getInterviewTitle } from '../views/display-names.ts';
 import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
 
 const MAX_SELECT_OPTIONS = 25;

@@ -2,7 +2,7 @@
  * Debounces a language model's replies. People often write several short messages in a row, so each is saved
  * immediately and all are answered together after a pause.
  */
-import type { InterviewState } from '../interview.ts';
+import type { InterviewState } from '../running/interview.ts';
 
 /**
  * The interviewer waits longer after a message that looks unfinished, because the next line takes a few

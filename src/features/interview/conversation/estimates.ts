@@ -2,8 +2,8 @@
 
 import { capitalize } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { listEstimates } from '../agenda.ts';
-import { prependEffects, say, type Transition } from '../effects.ts';
+import { listEstimates } from '../preparation/agenda.ts';
+import { prependEffects, say, type Transition } from '../running/effects.ts';
 import {
   type EstimateResult,
   getDiscussion,
@@ -11,8 +11,8 @@ import {
   type InterviewState,
   isLedByQuorum,
   updateDiscussion,
-} from '../interview.ts';
-import { askNextTopic } from '../transitions.ts';
+} from '../running/interview.ts';
+import { askNextTopic } from '../running/transitions.ts';
 import { cleanQuote, formatList } from './facts.ts';
 import { ESTIMATE_TOLERANCE, isFigureRight } from './figures.ts';
 

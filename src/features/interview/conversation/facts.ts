@@ -3,10 +3,10 @@
 import { capitalize, joinWithAnd, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { difference, union, uniq, zip } from 'es-toolkit';
 import type { Problem } from '../../../content/problems/index.ts';
-import { getTopic } from '../agenda.ts';
-import { say, type Transition } from '../effects.ts';
-import type { InterviewState } from '../interview.ts';
+import { getTopic } from '../preparation/agenda.ts';
 import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
+import { say, type Transition } from '../running/effects.ts';
+import type { InterviewState } from '../running/interview.ts';
 
 const MAX_QUOTE_LENGTH = 300;
 /** The lookup can miss a fact that the sheet has, so this doesn't claim that there is none. */

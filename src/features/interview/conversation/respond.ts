@@ -5,8 +5,8 @@
 
 import { InvalidInputError } from '@quorum/util';
 import type { Problem } from '../../../content/problems/index.ts';
-import { getTopic, listHints } from '../agenda.ts';
-import { prependEffects, say, type Transition } from '../effects.ts';
+import { getTopic, listHints } from '../preparation/agenda.ts';
+import { prependEffects, say, type Transition } from '../running/effects.ts';
 import {
   getDiscussion,
   getPosition,
@@ -14,15 +14,15 @@ import {
   isLedByQuorum,
   type PushbackDismissal,
   updateDiscussion,
-} from '../interview.ts';
-import { recordOwnTicks } from '../ticks.ts';
+} from '../running/interview.ts';
+import { recordOwnTicks } from '../running/ticks.ts';
 import {
   ask,
   askNextTopic,
   offerDeepDives,
   revealTraceAndResume,
   startSelfAssessment,
-} from '../transitions.ts';
+} from '../running/transitions.ts';
 import { checkEstimates } from './estimates.ts';
 import { answerQuestions } from './facts.ts';
 

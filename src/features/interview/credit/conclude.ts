@@ -3,7 +3,7 @@
 import type { Learner } from '../../../infra/db/index.ts';
 import { recordAchievement, recordPractice } from '../../practice/index.ts';
 import { recordDeepDiveResults } from '../debrief/results.ts';
-import { beganAsTeam } from '../interview.ts';
+import { beganAsTeam } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRepository } from '../store/interviews.ts';

@@ -1,8 +1,8 @@
 /** Presents a design interview, a behavioral round and the two halves of an Amazon round alike. */
 
 import { isRoundOver } from '../behavioral/round.ts';
-import { getElapsedMs, wasAbandoned } from '../clock.ts';
-import { isInterviewOver, isTeamInterview } from '../interview.ts';
+import { getElapsedMs, wasAbandoned } from '../running/clock.ts';
+import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';

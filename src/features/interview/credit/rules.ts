@@ -2,10 +2,10 @@
 
 import { MINUTE_MS } from '@quorum/util';
 import { TEAM_INTERVIEW_MINUTES } from '../../leaderboard/index.ts';
-import { listTopicIds } from '../agenda.ts';
 import { type BehavioralRoundState, listToldStories } from '../behavioral/round.ts';
 import { isFullLength } from '../behavioral/state-machine.ts';
-import { getDiscussion, type InterviewState, wasDiscussed } from '../interview.ts';
+import { listTopicIds } from '../preparation/agenda.ts';
+import { getDiscussion, type InterviewState, wasDiscussed } from '../running/interview.ts';
 import type { Attendance } from '../store/attendance.ts';
 
 export const TEAM_RULE_TEXT = `A team interview counts only if it lasts at least ${TEAM_INTERVIEW_MINUTES} minutes, and an interviewer presses a button, writes or gives feedback.`;

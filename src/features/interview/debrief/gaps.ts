@@ -2,9 +2,9 @@
 
 import { sortBy } from 'es-toolkit';
 import type { InterviewLevel, Problem } from '../../../content/problems/index.ts';
-import { describeExpectations } from '../agenda.ts';
-import type { InterviewState } from '../interview.ts';
-import { listPointResults, type PointResult } from '../ticks.ts';
+import { describeExpectations } from '../preparation/agenda.ts';
+import type { InterviewState } from '../running/interview.ts';
+import { listPointResults, type PointResult } from '../running/ticks.ts';
 
 /** `dive` stands for every deep dive that isn't named. */
 const TOPICS_BY_COST = [

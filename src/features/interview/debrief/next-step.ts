@@ -12,10 +12,10 @@ import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { getModelReview } from '../interview.ts';
+import { getModelReview } from '../running/interview.ts';
+import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { hasDesignTask } from '../transitions.ts';
 import { findCostliestGap, rankPointResults } from './gaps.ts';
 
 interface NextStep {

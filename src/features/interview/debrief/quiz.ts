@@ -13,9 +13,9 @@ import { loadFinishedInterview, requireInterviewProblem } from '../access.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { findLatestSubmission } from '../design/task.ts';
 import { probeDesignJob } from '../jobs.ts';
+import { listPointResults } from '../running/ticks.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { listPointResults } from '../ticks.ts';
 
 interface QuizQuestion {
   readonly prompt: string;

@@ -2,11 +2,11 @@
 
 import { findTopic, getProblemCatalog, type Problem, type Topic } from '../../../content/problems/index.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../practice/index.ts';
-import { listTopicIds } from '../agenda.ts';
-import { type InterviewState, isInterviewOver } from '../interview.ts';
+import { listTopicIds } from '../preparation/agenda.ts';
+import { type InterviewState, isInterviewOver } from '../running/interview.ts';
+import { countRevisions, listPointResults } from '../running/ticks.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { countRevisions, listPointResults } from '../ticks.ts';
 
 export const listAskedTopics = (interview: InterviewState, problem: Problem): Topic[] =>
   listTopicIds(interview).flatMap((id) => (interview.discussions[id] && findTopic(problem, id)) ?? []);

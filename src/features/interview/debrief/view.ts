@@ -18,7 +18,6 @@ import {
 import { buildJudgeText, type DesignSubmission } from '../../design/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatPoint, getTopicTitle, LEVEL_NAMES, listEstimates, OPENING_TOPIC_IDS } from '../agenda.ts';
 import { buildStoryDebrief } from '../amazon/debrief.ts';
 import { formatFactSubject } from '../conversation/facts.ts';
 import { isCompleted } from '../credit/outcome.ts';
@@ -27,13 +26,20 @@ import { summarizeVerdict } from '../design/task.ts';
 import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
 import { isFeedbackClosed } from '../feedback/follow-up.ts';
 import { buildFeedbackBlocks } from '../feedback/view.ts';
-import { NO_VETTED_ANSWER_TEXT } from '../general-problems.ts';
-import { getModelReview, type InterviewState, isTeamInterview } from '../interview.ts';
-import { owesFeedback } from '../participants.ts';
+import {
+  formatPoint,
+  getTopicTitle,
+  LEVEL_NAMES,
+  listEstimates,
+  OPENING_TOPIC_IDS,
+} from '../preparation/agenda.ts';
+import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
+import { getModelReview, type InterviewState, isTeamInterview } from '../running/interview.ts';
+import { owesFeedback } from '../running/participants.ts';
+import { canSelfAssess } from '../running/state-machine.ts';
+import type { PointResult } from '../running/ticks.ts';
 import type { InterviewContext } from '../services.ts';
-import { canSelfAssess } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import type { PointResult } from '../ticks.ts';
 import { buildComparison } from '../views/effects.ts';
 import { buildTickControls, createButtonFactory } from '../views/interview.ts';
 import { describeBar, findCostliestGap, rankPointResults } from './gaps.ts';

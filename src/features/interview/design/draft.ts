@@ -5,7 +5,7 @@ import { saveChatDraftOrWarn } from '../../../bot/form-drafts.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import type { DesignDraft } from '../api.ts';
-import { isInterviewOver } from '../interview.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 

@@ -23,12 +23,12 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
 import { breakLinks, type DesignSubmission, prepareSubmission, saveDesign } from '../../design/index.ts';
 import { requireInterviewProblem } from '../access.ts';
-import { type InterviewState, isInterviewOver } from '../interview.ts';
 import { findMistakesJob } from '../jobs.ts';
+import { type InterviewState, isInterviewOver } from '../running/interview.ts';
+import { assertCanEnterDesign, type EnterDesignMove } from '../running/state-machine.ts';
+import { isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanEnterDesign, type EnterDesignMove } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { isBriefRevealed } from '../transitions.ts';
 import { formatChallenge } from './challenge.ts';
 
 export interface DesignTask {

@@ -4,9 +4,9 @@ import { hashDraftText } from '../../../bot/form-drafts.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { formatTranslationQuestions, type ReviewedTranslation } from '../../design/index.ts';
 import { describeDrawingForModel } from '../drawing/load.ts';
-import { isTeamInterview } from '../interview.ts';
+import { isTeamInterview } from '../running/interview.ts';
+import { assertCanEnterDesign, type InterviewMove } from '../running/state-machine.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
 import { loadDesignTask } from './task.ts';
 

@@ -2,7 +2,7 @@
 
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { type Drawing, describeDrawing, getDrawing } from '../../../lib/drawing.ts';
-import { isInterviewOver } from '../interview.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 

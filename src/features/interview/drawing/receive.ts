@@ -10,11 +10,11 @@ import { CHAT_DRAWING_FILES, looksLikeDrawing } from '../../../drawings/formats.
 import { EMPTY_WHITEBOARD, getInterviewDraftName } from '../../../lib/drafts.ts';
 import { getDrawing } from '../../../lib/drawing.ts';
 import { buildJudgeText } from '../../design/index.ts';
-import { recordActivity } from '../clock.ts';
-import { isInterviewOver, isTeamInterview } from '../interview.ts';
 import { readDrawingJob } from '../jobs.ts';
+import { recordActivity } from '../running/clock.ts';
+import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
+import { assertCanMove } from '../running/state-machine.ts';
 import type { InterviewContext } from '../services.ts';
-import { assertCanMove } from '../state-machine.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/interview.ts';
 import { replaceImportedDrawing } from './revise.ts';

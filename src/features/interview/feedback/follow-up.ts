@@ -3,8 +3,8 @@
 import { MINUTE_MS, WEEK_MS } from '@quorum/util';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import type { InterviewState } from '../interview.ts';
-import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../participants.ts';
+import type { InterviewState } from '../running/interview.ts';
+import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 

@@ -4,10 +4,10 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { loadInterviewDisplayNames } from '../display-names.ts';
-import { listReadableFeedback } from '../participants.ts';
+import { listReadableFeedback } from '../running/participants.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import { loadInterviewDisplayNames } from '../views/display-names.ts';
 
 /** Returns what the requester may read, in plain text. */
 async function loadFeedback(record: InterviewRecord, context: InterviewContext) {

@@ -7,10 +7,10 @@
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
 import { sanitizeTurnText } from '../../../infra/llm/interviewer-model.ts';
-import { getTopic, listAllTopicIds, listTopicIds } from '../agenda.ts';
 import { cleanQuote } from '../conversation/facts.ts';
-import { getDiscussion, updateDiscussion } from '../interview.ts';
+import { getTopic, listAllTopicIds, listTopicIds } from '../preparation/agenda.ts';
 import { countWords } from '../reading/sentences.ts';
+import { getDiscussion, updateDiscussion } from '../running/interview.ts';
 import { containsQuote } from './quotes.ts';
 import { markPushback, nextQuestion } from './topics.ts';
 import type { InterviewerAction } from './working-copy.ts';

@@ -2,6 +2,9 @@
 
 import { formatVerdict } from '@quorum/judge/report';
 import type { Problem, Topic } from '../../../content/problems/index.ts';
+import { formatList } from '../conversation/facts.ts';
+import { findLatestSubmission, loadDesignTask } from '../design/task.ts';
+import { describeDrawingForModel } from '../drawing/load.ts';
 import {
   describeExpectations,
   formatPoint,
@@ -10,15 +13,12 @@ import {
   listEstimates,
   listMisconceptions,
   listTopicIds,
-} from '../agenda.ts';
-import { findNextTopicId, isTopicOpen } from '../checklist.ts';
-import { formatList } from '../conversation/facts.ts';
-import { findLatestSubmission, loadDesignTask } from '../design/task.ts';
-import { describeDrawingForModel } from '../drawing/load.ts';
-import { getDiscussion, type InterviewState, isInterviewOver } from '../interview.ts';
+} from '../preparation/agenda.ts';
+import { findNextTopicId, isTopicOpen } from '../running/checklist.ts';
+import { getDiscussion, type InterviewState, isInterviewOver } from '../running/interview.ts';
+import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { hasDesignTask } from '../transitions.ts';
 import { formatInterviewTimeLeft } from '../views/interview.ts';
 
 export const INTERVIEWER_INSTRUCTIONS = `You are a senior engineer who is conducting a system design interview. Quorum gives you the facts, the agenda, the clock and the judge's verdicts, and you can change none of them. The conversation is yours.

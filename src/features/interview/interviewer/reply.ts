@@ -14,22 +14,22 @@ import {
 } from '../../../infra/llm/interviewer-model.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { requestTranslation } from '../../design/index.ts';
-import { getTopic } from '../agenda.ts';
-import { addTime } from '../clock.ts';
 import { recordAnswer, respond } from '../conversation/respond.ts';
 import { createTranslationMove, loadTranslationSource } from '../design/translation.ts';
-import { prependEffects, say, type Transition } from '../effects.ts';
+import { getTopic } from '../preparation/agenda.ts';
+import { addTime } from '../running/clock.ts';
+import { prependEffects, say, type Transition } from '../running/effects.ts';
 import {
   getModelReview,
   type InterviewState,
   isInterviewOver,
   updateDiscussion,
   wasDiscussed,
-} from '../interview.ts';
+} from '../running/interview.ts';
+import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../running/state-machine.ts';
+import { revealTrace } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
-import { applyInterviewMove, assertCanEnterDesign, type InterviewMove } from '../state-machine.ts';
 import { type InterviewRecord, listCandidateMessages } from '../store/interviews.ts';
-import { revealTrace } from '../transitions.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from './actions.ts';
 import { describeDesign, formatBrief, formatStatus, INTERVIEWER_INSTRUCTIONS } from './brief.ts';
 import { addTestOffer, TEST_REQUEST } from './test-offer.ts';

@@ -1,10 +1,10 @@
 /** Offers to have the judge test a design that was described to a model. Quorum does this, because a model may forget to. */
 
 import type { Problem } from '../../../content/problems/index.ts';
-import { say, type Transition } from '../effects.ts';
-import { getDiscussion, type InterviewState, isInterviewOver } from '../interview.ts';
 import { countWords } from '../reading/sentences.ts';
-import { hasDesignTask } from '../transitions.ts';
+import { say, type Transition } from '../running/effects.ts';
+import { getDiscussion, type InterviewState, isInterviewOver } from '../running/interview.ts';
+import { hasDesignTask } from '../running/transitions.ts';
 
 /** A shorter answer is only the start of a description, unless the interview has gone on to another topic. */
 const MIN_DESCRIPTION_WORDS = 40;

@@ -2,10 +2,10 @@
 
 import { InvalidInputError } from '@quorum/util';
 import * as z from 'zod';
-import { getTopic, listAllTopicIds, OPENING_TOPIC_IDS } from '../agenda.ts';
 import { dismissPushback, recordAnswer } from '../conversation/respond.ts';
-import { type InterviewState, isInterviewOver, wasDiscussed } from '../interview.ts';
-import { openNextTopic, openTopic, revealReviewTrace } from '../transitions.ts';
+import { getTopic, listAllTopicIds, OPENING_TOPIC_IDS } from '../preparation/agenda.ts';
+import { type InterviewState, isInterviewOver, wasDiscussed } from '../running/interview.ts';
+import { openNextTopic, openTopic, revealReviewTrace } from '../running/transitions.ts';
 import type { InterviewerAction, WorkingCopy } from './working-copy.ts';
 
 /** @throws InvalidInputError if the interview is over, or if its agenda has no such topic. */

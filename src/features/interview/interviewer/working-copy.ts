@@ -1,7 +1,7 @@
 import type * as z from 'zod';
 import type { Problem } from '../../../content/problems/index.ts';
-import type { InterviewEffect } from '../effects.ts';
-import type { InterviewState } from '../interview.ts';
+import type { InterviewEffect } from '../running/effects.ts';
+import type { InterviewState } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 
 /** A copy of an interview. Actions change it, and their caller saves it. */

@@ -1,8 +1,8 @@
 import type { Reply } from '../../../chat/index.ts';
 import { startAmazonRound } from '../amazon/start.ts';
 import { startBehavioralRound } from '../behavioral/commands.ts';
+import { startInterview } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
-import { startInterview } from '../start.ts';
 import type { RoundSetup } from '../store/lobbies.ts';
 
 /**

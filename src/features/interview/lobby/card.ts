@@ -13,14 +13,14 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
-import { LEVEL_NAMES } from '../agenda.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import type { CardSource } from '../card/live-card.ts';
-import { getProblemTitle, loadDisplayNames } from '../display-names.ts';
-import { MAX_INTERVIEWERS } from '../participants.ts';
+import { LEVEL_NAMES } from '../preparation/agenda.ts';
+import { createSheetButton } from '../preparation/sheet.ts';
+import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
-import { createSheetButton } from '../sheet.ts';
 import type { Lobby, LobbyNewsKind, RoundSetup } from '../store/lobbies.ts';
+import { getProblemTitle, loadDisplayNames } from '../views/display-names.ts';
 import { isSharedPlace } from './access.ts';
 import { lobbyActions } from './actions.ts';
 import { getClosingTime, isOpenStage, listPeople, needsProblem } from './lifecycle.ts';

@@ -12,8 +12,8 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
+import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
-import { createSheetButton } from '../sheet.ts';
 import type { Lobby, LobbyNotice } from '../store/lobbies.ts';
 import { lobbyActions } from './actions.ts';
 import { createCalendarFile } from './calendar.ts';

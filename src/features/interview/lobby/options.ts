@@ -4,7 +4,7 @@ import { UserError } from '../../../bot/command.ts';
 import { findProblemByName } from '../../../content/problems/index.ts';
 import { requirePrinciple } from '../behavioral/commands.ts';
 import { MENTION_PATTERN } from '../card/invitation.ts';
-import { createOwnQuestion, findProblemChoice } from '../general-problems.ts';
+import { createOwnQuestion, findProblemChoice } from '../preparation/general-problems.ts';
 import type { InterviewContext } from '../services.ts';
 import type { RoundSetup } from '../store/lobbies.ts';
 import { findRoundKind, type RoundKind } from './rounds.ts';

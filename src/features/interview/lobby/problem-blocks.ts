@@ -7,9 +7,9 @@ import {
   PAST_PROJECT_ID,
 } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
-import { getProblemTitle } from '../display-names.ts';
-import { buildGeneralNotices } from '../general-problems.ts';
+import { buildGeneralNotices } from '../preparation/general-problems.ts';
 import type { Lobby } from '../store/lobbies.ts';
+import { getProblemTitle } from '../views/display-names.ts';
 import { lobbyActions } from './actions.ts';
 
 /** Builds all that the card says and offers about its problem, besides the title. It has at most one row of buttons. */

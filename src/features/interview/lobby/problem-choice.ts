@@ -12,8 +12,8 @@ import {
   type ProblemChoice,
 } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { LEVEL_NAMES } from '../agenda.ts';
-import { createOwnQuestion } from '../general-problems.ts';
+import { LEVEL_NAMES } from '../preparation/agenda.ts';
+import { createOwnQuestion } from '../preparation/general-problems.ts';
 import type { InterviewServices } from '../services.ts';
 import type { RoundSetup } from '../store/lobbies.ts';
 import { lobbyCandidatePolicy } from './access.ts';

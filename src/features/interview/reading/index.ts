@@ -3,8 +3,8 @@
 import type { Problem } from '../../../content/problems/index.ts';
 import type { EmbeddingModel } from '../../../infra/embeddings/index.ts';
 import type { JobRunner } from '../../../infra/workers/job.ts';
-import type { InterviewState } from '../interview.ts';
 import { listTextsToEmbedJob, type MessageReading, readMessageJob } from '../jobs.ts';
+import type { InterviewState } from '../running/interview.ts';
 import { listFactExamples } from './clarifying-questions.ts';
 import { embedTexts } from './similarity.ts';
 

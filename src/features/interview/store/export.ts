@@ -3,7 +3,7 @@ import { and, eq, isNotNull } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import { learnerTables } from '../../../infra/db/repositories/learners.ts';
 import type { DatabaseConnection } from '../../../infra/db/sql/index.ts';
-import { isInterviewOver } from '../interview.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import { behavioralTables } from './behavioral-rounds.ts';
 import { type InterviewRecord, interviewTables } from './interviews.ts';
 

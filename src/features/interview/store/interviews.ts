@@ -28,9 +28,9 @@ import {
 } from '../../../infra/db/sql/index.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { type Drawing, getDrawing } from '../../../lib/drawing.ts';
-import { formatReplyText, type InterviewEffect } from '../effects.ts';
-import { type InterviewState, isInterviewOver, isTeamInterview } from '../interview.ts';
-import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../participants.ts';
+import { formatReplyText, type InterviewEffect } from '../running/effects.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../running/interview.ts';
+import type { InterviewFeedback, InterviewParticipant, ParticipantRole } from '../running/participants.ts';
 
 export interface InterviewRecord {
   readonly id: number;

@@ -4,7 +4,7 @@ import { stripMarkdown, truncateAtWord } from '@quorum/util';
 import type { MessageBlock } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { listChecklist } from '../checklist.ts';
+import { listChecklist } from '../running/checklist.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Slack allows an option's label 75 characters. */

@@ -14,15 +14,15 @@ import {
 import { formatBlockquote } from '../../practice/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { formatPoint, getTopic } from '../agenda.ts';
 import { formatFactSubject } from '../conversation/facts.ts';
 import { buildReviewTrace } from '../design/review.ts';
 import { loadDesignTask, NOTATION_BUTTON, summarizeVerdict } from '../design/task.ts';
-import type { InterviewEffect } from '../effects.ts';
-import { getDiscussion, type InterviewState } from '../interview.ts';
+import { formatPoint, getTopic } from '../preparation/agenda.ts';
+import type { InterviewEffect } from '../running/effects.ts';
+import { getDiscussion, type InterviewState } from '../running/interview.ts';
+import type { TurnResult } from '../running/turn.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import type { TurnResult } from '../turn.ts';
 import { createButtonFactory, createResizeButtons } from './interview.ts';
 
 /** With the strong answer and the points, this still fits in one Discord message. */

@@ -14,15 +14,20 @@ import {
 import type { Problem, Topic } from '../../../content/problems/index.ts';
 import { APPLY_SIZES_LABEL, buildConfirmationButtons, type DesignSubmission } from '../../design/index.ts';
 import { mockInterviewActions } from '../actions.ts';
-import { getSectionId, getTopic, SECTIONS } from '../agenda.ts';
-import { isLastTopic } from '../checklist.ts';
-import { getTimeLeft } from '../clock.ts';
 import { canEnterFigures } from '../conversation/estimates.ts';
-import { getPosition, type InterviewState, isLedByQuorum, type PushbackDismissal } from '../interview.ts';
 import { canRequestTest } from '../interviewer/test-offer.ts';
-import type { InterviewControlAction } from '../state-machine.ts';
+import { getSectionId, getTopic, SECTIONS } from '../preparation/agenda.ts';
+import { isLastTopic } from '../running/checklist.ts';
+import { getTimeLeft } from '../running/clock.ts';
+import {
+  getPosition,
+  type InterviewState,
+  isLedByQuorum,
+  type PushbackDismissal,
+} from '../running/interview.ts';
+import type { InterviewControlAction } from '../running/state-machine.ts';
+import { hasDesignTask, isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { hasDesignTask, isBriefRevealed } from '../transitions.ts';
 import { buildAgendaSelect } from './agenda.ts';
 
 export const WHITEBOARD_HINT = markChatOnly(

@@ -3,9 +3,9 @@
 import { takeRightWhile } from 'es-toolkit';
 import { footnote, type MessageBlock, markChatOnly, text } from '../../../chat/index.ts';
 import { requireInterviewProblem } from '../access.ts';
-import { getPosition } from '../interview.ts';
+import { getPosition } from '../running/interview.ts';
+import { formatPrompt, isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewRecord, TranscriptLine } from '../store/interviews.ts';
-import { formatPrompt, isBriefRevealed } from '../transitions.ts';
 import { buildInterviewStatusBlocks } from './interview.ts';
 
 /** About this many messages push the buttons off a phone's screen. */

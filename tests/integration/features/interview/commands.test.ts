@@ -6,9 +6,9 @@ import type { Outbox } from '../../../../src/chat/adapter.ts';
 import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
-import { listEstimates } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { formatFactSubject } from '../../../../src/features/interview/conversation/facts.ts';
+import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   getProblem,
   getRequirement,

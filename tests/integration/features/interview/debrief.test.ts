@@ -1,7 +1,7 @@
 import { MINUTE_MS } from '@quorum/util';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
 import progress from '../../../../src/features/plan/commands/progress/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';

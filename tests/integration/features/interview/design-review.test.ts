@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
 import { mockInterviewActions } from '../../../../src/features/interview/actions.ts';
-import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   answerAndFinish,
   getProblem,

@@ -8,8 +8,8 @@ import settings from '../../../../src/features/account/commands/settings/index.t
 import design from '../../../../src/features/design/commands/index.ts';
 import type { InterviewRoom } from '../../../../src/features/interview/api.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { tickActiveInterviews } from '../../../../src/features/interview/timekeeper.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/turn.ts';
+import { tickActiveInterviews } from '../../../../src/features/interview/running/timekeeper.ts';
+import { MAX_INTERVIEW_ANSWER_LENGTH } from '../../../../src/features/interview/running/turn.ts';
 import { DRAFT_LIMITS, getInterviewDraftName } from '../../../../src/lib/drafts.ts';
 import { DRAWING_LIMITS, type Drawing, describeDrawing } from '../../../../src/lib/drawing.ts';
 import {

@@ -1,8 +1,8 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   answerAndFinish,
   getLiveCard,

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { encodeDiscordReply } from '../../../../adapters/discord/encode.ts';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic, listHints } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getTopic, listHints } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   getProblem,
   getRequirement,

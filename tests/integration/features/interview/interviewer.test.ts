@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { MINUTE_MS } from '@quorum/util';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic, listTopicIds } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { tickActiveInterviews } from '../../../../src/features/interview/timekeeper.ts';
+import { getTopic, listTopicIds } from '../../../../src/features/interview/preparation/agenda.ts';
+import { tickActiveInterviews } from '../../../../src/features/interview/running/timekeeper.ts';
 import {
   createInterviewerModel,
   type InterviewerModel,

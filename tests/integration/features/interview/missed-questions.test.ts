@@ -1,13 +1,16 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { listQuestionResults } from '../../../../src/features/interview/debrief/results.ts';
-import { createInterviewState, updateDiscussion } from '../../../../src/features/interview/interview.ts';
+import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
+import {
+  createInterviewState,
+  updateDiscussion,
+} from '../../../../src/features/interview/running/interview.ts';
 import {
   listPointResults,
   recordOwnTicks,
   recordPeerTick,
-} from '../../../../src/features/interview/ticks.ts';
+} from '../../../../src/features/interview/running/ticks.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../../src/features/practice/commands/review/index.ts';
 import {

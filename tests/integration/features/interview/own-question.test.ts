@@ -5,11 +5,11 @@ import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { getProblemCatalog } from '../../../../src/content/problems/index.ts';
 import design from '../../../../src/features/design/commands/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
 import {
   createOwnQuestion,
   NO_VETTED_ANSWER_TEXT,
-} from '../../../../src/features/interview/general-problems.ts';
-import { drawProblem } from '../../../../src/features/interview/lobby/choose-problem.ts';
+} from '../../../../src/features/interview/preparation/general-problems.ts';
 import {
   answerAndFinish,
   loadOwnInterview,

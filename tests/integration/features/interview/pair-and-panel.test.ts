@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { toPlainText } from '../../../../src/chat/index.ts';
-import { getTopic } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
+import { getTopic } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   getLiveCard,
   getProblem,

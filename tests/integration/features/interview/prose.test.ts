@@ -1,9 +1,9 @@
 /** Tests a candidate who talks as they would to a person, with no language model. */
 
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { getTopic, listEstimates } from '../../../../src/features/interview/agenda.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
 import { UNKNOWN_FACT_REPLY } from '../../../../src/features/interview/conversation/facts.ts';
+import { getTopic, listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   answerAndFinish,
   getProblem,

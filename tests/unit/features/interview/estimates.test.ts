@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { evaluateFormula, getProblemCatalog } from '../../../../src/content/problems/index.ts';
-import { listEstimates } from '../../../../src/features/interview/agenda.ts';
 import { isFigureRight } from '../../../../src/features/interview/conversation/figures.ts';
+import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
 import { getProblem } from '../../../support/app/interviews.ts';
 
 function check(id: string, name: string, input: string): boolean {

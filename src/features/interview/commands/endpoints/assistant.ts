@@ -16,12 +16,6 @@ import { buildDebriefBlocks } from '../../debrief/view.ts';
 import { requireRevealedTask } from '../../design/task.ts';
 import { describeDrawingForModel } from '../../drawing/load.ts';
 import { receiveDrawing } from '../../drawing/receive.ts';
-import {
-  assistantChoiceSchema,
-  buildGeneralNotices,
-  resolveAssistantChoice,
-} from '../../general-problems.ts';
-import { isInterviewOver } from '../../interview.ts';
 import { INTERVIEWER_ACTIONS, writeDebrief } from '../../interviewer/actions.ts';
 import type { AssistantAction } from '../../interviewer/assistant-action.ts';
 import {
@@ -32,11 +26,22 @@ import {
 } from '../../interviewer/brief.ts';
 import { addTestOffer } from '../../interviewer/test-offer.ts';
 import type { InterviewerAction, WorkingCopy } from '../../interviewer/working-copy.ts';
+import {
+  assistantChoiceSchema,
+  buildGeneralNotices,
+  resolveAssistantChoice,
+} from '../../preparation/general-problems.ts';
+import { startInterview } from '../../preparation/start.ts';
+import { isInterviewOver } from '../../running/interview.ts';
+import { endInterview } from '../../running/transitions.ts';
+import {
+  MAX_INTERVIEW_ANSWER_LENGTH,
+  saveSlowUpdate,
+  type TurnResult,
+  takeMessage,
+} from '../../running/turn.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
-import { startInterview } from '../../start.ts';
 import { type InterviewRecord, listCandidateMessages } from '../../store/interviews.ts';
-import { endInterview } from '../../transitions.ts';
-import { MAX_INTERVIEW_ANSWER_LENGTH, saveSlowUpdate, type TurnResult, takeMessage } from '../../turn.ts';
 import { showEffects } from '../../views/effects.ts';
 
 const TOOL_NAME = 'interviewer';

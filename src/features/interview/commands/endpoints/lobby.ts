@@ -5,22 +5,22 @@ import { canReadChannel } from '../../../../bot/access.ts';
 import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { isOpenWebChannel } from '../../access.ts';
-import { getSectionId, SECTIONS } from '../../agenda.ts';
 import type { InterviewApi, InterviewInvitation, InterviewSummary } from '../../api.ts';
 import { isListedAlone, summarizeRound } from '../../behavioral/history.ts';
 import { formatBehavioralRoomId, isRoundOver, parseThreadSubject } from '../../behavioral/round.ts';
-import { getTimeLeft } from '../../clock.ts';
 import { describeOutcome } from '../../credit/outcome.ts';
-import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '../../display-names.ts';
-import { getFormat, isInterviewOver, isTeamInterview } from '../../interview.ts';
-import { getTargetLevel } from '../../level.ts';
 import { formatLobbyTitle } from '../../lobby/card.ts';
 import { drawProblem } from '../../lobby/choose-problem.ts';
 import { isLobbyOpen, lacksChannel, listPeople } from '../../lobby/lifecycle.ts';
+import { getSectionId, SECTIONS } from '../../preparation/agenda.ts';
+import { getTargetLevel } from '../../preparation/level.ts';
+import { getTimeLeft } from '../../running/clock.ts';
+import { getFormat, isInterviewOver, isTeamInterview } from '../../running/interview.ts';
 import type { InterviewContext } from '../../services.ts';
 import type { Attendance } from '../../store/attendance.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
+import { getInterviewTitle, loadDisplayNames, loadInterviewDisplayNames } from '../../views/display-names.ts';
 
 const MAX_LISTED_INTERVIEWS = 50;
 

@@ -9,11 +9,11 @@ import {
 import { encodeImage } from '../../../../infra/render/index.ts';
 import type { ColorTheme } from '../../../../infra/render/palette.ts';
 import { getCurriculum, renderFigure } from '../../../course/index.ts';
-import { LEVEL_NAMES } from '../../agenda.ts';
 import type { ProblemAnswer, ProblemDetails, ProblemSummary } from '../../api.ts';
-import { isInterviewOver } from '../../interview.ts';
+import { LEVEL_NAMES } from '../../preparation/agenda.ts';
+import { listSketchPoints, revealModelAnswer } from '../../preparation/sketch.ts';
+import { isInterviewOver } from '../../running/interview.ts';
 import type { InterviewContext } from '../../services.ts';
-import { listSketchPoints, revealModelAnswer } from '../../sketch.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
 
 /** The count of attempts considers this many of the learner's latest interviews. */

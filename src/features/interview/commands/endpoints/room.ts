@@ -4,22 +4,22 @@ import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { requireInterviewProblem } from '../../access.ts';
 import { mockInterviewActions } from '../../actions.ts';
-import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../agenda.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
 import { getCurrentStory, isRoundOver, nameRound } from '../../behavioral/round.ts';
 import { describeStoryTime } from '../../behavioral/views.ts';
-import { listChecklist } from '../../checklist.ts';
-import { getElapsedMs } from '../../clock.ts';
 import { loadDesignDraft } from '../../design/draft.ts';
 import { findLatestSubmission, findRevealedTask, isVerdictHeld } from '../../design/task.ts';
-import { loadInterviewDisplayNames } from '../../display-names.ts';
-import { getFormat, isInterviewOver } from '../../interview.ts';
+import { getSectionId, LEVEL_NAMES, SECTIONS } from '../../preparation/agenda.ts';
+import { listChecklist } from '../../running/checklist.ts';
+import { getElapsedMs } from '../../running/clock.ts';
+import { getFormat, isInterviewOver } from '../../running/interview.ts';
+import type { RequestedMove } from '../../running/turn.ts';
 import type { InterviewContext } from '../../services.ts';
 import type { BehavioralRound } from '../../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import type { RequestedMove } from '../../turn.ts';
+import { loadInterviewDisplayNames } from '../../views/display-names.ts';
 import { playMove } from '../moves.ts';
 
 export async function describeRoom(

@@ -16,9 +16,9 @@ import {
 } from '../../../design/index.ts';
 import { requireInterviewProblem } from '../../access.ts';
 import { createTranslationMove, loadTranslationSource } from '../../design/translation.ts';
+import { saveMove } from '../../running/turn.ts';
 import type { InterviewContext, InterviewServices } from '../../services.ts';
 import type { InterviewRecord } from '../../store/interviews.ts';
-import { saveMove } from '../../turn.ts';
 import { showEffects } from '../../views/effects.ts';
 import { buildReadbackButtons } from '../../views/interview.ts';
 

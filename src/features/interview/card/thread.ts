@@ -1,9 +1,9 @@
 /** Checks what the bot can do in an interview's thread, and posts there from elsewhere. */
 
 import { createHash } from 'node:crypto';
-import { canReadChannel } from '../../bot/access.ts';
-import { UserError } from '../../bot/command.ts';
-import type { ListeningLimit } from '../../chat/adapter.ts';
+import { canReadChannel } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
+import type { ListeningLimit } from '../../../chat/adapter.ts';
 import {
   type ChannelRef,
   footnote,
@@ -13,14 +13,14 @@ import {
   type Reply,
   type ReplyThread,
   text,
-} from '../../chat/index.ts';
-import { retryOnDatabaseOutage } from '../../chat/outage.ts';
-import { PLATFORM_TRAITS } from '../../chat/platforms.ts';
-import { postOnce } from '../../chat/post-once.ts';
-import { isHoldingThread, parseThreadSubject } from './behavioral/round.ts';
-import { isInterviewOver } from './interview.ts';
-import type { InterviewContext } from './services.ts';
-import type { InterviewRecord } from './store/interviews.ts';
+} from '../../../chat/index.ts';
+import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import { postOnce } from '../../../chat/post-once.ts';
+import { isHoldingThread, parseThreadSubject } from '../behavioral/round.ts';
+import { isInterviewOver } from '../running/interview.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 
 export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean =>
   one.platform === other.platform &&

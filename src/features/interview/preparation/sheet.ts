@@ -2,9 +2,13 @@
 
 import { capitalize } from '@quorum/util';
 import { compact } from 'es-toolkit';
-import type { Button } from '../../chat/index.ts';
-import type { InterviewLevel, Problem, Topic } from '../../content/problems/index.ts';
-import { mockInterviewActions } from './actions.ts';
+import type { Button } from '../../../chat/index.ts';
+import type { InterviewLevel, Problem, Topic } from '../../../content/problems/index.ts';
+import { mockInterviewActions } from '../actions.ts';
+import type { SheetPage } from '../api.ts';
+import { EXPECTED_SCOPE, listStandardFollowUps } from '../behavioral/follow-ups.ts';
+import { formatList, listKeyFacts } from '../conversation/facts.ts';
+import type { InterviewState } from '../running/interview.ts';
 import {
   describeExpectations,
   formatPoint,
@@ -15,11 +19,7 @@ import {
   listMisconceptions,
   listTopicIds,
 } from './agenda.ts';
-import type { SheetPage } from './api.ts';
-import { EXPECTED_SCOPE, listStandardFollowUps } from './behavioral/follow-ups.ts';
-import { formatList, listKeyFacts } from './conversation/facts.ts';
 import { NO_VETTED_ANSWER_TEXT } from './general-problems.ts';
-import type { InterviewState } from './interview.ts';
 
 export type SheetSource = { readonly lobbyId: number } | { readonly interviewId: number };
 

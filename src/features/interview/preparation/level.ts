@@ -1,5 +1,5 @@
-import type { InterviewLevel } from '../../content/problems/index.ts';
-import type { Learner } from '../../infra/db/index.ts';
+import type { InterviewLevel } from '../../../content/problems/index.ts';
+import type { Learner } from '../../../infra/db/index.ts';
 
 /** A learner who has neither set a goal nor chosen a level is assumed to be preparing for SDE II. */
 export const DEFAULT_LEVEL = 3;

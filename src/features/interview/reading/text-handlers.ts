@@ -3,23 +3,23 @@
 import { readFlowDesign } from '@quorum/judge/notation';
 import { probeDesign } from '@quorum/judge/probes';
 import { requireDefined } from '@quorum/util';
-import { getProblemCatalog, type Problem } from '../../content/problems/index.ts';
-import { requireJudgedTarget } from '../../content/problems/judged-targets.ts';
-import { readDrawing } from '../../drawings/board.ts';
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
+import { requireJudgedTarget } from '../../../content/problems/judged-targets.ts';
+import { readDrawing } from '../../../drawings/board.ts';
 import {
   defineJobHandler,
   defineTextJobHandler,
   type JobHandler,
   type WorkerJobDescriptor,
-} from '../../infra/workers/job.ts';
+} from '../../../infra/workers/job.ts';
 import {
   findMistakesJob,
   listTextsToEmbedJob,
   probeDesignJob,
   readDrawingJob,
   readMessageJob,
-} from './jobs.ts';
-import { findClarifyingQuestions, listFactTexts } from './reading/clarifying-questions.ts';
+} from '../jobs.ts';
+import { findClarifyingQuestions, listFactTexts } from './clarifying-questions.ts';
 
 /** Loads the problem first, so that the time that takes is not blamed on the candidate's text. */
 function defineProblemHandler<Input extends { readonly problemId: string }, Output>(

@@ -4,12 +4,10 @@
  */
 
 import { InvalidInputError } from '@quorum/util';
-import type { Problem } from '../../content/problems/index.ts';
-import { findInterviewProblem, findTopic } from '../../content/problems/index.ts';
-import { getTopic } from './agenda.ts';
-import { extendClock, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
-import { canEnterFigures, checkEstimates, hasFiguresToCheck } from './conversation/estimates.ts';
-import { answerQuestions } from './conversation/facts.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { findInterviewProblem, findTopic } from '../../../content/problems/index.ts';
+import { canEnterFigures, checkEstimates, hasFiguresToCheck } from '../conversation/estimates.ts';
+import { answerQuestions } from '../conversation/facts.ts';
 import {
   dismissPushback,
   finishAnswer,
@@ -17,8 +15,12 @@ import {
   recordAnswer,
   recordPending,
   respond,
-} from './conversation/respond.ts';
-import { sayCue } from './cues.ts';
+} from '../conversation/respond.ts';
+import { sayCue } from '../guide/cues.ts';
+import { addTestOffer } from '../interviewer/test-offer.ts';
+import type { MessageReading } from '../jobs.ts';
+import { getTopic } from '../preparation/agenda.ts';
+import { extendClock, recordActivity, refundDowntime, setClockStatus } from './clock.ts';
 import { type InterviewEffect, prependEffects, say, type Transition } from './effects.ts';
 import {
   getCardPosts,
@@ -32,8 +34,6 @@ import {
   type Readback,
   setAwaiting,
 } from './interview.ts';
-import { addTestOffer } from './interviewer/test-offer.ts';
-import type { MessageReading } from './jobs.ts';
 import { recordOwnTicks, recordPeerTick } from './ticks.ts';
 import {
   askNextTopic,

@@ -3,13 +3,13 @@
  * field requires a migration.
  */
 
-import type { InterviewLevel } from '../../content/problems/index.ts';
-import type { TranslationReview } from '../design/index.ts';
-import type { InterviewMinutes } from './agenda.ts';
-import type { PushbackDismissal } from './api.ts';
-import type { CardPosts } from './card/posts.ts';
+import type { InterviewLevel } from '../../../content/problems/index.ts';
+import type { TranslationReview } from '../../design/index.ts';
+import type { PushbackDismissal } from '../api.ts';
+import type { CardPosts } from '../card/posts.ts';
+import type { InterviewMinutes } from '../preparation/agenda.ts';
+import type { ClarifyingQuestion } from '../reading/clarifying-questions.ts';
 import { type Clock, createClock } from './clock.ts';
-import type { ClarifyingQuestion } from './reading/clarifying-questions.ts';
 
 export interface InterviewState {
   readonly problem: string;

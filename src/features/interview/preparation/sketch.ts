@@ -5,14 +5,14 @@
  */
 
 import { compact, uniq } from 'es-toolkit';
-import { UserError } from '../../bot/command.ts';
-import { canOpenInBrowser } from '../../bot/links.ts';
-import { type AgendaQuestion, listAgendaQuestions, type Problem } from '../../content/problems/index.ts';
-import { describeAward } from '../leaderboard/index.ts';
-import { recordDeepDiveResult, recordFinishedProblem } from '../practice/index.ts';
-import type { SketchPoint, SketchTask } from './api.ts';
+import { UserError } from '../../../bot/command.ts';
+import { canOpenInBrowser } from '../../../bot/links.ts';
+import { type AgendaQuestion, listAgendaQuestions, type Problem } from '../../../content/problems/index.ts';
+import { describeAward } from '../../leaderboard/index.ts';
+import { recordDeepDiveResult, recordFinishedProblem } from '../../practice/index.ts';
+import type { SketchPoint, SketchTask } from '../api.ts';
+import type { InterviewContext } from '../services.ts';
 import { getTargetLevel } from './level.ts';
-import type { InterviewContext } from './services.ts';
 
 /** Two interviews on questions of their own share only the general probes, so they never conflict. */
 export const canReadAnswer = async (

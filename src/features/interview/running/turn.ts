@@ -4,25 +4,25 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
-import { UserError } from '../../bot/command.ts';
-import { createInterviewNotFoundError, loadInterview, requireInterviewProblem } from './access.ts';
-import { getRemainingReplyDelayMs } from './conversation/debounce.ts';
-import { recordAction, recordAnswer, recordFeedback } from './credit/actions.ts';
-import { applyUpdateAndConclude, concludeIfOver } from './credit/conclude.ts';
-import { saveEnteredDesign } from './design/draft.ts';
-import { type DesignEntry, findDesignInMessage, prepareDesign } from './design/task.ts';
-import type { InterviewEffect, Transition } from './effects.ts';
-import { type InterviewState, isTeamInterview } from './interview.ts';
-import { computeReply } from './interviewer/reply.ts';
-import { readCandidateMessage } from './reading/index.ts';
-import type { InterviewContext } from './services.ts';
-import { applyInterviewMove, type InterviewMove } from './state-machine.ts';
+import { UserError } from '../../../bot/command.ts';
+import { createInterviewNotFoundError, loadInterview, requireInterviewProblem } from '../access.ts';
+import { getRemainingReplyDelayMs } from '../conversation/debounce.ts';
+import { recordAction, recordAnswer, recordFeedback } from '../credit/actions.ts';
+import { applyUpdateAndConclude, concludeIfOver } from '../credit/conclude.ts';
+import { saveEnteredDesign } from '../design/draft.ts';
+import { type DesignEntry, findDesignInMessage, prepareDesign } from '../design/task.ts';
+import { computeReply } from '../interviewer/reply.ts';
+import { readCandidateMessage } from '../reading/index.ts';
+import type { InterviewContext } from '../services.ts';
 import {
   type InterviewRecord,
   listReplyEffects,
   type TranscriptLine,
   toReplyLines,
-} from './store/interviews.ts';
+} from '../store/interviews.ts';
+import type { InterviewEffect, Transition } from './effects.ts';
+import { type InterviewState, isTeamInterview } from './interview.ts';
+import { applyInterviewMove, type InterviewMove } from './state-machine.ts';
 
 /** A move as the user makes it, before their design has been judged. */
 export type RequestedMove = DesignEntry | Exclude<InterviewMove, { readonly type: 'enter-design' }>;

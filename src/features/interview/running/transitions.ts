@@ -1,8 +1,10 @@
 /** Moves an interview along its agenda, and words what is being asked. */
 
 import { InvalidInputError } from '@quorum/util';
-import type { Problem } from '../../content/problems/index.ts';
-import { listJudgedProblemIds } from '../../content/problems/judged.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import { listJudgedProblemIds } from '../../../content/problems/judged.ts';
+import { formatGivens, formatList } from '../conversation/facts.ts';
+import { sayQuestion } from '../guide/cues.ts';
 import {
   getSectionId,
   getTopic,
@@ -11,11 +13,9 @@ import {
   listMisconceptions,
   OPENING_TOPIC_IDS,
   SECTIONS,
-} from './agenda.ts';
+} from '../preparation/agenda.ts';
 import { findNextTopicId, isTopicOpen } from './checklist.ts';
 import { CLOSING_TEXT, type EndReason, stopClock, switchSection } from './clock.ts';
-import { formatGivens, formatList } from './conversation/facts.ts';
-import { sayQuestion } from './cues.ts';
 import { type InterviewEffect, prependEffects, say, type Transition } from './effects.ts';
 import {
   getDiscussion,

@@ -2,7 +2,7 @@
 
 import { capitalize, stripMarkdown, truncateAtWord } from '@quorum/util';
 import { chunk } from 'es-toolkit';
-import { fitButtonLabel } from '../../bot/links.ts';
+import { fitButtonLabel } from '../../../bot/links.ts';
 import {
   type Button,
   buttons,
@@ -11,10 +11,14 @@ import {
   type MessageBlock,
   markChatOnly,
   text,
-} from '../../chat/index.ts';
-import { breakLinks } from '../design/index.ts';
-import { findOwnParticipant, requireInterviewProblem } from './access.ts';
-import { mockInterviewActions } from './actions.ts';
+} from '../../../chat/index.ts';
+import { breakLinks } from '../../design/index.ts';
+import { findOwnParticipant, requireInterviewProblem } from '../access.ts';
+import { mockInterviewActions } from '../actions.ts';
+import type { GuideCue, InterviewerKit } from '../api.ts';
+import { formatList, listKeyFacts } from '../conversation/facts.ts';
+import { DISMISSAL_TEXTS } from '../conversation/respond.ts';
+import { findLatestSubmission, isVerdictHeld } from '../design/task.ts';
 import {
   formatPoint,
   getTopic,
@@ -23,25 +27,21 @@ import {
   listEstimates,
   listTopicIds,
   SECTIONS,
-} from './agenda.ts';
-import type { GuideCue, InterviewerKit } from './api.ts';
-import { isLastTopic, listChecklist } from './checklist.ts';
-import { formatList, listKeyFacts } from './conversation/facts.ts';
-import { DISMISSAL_TEXTS } from './conversation/respond.ts';
-import { listCues } from './cues.ts';
-import { findLatestSubmission, isVerdictHeld } from './design/task.ts';
-import { getDiscussion, getPosition, isInterviewOver } from './interview.ts';
-import type { InterviewContext } from './services.ts';
-import { createSheetButton } from './sheet.ts';
-import { revealModelAnswer } from './sketch.ts';
-import type { InterviewRecord } from './store/interviews.ts';
-import { buildAgendaSelect } from './views/agenda.ts';
+} from '../preparation/agenda.ts';
+import { createSheetButton } from '../preparation/sheet.ts';
+import { revealModelAnswer } from '../preparation/sketch.ts';
+import { isLastTopic, listChecklist } from '../running/checklist.ts';
+import { getDiscussion, getPosition, isInterviewOver } from '../running/interview.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { buildAgendaSelect } from '../views/agenda.ts';
 import {
   createDismissButtons,
   createNextButton,
   DISMISSALS,
   formatInterviewTimeLeft,
-} from './views/interview.ts';
+} from '../views/interview.ts';
+import { listCues } from './cues.ts';
 
 /** This many facts fit in one Discord message. */
 const FACTS_PER_PAGE = 15;

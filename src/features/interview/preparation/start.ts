@@ -1,8 +1,8 @@
 import { MINUTE_MS } from '@quorum/util';
-import { UserError } from '../../bot/command.ts';
-import { buildBrowserBlocks } from '../../bot/links.ts';
-import type { ListeningLimit } from '../../chat/adapter.ts';
-import { disambiguateName, escapeDisplayName } from '../../chat/display-names.ts';
+import { UserError } from '../../../bot/command.ts';
+import { buildBrowserBlocks } from '../../../bot/links.ts';
+import type { ListeningLimit } from '../../../chat/adapter.ts';
+import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   type ChannelRef,
   footnote,
@@ -13,8 +13,8 @@ import {
   type Reply,
   reply,
   text,
-} from '../../chat/index.ts';
-import type { Problem } from '../../content/problems/index.ts';
+} from '../../../chat/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
 import {
   findInterviewProblem,
   getProblemCatalog,
@@ -22,32 +22,37 @@ import {
   loadRubric,
   PAST_PROJECT_ID,
   type ProblemChoice,
-} from '../../content/problems/index.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { requireInterviewProblem } from './access.ts';
-import { chooseDeepDives, getTopic, type InterviewMinutes, LEVEL_NAMES } from './agenda.ts';
-import { buildTeamStatusBlocks } from './card/details.ts';
-import { buildTeamOpening, createInterviewCardSource } from './card/interview-card.ts';
-import { buildInvitationReply } from './card/invitation.ts';
-import { recordStart } from './credit/actions.ts';
-import { sayQuestion } from './cues.ts';
-import { buildGeneralNotices } from './general-problems.ts';
-import { createInterviewState, type Interviewer, type InterviewState, isTeamInterview } from './interview.ts';
-import { getTargetLevel } from './level.ts';
-import { drawProblem } from './lobby/choose-problem.ts';
-import { getTeamFormat, MAX_INTERVIEWERS } from './participants.ts';
-import { warmUpMatching } from './reading/index.ts';
-import type { InterviewContext } from './services.ts';
-import type { InterviewRecord } from './store/interviews.ts';
+} from '../../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { requireInterviewProblem } from '../access.ts';
+import { buildTeamStatusBlocks } from '../card/details.ts';
+import { buildTeamOpening, createInterviewCardSource } from '../card/interview-card.ts';
+import { buildInvitationReply } from '../card/invitation.ts';
 import {
   assertThreadIsFree,
   claimThread,
   createInterviewThread,
   findListeningLimit,
   formatHowToAnswer,
-} from './thread.ts';
-import { formatPrompt } from './transitions.ts';
-import { buildInterviewControls, formatInterviewTimeLeft, WHITEBOARD_HINT } from './views/interview.ts';
+} from '../card/thread.ts';
+import { recordStart } from '../credit/actions.ts';
+import { sayQuestion } from '../guide/cues.ts';
+import { drawProblem } from '../lobby/choose-problem.ts';
+import { warmUpMatching } from '../reading/index.ts';
+import {
+  createInterviewState,
+  type Interviewer,
+  type InterviewState,
+  isTeamInterview,
+} from '../running/interview.ts';
+import { getTeamFormat, MAX_INTERVIEWERS } from '../running/participants.ts';
+import { formatPrompt } from '../running/transitions.ts';
+import type { InterviewContext } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import { buildInterviewControls, formatInterviewTimeLeft, WHITEBOARD_HINT } from '../views/interview.ts';
+import { chooseDeepDives, getTopic, type InterviewMinutes, LEVEL_NAMES } from './agenda.ts';
+import { buildGeneralNotices } from './general-problems.ts';
+import { getTargetLevel } from './level.ts';
 
 /** This bounds the query for what a learner has seen. It is more than an interview a day for a year. */
 export const MAX_REMEMBERED_INTERVIEWS = 500;

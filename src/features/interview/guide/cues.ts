@@ -1,10 +1,10 @@
 /** What a human interviewer can post from the guide with one press, so that leading takes no typing. */
 
-import type { Problem } from '../../content/problems/index.ts';
-import { getTopic, listHints } from './agenda.ts';
-import type { Cue } from './api.ts';
-import { say, type Transition } from './effects.ts';
-import type { InterviewState } from './interview.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import type { Cue } from '../api.ts';
+import { getTopic, listHints } from '../preparation/agenda.ts';
+import { say, type Transition } from '../running/effects.ts';
+import type { InterviewState } from '../running/interview.ts';
 
 /** The judge's trace of the colleague's design is posted before this cue. */
 export const REVIEW_TRACE_CUE_ID = 'design-review.trace';

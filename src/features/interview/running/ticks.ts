@@ -3,8 +3,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { InvalidInputError, joinWithAnd } from '@quorum/util';
 import { union } from 'es-toolkit';
-import { findTopic, type Problem, type RubricPoint, type Topic } from '../../content/problems/index.ts';
-import { getTopic, listAllTopicIds } from './agenda.ts';
+import { findTopic, type Problem, type RubricPoint, type Topic } from '../../../content/problems/index.ts';
+import { getTopic, listAllTopicIds } from '../preparation/agenda.ts';
 import { type InterviewState, isInterviewOver, updateDiscussion } from './interview.ts';
 
 export interface PointResult {

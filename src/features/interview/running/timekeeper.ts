@@ -1,22 +1,26 @@
 /** Runs once a minute to announce time limits in each interview's thread and to end abandoned interviews. */
 
 import { requireDefined } from '@quorum/util';
-import { listUserIds } from '../../bot/access.ts';
-import type { Outbox } from '../../chat/adapter.ts';
-import { reply, text } from '../../chat/index.ts';
-import { findInterviewProblem } from '../../content/problems/index.ts';
-import { DEFAULT_TURN_TIMEOUT_MS } from '../../infra/llm/interviewer-model.ts';
-import { getSectionId } from './agenda.ts';
-import { createInterviewCardSource } from './card/interview-card.ts';
-import { syncCard } from './card/live-card.ts';
+import { listUserIds } from '../../../bot/access.ts';
+import type { Outbox } from '../../../chat/adapter.ts';
+import { reply, text } from '../../../chat/index.ts';
+import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { DEFAULT_TURN_TIMEOUT_MS } from '../../../infra/llm/interviewer-model.ts';
+import { createInterviewCardSource } from '../card/interview-card.ts';
+import { syncCard } from '../card/live-card.ts';
+import { applyUpdateAndConclude } from '../credit/conclude.ts';
+import { getSectionId } from '../preparation/agenda.ts';
+import type { InterviewServices } from '../services.ts';
+import { type InterviewRecord, toReplyLines } from '../store/interviews.ts';
+import {
+  buildInterviewControls,
+  buildInterviewEndBlocks,
+  buildTimeAlertButtons,
+} from '../views/interview.ts';
 import { addTime, tickClock } from './clock.ts';
-import { applyUpdateAndConclude } from './credit/conclude.ts';
 import { say } from './effects.ts';
 import { isInterviewOver, isTeamInterview } from './interview.ts';
-import type { InterviewServices } from './services.ts';
 import { applyInterviewMove } from './state-machine.ts';
-import { type InterviewRecord, toReplyLines } from './store/interviews.ts';
-import { buildInterviewControls, buildInterviewEndBlocks, buildTimeAlertButtons } from './views/interview.ts';
 
 export async function tickActiveInterviews(services: InterviewServices): Promise<void> {
   const active = (await services.store.interviews.listActive()).filter(({ channelRef }) =>

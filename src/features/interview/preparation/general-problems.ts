@@ -2,8 +2,8 @@
 
 import { truncateAtWord } from '@quorum/util';
 import * as z from 'zod';
-import { UserError } from '../../bot/command.ts';
-import { type ChannelRef, footnote, type MessageBlock, text } from '../../chat/index.ts';
+import { UserError } from '../../../bot/command.ts';
+import { type ChannelRef, footnote, type MessageBlock, text } from '../../../chat/index.ts';
 import {
   findProblemByName,
   getProblemCatalog,
@@ -11,11 +11,11 @@ import {
   OWN_QUESTION_ID,
   PAST_PROJECT_ID,
   type ProblemChoice,
-} from '../../content/problems/index.ts';
-import { breakLinks, findOwnProblemStatement } from '../design/index.ts';
-import { describeReaders } from './behavioral/views.ts';
-import { MAX_OWN_QUESTION_LENGTH } from './lobby/rounds.ts';
-import type { InterviewContext } from './services.ts';
+} from '../../../content/problems/index.ts';
+import { breakLinks, findOwnProblemStatement } from '../../design/index.ts';
+import { describeReaders } from '../behavioral/views.ts';
+import { MAX_OWN_QUESTION_LENGTH } from '../lobby/rounds.ts';
+import type { InterviewContext } from '../services.ts';
 
 export const NO_VETTED_ANSWER_TEXT =
   'Quorum has no vetted answer for this interview. Its questions are general, and it verifies no facts, figures or design.';

@@ -12,7 +12,7 @@ import {
   type Problem,
   type RubricPoint,
   type Topic,
-} from '../../content/problems/index.ts';
+} from '../../../content/problems/index.ts';
 
 export const LEVEL_NAMES: Readonly<Record<InterviewLevel, string>> = {
   3: 'SDE II',

@@ -1,9 +1,9 @@
-import { disambiguateNames } from '../../chat/display-names.ts';
-import type { ChannelRef } from '../../chat/index.ts';
-import { findInterviewProblem, type ProblemChoice } from '../../content/problems/index.ts';
-import { getWorkspaceScope } from '../../infra/db/index.ts';
-import type { InterviewServices } from './services.ts';
-import type { InterviewRecord } from './store/interviews.ts';
+import { disambiguateNames } from '../../../chat/display-names.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
+import { findInterviewProblem, type ProblemChoice } from '../../../content/problems/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import type { InterviewServices } from '../services.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
 
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (choice: ProblemChoice): string =>

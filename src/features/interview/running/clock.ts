@@ -1,7 +1,7 @@
 /** An interview's timer. Times named `at`, `since` and `now` are in epoch milliseconds, and nothing reads the system clock. */
 
 import { formatCountWithNoun, InvalidInputError, MINUTE_MS } from '@quorum/util';
-import { getSectionMs, type InterviewMinutes, SECTIONS, type SectionId } from './agenda.ts';
+import { getSectionMs, type InterviewMinutes, SECTIONS, type SectionId } from '../preparation/agenda.ts';
 
 /** `left` means that everyone went away, and `removed` that the bot was removed from the channel. */
 export type EndReason = 'done' | 'ended' | 'left' | 'removed';

@@ -1,7 +1,8 @@
 /** Decides which topics of the agenda are still open, and which of them comes next. They can be taken in any order. */
 
 import { MINUTE_MS } from '@quorum/util';
-import type { Problem } from '../../content/problems/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
+import type { ChecklistItem } from '../api.ts';
 import {
   getSectionMs,
   getTopic,
@@ -10,8 +11,7 @@ import {
   listRequiredDeepDives,
   listTopicIds,
   OPENING_TOPIC_IDS,
-} from './agenda.ts';
-import type { ChecklistItem } from './api.ts';
+} from '../preparation/agenda.ts';
 import { getTimeLeft } from './clock.ts';
 import {
   getPosition,

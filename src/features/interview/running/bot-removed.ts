@@ -1,9 +1,9 @@
 /** Ends what was going on in channels that the bot was removed from. A team's card says so once the bot is back. */
-import type { RemovedChannelPredicate } from '../../bot/command.ts';
-import { closeRound } from './behavioral/timekeeper.ts';
-import { applyUpdateAndConclude } from './credit/conclude.ts';
+import type { RemovedChannelPredicate } from '../../../bot/command.ts';
+import { closeRound } from '../behavioral/timekeeper.ts';
+import { applyUpdateAndConclude } from '../credit/conclude.ts';
+import type { InterviewServices } from '../services.ts';
 import { isInterviewOver } from './interview.ts';
-import type { InterviewServices } from './services.ts';
 import { endInterview } from './transitions.ts';
 
 const REMOVAL_REASON = 'I was removed from the channel where it was taking place.';
