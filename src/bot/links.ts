@@ -61,8 +61,11 @@ export const crossFeatureActions = {
     about: z.object({ scenarioId: z.string(), preset: z.string().default('') }),
   }),
   mock: defineActions('mock', {
-    /** Seats whoever presses it with a waiting member, or else opens a public lobby. It never starts a timer. */
-    lobby: z.object({ problemId: z.string().optional() }),
+    /**
+     * Seats whoever presses it with a waiting member, or else opens a public lobby. It never starts a timer. Without a
+     * `round`, the problem's unit decides it.
+     */
+    lobby: z.object({ problemId: z.string().optional(), round: z.literal('amazon').optional() }),
     /** `solo` and `behavioral` work like `/mock start`. The channel can read the result, so a button's label must say so. */
     solo: z.object({ problemId: z.string().optional(), level: integerArg.optional() }),
     behavioral: z.object({ level: integerArg.optional() }),
@@ -94,8 +97,8 @@ export const crossFeatureActions = {
     }),
   }),
   plan: defineActions('plan', {
-    /** Opens the form that creates or changes the study plan. `daysUntilInterview` prefills its date. */
-    setup: z.object({ daysUntilInterview: integerArg.optional() }),
+    /** Opens the form that creates or changes the study plan. The arguments prefill it. */
+    setup: z.object({ daysUntilInterview: integerArg.optional(), level: integerArg.optional() }),
     /** Shows today's tasks in a new message, or offers to create a plan if there is none. */
     today: noArgs,
     /** Shows a unit's card, by default the member's current one. A select supplies the unit as its value instead. */

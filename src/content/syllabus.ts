@@ -10,6 +10,7 @@ import { readYamlFile } from './yaml.ts';
 
 export const SYLLABUS_FILE = 'content/syllabus.yaml';
 export const QUESTIONS_PER_UNIT = 5;
+const UNITS_PER_AMAZON_ROUND = 3;
 
 /** A section is one of a lesson's `pages`. */
 interface SectionRef {
@@ -130,6 +131,12 @@ export const listPriorities = (level: InterviewLevel): readonly Priority[] =>
   readSyllabus().priorities[level];
 
 export const findUnit = (unitId: string): Unit | undefined => listUnits().find(({ id }) => id === unitId);
+
+/** Returns the kind of round that a unit's interview defaults to. Every third one rehearses the Leadership Principles too. */
+export const getUnitRound = (unit: Pick<Unit, 'id'> | undefined): 'design' | 'amazon' =>
+  listUnits().some(({ id }, index) => id === unit?.id && (index + 1) % UNITS_PER_AMAZON_ROUND === 0)
+    ? 'amazon'
+    : 'design';
 
 /** Finds the unit that has this preset as its first or second simulation. */
 export const findUnitOfSimulation = (scenarioId: string, preset: string): Unit | undefined =>

@@ -6,7 +6,6 @@ import {
   createBrowserButtons,
   createContinueButton,
   createUnitButton,
-  crossFeatureActions,
   fitButtonLabel,
 } from '../../bot/links.ts';
 import { type Button, buttons, heading, type MessageBlock, text } from '../../chat/index.ts';
@@ -20,6 +19,7 @@ import { chooseNextTask, findCurrentUnit } from './next-task.ts';
 import type { StudyState } from './plan.ts';
 import {
   createAnswerTask,
+  getLobbyActionId,
   getProblemTitle,
   trackDesign,
   trackProblem,
@@ -67,10 +67,9 @@ function describeSeason(history: StudyHistory): string | undefined {
 }
 
 /** Outside a direct message, the channel sees an interview's lobby, so its button says so. */
-function createTaskButton({ actionId, id }: StudyTask, label: string, { channelRef }: PlanContext): Button {
-  const isPublic =
-    !channelRef.isDirect && actionId === crossFeatureActions.mock.lobby.id({ problemId: id || undefined });
-  return { action: actionId, label: isPublic ? 'Interview in this channel' : fitButtonLabel(label) };
+function createTaskButton(task: StudyTask, label: string, { channelRef }: PlanContext): Button {
+  const isPublic = !channelRef.isDirect && task.actionId === getLobbyActionId(task);
+  return { action: task.actionId, label: isPublic ? 'Interview in this channel' : fitButtonLabel(label) };
 }
 
 /** Names a task and gives its button, followed by any others that lead elsewhere. */

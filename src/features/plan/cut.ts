@@ -104,11 +104,14 @@ export function createPlanCutter(goal: ActiveGoal, list: StudyList, history: Stu
     const isLate =
       day >= addDays(interviewDate, -FINAL_ROUND_DAYS) ||
       base.every(({ completedAt = Infinity }) => completedAt <= at);
-    if (isAmazonRound && isLate && !isCompleted(finalRound)) finalRound = { ...finalRound, completedAt: at };
-    else if (!base.some(({ kind, completedAt }) => kind === 'mock' && completedAt === at)) {
-      const next = sortByUnit(cut(day).tasks).find((task) => task.kind === 'mock' && !isCompleted(task));
-      if (next) base[base.indexOf(next)] = { ...next, completedAt: at };
-    }
+    const own = base.find(({ kind, completedAt }) => kind === 'mock' && completedAt === at);
+    const { tasks, finalDay } = cut(day);
+    const next = own ?? sortByUnit(tasks).find((task) => task.kind === 'mock' && !isCompleted(task));
+    // A unit's Amazon round can fall in the last week too, and must not use up the final one.
+    const isForUnit = next?.isAmazonRound && (own !== undefined || day < finalDay);
+    if (isAmazonRound && isLate && !isForUnit && !isCompleted(finalRound))
+      finalRound = { ...finalRound, completedAt: at };
+    else if (next) base[base.indexOf(next)] = { ...next, completedAt: at };
   }
 
   return {

@@ -7,7 +7,7 @@ import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import type { Learner, LearnerRepository, StudyGoal, TransactionalStore } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { formatLongDate, parseIsoDate } from '../../lib/time/parse-and-format.ts';
-import { DEFAULT_LEVEL, LEVEL_NAMES } from '../interview/index.ts';
+import { DEFAULT_LEVEL, getTargetLevel, LEVEL_NAMES } from '../interview/index.ts';
 import { type CardRepository, countDaysUntil } from '../practice/index.ts';
 
 /** These apply to a learner who has set only a date, in `/settings`. */
@@ -29,7 +29,13 @@ export function findActiveGoal(learner: Learner, now: number): ActiveGoal | unde
   // A date that was set before goals existed has no start, so its weeks are counted back from the interview.
   const today = getLearnerStudyDate(learner, now);
   const startedOn = addDays(interviewDate, -7 * Math.ceil(countDaysBetween(today, interviewDate) / 7));
-  return { ...DEFAULT_GOAL, startedOn, ...learner.preferences?.goal, interviewDate };
+  return {
+    ...DEFAULT_GOAL,
+    level: getTargetLevel(learner),
+    startedOn,
+    ...learner.preferences?.goal,
+    interviewDate,
+  };
 }
 
 /**
@@ -52,9 +58,21 @@ export async function saveStudyGoal(
     await store.learners.updatePreferences(
       learner.id,
       interviewDate === null
-        ? { goal: null, ...reset }
+        ? // The level that they chose outlasts the plan.
+          {
+            goal: null,
+            ...(learner.preferences?.goal && { interviewLevel: getTargetLevel(learner) }),
+            ...reset,
+          }
         : {
-            goal: { ...DEFAULT_GOAL, ...learner.preferences?.goal, ...changes, startedOn, changedOn: today },
+            goal: {
+              ...DEFAULT_GOAL,
+              level: getTargetLevel(learner),
+              ...learner.preferences?.goal,
+              ...changes,
+              startedOn,
+              changedOn: today,
+            },
             ...reset,
           },
     );

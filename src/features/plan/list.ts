@@ -24,6 +24,7 @@ import {
 import type { MarkedUnit } from './marks.ts';
 import {
   createMock,
+  createUnitInterview,
   trackDesign,
   trackLaterPuzzles,
   trackNotation,
@@ -156,19 +157,16 @@ function trackPriority(
 }
 
 /** The group's problem is left for its week, in which the task leads to the unit's card and so to the other members. */
-function trackInterview(
-  { id, secondProblem }: Unit,
-  { exposure, seenProblems, interviews, level }: StudyHistory,
-): StudyTask {
+function trackInterview(unit: Unit, { exposure, seenProblems, interviews, level }: StudyHistory): StudyTask {
+  const { id, secondProblem } = unit;
   const isUnavailable = exposure.reservedProblemIds.has(secondProblem) || seenProblems.has(secondProblem);
   return {
-    ...createMock(isUnavailable ? undefined : secondProblem, level),
+    ...createUnitInterview(unit, isUnavailable ? undefined : secondProblem, level),
     ...(exposure.currentProblemIds.has(secondProblem) && {
       title: 'Mock interview: this week’s, with your group',
       actionId: createUnitButton(id).action,
       path: `/units/${id}`,
     }),
-    key: `problem_${secondProblem}`,
     completedAt: interviews.find(({ problem }) => problem === secondProblem)?.at,
   };
 }

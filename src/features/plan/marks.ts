@@ -1,13 +1,12 @@
 /** Derives each unit's five marks from the learner's records, so a mark is earned wherever the work was done. */
 import { capitalize } from '@quorum/util';
 import { sumBy } from 'es-toolkit/math';
-import { crossFeatureActions } from '../../bot/links.ts';
 import { listUnits, type Unit } from '../../content/syllabus.ts';
 import { listUnitsAhead } from '../season/index.ts';
 import type { MarkKind, UnitMark } from './api.ts';
 import type { StudyHistory } from './history.ts';
 import { trackReading, trackSimulation } from './lesson-tasks.ts';
-import { createMock, getProblemTitle, trackProblem } from './problem-tasks.ts';
+import { createUnitInterview, getLobbyActionId, getProblemTitle, trackProblem } from './problem-tasks.ts';
 import { isCompleted, type StudyTask } from './task.ts';
 import { trackQuestions } from './unit-questions.ts';
 
@@ -91,20 +90,14 @@ function markQuestions(unit: Unit, history: StudyHistory): Mark {
   };
 }
 
-function markInterview(
-  { id, secondProblem }: Unit,
-  { exposure, seenProblems, level, interviews }: StudyHistory,
-): Mark {
+function markInterview(unit: Unit, { exposure, seenProblems, level, interviews }: StudyHistory): Mark {
+  const { id, secondProblem } = unit;
   const finished = interviews.find(({ unitId }) => unitId === id);
   const isForLater =
     exposure.reservedProblemIds.has(secondProblem) && !exposure.currentProblemIds.has(secondProblem);
   const problemId = isForLater || seenProblems.has(secondProblem) ? undefined : secondProblem;
-  const task = {
-    ...createMock(problemId, level),
-    key: `problem_${secondProblem}`,
-    actionId: crossFeatureActions.mock.lobby.id({ problemId }),
-    completedAt: finished?.at,
-  };
+  const interview = createUnitInterview(unit, problemId, level);
+  const task = { ...interview, actionId: getLobbyActionId(interview), completedAt: finished?.at };
   if (finished)
     return createMark(
       'interview',

@@ -6,7 +6,7 @@ import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
 import { describeReminder } from '../daily/index.ts';
-import { LEVEL_NAMES } from '../interview/index.ts';
+import { getTargetLevel, LEVEL_NAMES } from '../interview/index.ts';
 import { countDaysUntil } from '../practice/index.ts';
 import type { PlanList, PlanOverview, PlanTask, UnitCard, WholePlan } from './api.ts';
 import { buildCard } from './card.ts';
@@ -35,6 +35,7 @@ export async function loadPlanOverview(context: PlanContext): Promise<PlanOvervi
   const reminder = await context.store.schedules.findByOwner(learner.id, 'reminder');
   const { interviewDate, level, hoursPerWeek } = plan?.goal ?? {
     ...DEFAULT_GOAL,
+    level: getTargetLevel(learner),
     interviewDate: addDays(getLearnerStudyDate(learner, now), SUGGESTED_PLAN_DAYS),
   };
   return {

@@ -5,6 +5,7 @@ import { once } from 'es-toolkit/function';
 import { crossFeatureActions } from '../../bot/links.ts';
 import { findInterviewProblem, type InterviewLevel } from '../../content/problems/index.ts';
 import { listJudgedTitles } from '../../content/problems/judged-targets.ts';
+import { getUnitRound, type Unit } from '../../content/syllabus.ts';
 import { AMAZON_ROUND, INTERVIEW_DURATION_MS } from '../interview/index.ts';
 import { planActions } from './actions.ts';
 import type { StudyHistory } from './history.ts';
@@ -102,13 +103,34 @@ export const createMock = (problemId: string | undefined, level: InterviewLevel)
   note: `The time includes ${MINUTES.debrief} minutes to go through your debrief. ${MOCK_ADVICE[level]}`,
 });
 
-export const createFinalRound = (interviewDate: string, level: InterviewLevel): StudyTask => ({
-  ...createMock(undefined, level),
-  key: `final_${interviewDate}`,
+const createAmazonRound = (problemId: string | undefined, level: InterviewLevel): StudyTask => ({
+  ...createMock(problemId, level),
   isAmazonRound: true,
-  title: 'Final mock interview: an Amazon round, with two stories and an unseen problem',
+  title: `Mock interview: ${problemId ? `${getProblemTitle(problemId)}, as ` : ''}an Amazon round`,
   durationMinutes: AMAZON_ROUND.minutes + MINUTES.debrief,
-  path: '/interviews?round=amazon',
+  path: `/interviews?round=amazon${problemId ? `&problem=${problemId}` : ''}`,
+});
+
+/** The unit decides the kind of round, even if its own problem isn't available. */
+export const createUnitInterview = (
+  unit: Unit,
+  problemId: string | undefined,
+  level: InterviewLevel,
+): StudyTask => ({
+  ...(getUnitRound(unit) === 'amazon' ? createAmazonRound : createMock)(problemId, level),
+  key: `problem_${unit.secondProblem}`,
+});
+
+export const getLobbyActionId = ({ id, isAmazonRound }: StudyTask): string =>
+  crossFeatureActions.mock.lobby.id({
+    problemId: id || undefined,
+    round: isAmazonRound ? 'amazon' : undefined,
+  });
+
+export const createFinalRound = (interviewDate: string, level: InterviewLevel): StudyTask => ({
+  ...createAmazonRound(undefined, level),
+  key: `final_${interviewDate}`,
+  title: 'Final mock interview: an Amazon round, with two stories and an unseen problem',
   note: `Take it aloud, in one sitting and without notes. The time includes ${MINUTES.debrief} minutes to go through your debrief.`,
 });
 

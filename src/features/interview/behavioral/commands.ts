@@ -32,6 +32,7 @@ import {
 } from '../card/thread.ts';
 import { recordFeedback, recordStart } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
@@ -110,7 +111,7 @@ export async function startBehavioralRound(
   const listeningLimit = await findListeningLimit(context);
   const now = context.now();
   const past = await listPastRounds(context);
-  const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? INTERVIEW_LEVELS[0];
+  const level = INTERVIEW_LEVELS.find((one) => one === options.level) ?? getTargetLevel(learner);
   const pastRounds = past.map(({ state }) => state);
   const modelNotice = partner === undefined ? context.interviewerModel?.notice : undefined;
   const daysUntilInterview = learner.interviewDate

@@ -389,7 +389,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'reply',
       isAlwaysPublic: true,
       run: ({ args }, context) =>
-        interviewEachOther(args.problemId && requireProblem(args.problemId).id, context),
+        interviewEachOther(args.problemId && requireProblem(args.problemId).id, context, args.round),
     },
     book: {
       policy: allowAll,

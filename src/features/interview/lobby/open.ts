@@ -4,7 +4,7 @@ import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
-import { listUnits } from '../../../content/syllabus.ts';
+import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { loadExposure } from '../../season/index.ts';
 import { loadFinishedInterview } from '../access.ts';
@@ -23,8 +23,6 @@ import { isInterviewedOn, joinLobby, lockLobby } from './change.ts';
 import { drawProblem } from './choose-problem.ts';
 import { isLobbyOpen, listPeople } from './lifecycle.ts';
 import { parseStartOptions, type StartOptions } from './options.ts';
-
-const UNITS_PER_AMAZON_ROUND = 3;
 
 type DrawOptions = Omit<Parameters<typeof drawProblem>[3], 'scope'>;
 
@@ -105,15 +103,15 @@ export async function openLobby(
  * Seats the requester with the member who has waited longest in this channel, or else opens a card.
  *
  * @param preferredId The unit's interview problem.
+ * @param round A unit's card supplies it, because it names no problem that the member has seen.
  */
 export function interviewEachOther(
   preferredId: string | undefined,
   context: InterviewContext,
+  round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === preferredId)),
 ): Promise<Reply> {
   const { store, learner, channelRef, now } = context;
-  const unitNumber = 1 + listUnits().findIndex(({ secondProblem }) => secondProblem === preferredId);
-  const suggestsAmazon = (unitNumber > 0 && unitNumber % UNITS_PER_AMAZON_ROUND === 0) || undefined;
-  if (!isSharedPlace(channelRef)) return openLobby({ suggestsAmazon }, context, { draw: { preferredId } });
+  if (!isSharedPlace(channelRef)) return openLobby({ round }, context, { draw: { preferredId } });
 
   return runExclusively(
     `pairing ${getWorkspaceScope(channelRef)} ${channelRef.channel}`,
@@ -146,7 +144,7 @@ export function interviewEachOther(
             );
       }
       return postCard(
-        await completeSetup({ isMutual: true, suggestsAmazon }, learner, context, { preferredId }),
+        await completeSetup({ isMutual: true, round }, learner, context, { preferredId }),
         context,
       );
     },

@@ -4,6 +4,7 @@ import { allowAll, type Command, defineCommandGroup, defineSubcommand } from '..
 import { buildBrowserBlocks, createUnitButton } from '../../../../bot/links.ts';
 import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../../bot/timezone-prompt.ts';
 import { buttons, type MessageBlock, privateReply, type Reply, text } from '../../../../chat/index.ts';
+import { getUnitRound, listUnits } from '../../../../content/syllabus.ts';
 import { movePersonalScheduleToZone } from '../../../daily/index.ts';
 import { renderQuizItem } from '../../../practice/index.ts';
 import { planActions } from '../../actions.ts';
@@ -198,7 +199,10 @@ async function showMockOptions(context: PlanContext, problemId?: string): Promis
   const plan = await loadStudyPlan(context);
   if (plan && (!problemId || findNextMock(plan, problemId)))
     return privateReply(...buildMockOptions(plan, problemId, context));
-  return privateReply(...buildUnplannedMockIntro({ id: problemId }, context));
+  const round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === problemId));
+  return privateReply(
+    ...buildUnplannedMockIntro({ id: problemId, isAmazonRound: round === 'amazon' }, context),
+  );
 }
 
 const showGoal = (context: PlanContext) =>
