@@ -1,6 +1,6 @@
 import { Lock } from 'lucide-react';
 import { useState } from 'react';
-import type { GuideCue, InterviewerKit, InterviewRoom } from '../../src/features/interview/api.ts';
+import type { GuideCue, InterviewerGuide, InterviewRoom } from '../../src/features/interview/api.ts';
 import { ActionButton } from '../chat/MessageBlock.tsx';
 import { ErrorMessage, getErrorText } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
@@ -10,7 +10,7 @@ import { pollEvery } from '../lib/api.ts';
 import { interviewApi } from './api.ts';
 import { MoveButton } from './MoveButton.tsx';
 
-interface KitPaneProps {
+interface GuidePaneProps {
   readonly room: InterviewRoom;
   readonly pollIntervalMs: number;
 }
@@ -27,23 +27,26 @@ function PrepSheet({ interviewId }: { readonly interviewId: number }) {
 }
 
 /** The private guide to the current question or a chosen one, for interviewers and observers. */
-export function KitPane({ room: { id: interviewId, problemId, checklist }, pollIntervalMs }: KitPaneProps) {
+export function GuidePane({
+  room: { id: interviewId, problemId, checklist },
+  pollIntervalMs,
+}: GuidePaneProps) {
   const [chosenTopic, setChosenTopic] = useState<string>();
   const [isSheetOpen, setSheetOpen] = useState(false);
   const {
-    data: kit,
+    data: guide,
     error,
     mutate,
-  } = interviewApi.useQuery('mock/kit', { interviewId, topic: chosenTopic }, pollEvery(pollIntervalMs));
-  if (!kit) return error ? <ErrorMessage error={error} /> : <Loading />;
-  const { topic, title, alert, script, canLead, points, canMissRest, canTick, notes, facts, next } = kit;
+  } = interviewApi.useQuery('mock/guide', { interviewId, topic: chosenTopic }, pollEvery(pollIntervalMs));
+  if (!guide) return error ? <ErrorMessage error={error} /> : <Loading />;
+  const { topic, title, alert, script, canLead, points, canMissRest, canTick, notes, facts, next } = guide;
 
   const tick = (isHeard: boolean, index?: number) =>
     mutate(interviewApi.call('mock/tick', { interviewId, topic, index, isHeard }), {
       optimisticData: {
-        ...kit,
+        ...guide,
         points: points.map((point, i) => (i === index ? { ...point, isHeard, isMissed: false } : point)),
-      } satisfies InterviewerKit,
+      } satisfies InterviewerGuide,
     }).catch((reason) => showToast(getErrorText(reason)));
   const missedCount = points.filter(({ isMissed }) => isMissed).length;
 
@@ -78,7 +81,7 @@ export function KitPane({ room: { id: interviewId, problemId, checklist }, pollI
   );
 
   return (
-    <div className="kit">
+    <div className="guide">
       {/* The key scrolls back to the top for each question. */}
       <div key={topic} className="stack">
         <div>

@@ -16,7 +16,7 @@ import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
 import { Debrief, nameDebrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
-import { KitPane } from './GuidePane.tsx';
+import { GuidePane } from './GuidePane.tsx';
 import { InterviewDrawing } from './InterviewDrawing.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
@@ -90,7 +90,7 @@ function DesignRoom({ id }: { readonly id: number }) {
   const { role, format, debriefAction, lacksModel } = room;
   const seat = { interviewId: id, role, format, status: room.clock.status, debriefAction, lacksModel };
   const isOver = seat.status === 'over';
-  const hasKit = room.role !== 'candidate' && room.role !== 'onlooker';
+  const hasGuide = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [
     {
       id: 'conversation',
@@ -107,12 +107,12 @@ function DesignRoom({ id }: { readonly id: number }) {
           <LiveDesignPane room={room} />
         ),
     },
-    ...(hasKit
+    ...(hasGuide
       ? [
           {
-            id: 'kit',
+            id: 'guide',
             label: 'Guide',
-            content: <KitPane room={room} pollIntervalMs={intervalMs} />,
+            content: <GuidePane room={room} pollIntervalMs={intervalMs} />,
           },
         ]
       : []),

@@ -171,7 +171,7 @@ const denyNonParticipant = (role: ViewerRole) =>
     ? NOT_PARTICIPANT_MESSAGE
     : role === 'candidate' && 'Only interviewers and observers can see this during the interview.';
 
-export const interviewerKitPolicy = createRolePolicy('the interviewers and observers', denyNonParticipant);
+export const interviewerGuidePolicy = createRolePolicy('the interviewers and observers', denyNonParticipant);
 
 export const swapRolesPolicy = createRolePolicy(
   'the participants',
@@ -189,7 +189,7 @@ export const feedbackPolicy = createRolePolicy('the interviewers', (role, { stat
 });
 
 export const leaveInterviewPolicy = createRolePolicy(
-  interviewerKitPolicy.audienceDescription,
+  interviewerGuidePolicy.audienceDescription,
   (role) => (role === 'candidate' || role === 'onlooker') && 'Only an interviewer or an observer can leave.',
 );
 

@@ -108,10 +108,11 @@ const ownActions = defineActions('mock', {
   sheet: interviewArgs.extend({ page: integerArg.default(0) }),
   /** Opens the points of the topic that a select supplies, without going there. */
   points: interviewArgs,
-  /** `kit` opens the interviewer guide. The next five are its own controls. */
+  /** The buttons that version 4.0 posted open the guide by this name. */
   kit: interviewArgs,
+  /** Opens the interviewer guide or, with a `page`, turns to that. With a `topic`, page 0 is the full guide to it. */
   guide: interviewArgs.extend({
-    page: integerArg.default(0),
+    page: integerArg.optional(),
     tag: uniquenessTagArg,
     topic: z.string().optional(),
   }),

@@ -191,7 +191,7 @@ export interface GuideCue extends Cue {
 }
 
 /** What a human interviewer needs for one question. The candidate must never receive it. Text is Markdown. */
-export interface InterviewerKit {
+export interface InterviewerGuide {
   readonly topic: string;
   readonly title: string;
   /** What has to happen before the script goes on. */
@@ -292,13 +292,13 @@ export type InterviewApi = {
   'mock/transcribe': { input: { readonly audio: string }; output: { readonly text: string } };
   'mock/sheet': { input: InterviewInput; output: { readonly pages: readonly SheetPage[] } };
   /** `topic` is any topic on the agenda, and by default the current one. */
-  'mock/kit': { input: InterviewInput & { readonly topic?: string }; output: InterviewerKit };
+  'mock/guide': { input: InterviewInput & { readonly topic?: string }; output: InterviewerGuide };
   /** Posts a cue in the interview's thread. If it wasn't posted, `notice` says why. */
   'mock/cue': { input: InterviewInput & { readonly cueId: string }; output: { readonly notice?: string } };
   /** Ticks or unticks the point at `index`. Without one, it marks the topic's unticked points as missed. */
   'mock/tick': {
     input: InterviewInput & { readonly topic: string; readonly index?: number; readonly isHeard: boolean };
-    output: InterviewerKit;
+    output: InterviewerGuide;
   };
   /** Does what chat's buttons do. With a `position`, a move does nothing once that question has been left. */
   'mock/move': {

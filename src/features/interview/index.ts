@@ -6,7 +6,7 @@
  * 2. `state-machine.ts` applies a person's move, and `transitions.ts` goes along the agenda. Both are pure, and return
  *    the effects in `effects.ts`. `turn.ts` saves them, and `timekeeper.ts` calls time.
  * 3. There are three kinds of interviewer. `conversation/` is Quorum's own turn, for which `reading/` finds clarifying
- *    questions. `interviewer/` is a model's. `sheet.ts` prepares a person, `kit.ts` guides them, and `ticks.ts` joins
+ *    questions. `interviewer/` is a model's. `sheet.ts` prepares a person, `guide.ts` guides them, and `ticks.ts` joins
  *    everyone's assessments.
  * 4. `design/` takes a written design to the judge, and turns a counterexample into a question.
  * 5. `debrief/` is the private result. `feedback/` collects what the interviewers add to it.

@@ -107,6 +107,6 @@ function markInterview(unit: Unit, { exposure, seenProblems, level, interviews }
   return createMark(
     'interview',
     task,
-    `${problemId ? getProblemTitle(problemId) : 'Any problem'}, alone or in either role`,
+    `${problemId ? getProblemTitle(problemId) : 'Any problem'}${task.isAmazonRound ? ' in an Amazon round' : ''}, alone or in either role`,
   );
 }

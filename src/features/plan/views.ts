@@ -76,12 +76,13 @@ function formatTitles(tasks: readonly StudyTask[], limit: number): string {
 
 /** Shown instead of a plan before there is one, on the day of the interview, and afterward. */
 export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[] {
-  const { interviewDate } = learner;
+  const { interviewDate, preferences } = learner;
+  const action = planActions.setup.id({ level: preferences?.goal?.level ?? preferences?.interviewLevel });
   if (interviewDate !== undefined && countDaysUntil(learner, interviewDate, now) === 0)
     return [
       heading('Your interview is today'),
       text('Nothing is planned for today. Clarify the requirements first, think out loud, and good luck!'),
-      buttons({ action: planActions.setup.id(), label: 'Plan for another interview' }),
+      buttons({ action, label: 'Plan for another interview' }),
     ];
   return [
     heading('Plan for your interview'),
@@ -89,7 +90,7 @@ export function buildNoPlanBlocks(learner: Learner, now: number): MessageBlock[]
       `${interviewDate === undefined ? '' : `Your last plan ended on ${formatLongDate(interviewDate)}. `}Tell me when your interview is, which level you’re aiming for and how much time you have. I’ll fit the syllabus to your days, and adjust as you go.`,
     ),
     buttons(
-      { ...SET_UP_PLAN_BUTTON, style: 'primary' },
+      { ...SET_UP_PLAN_BUTTON, action, style: 'primary' },
       { ...createUnitButton(), label: 'Study without a date' },
     ),
   ];

@@ -75,7 +75,7 @@ const ENDPOINTS: Record<Audience, Record<string, object>> = {
     // Only a code opens an account, and the victim has shared none.
     'settings/link': { code: '00000000' },
     'mock/cue': { ...interview, cueId: 'clarify.question' },
-    'mock/kit': interview,
+    'mock/guide': interview,
     'mock/sheet': interview,
     'mock/move': { ...interview, type: 'end' },
     'mock/submit-design': { ...interview, text: 'db: postgres' },

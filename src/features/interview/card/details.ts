@@ -31,10 +31,10 @@ import { describePeople, listJoinButtons, listTeamControls, loadTeamInterview } 
 
 /** The actions that each person is offered. Their policies still decide who may use them. */
 const OFFERED_ACTIONS = {
-  candidate: (name) => !['join', 'kit', 'feedback', 'leave'].includes(name),
+  candidate: (name) => !['join', 'guide', 'feedback', 'leave'].includes(name),
   interviewer: (name) => !['join', 'answer', 'draw', 'card', 'alone'].includes(name),
   observer: (name) =>
-    ['kit', 'brief', 'whiteboard', 'verdict', 'leave', 'reference', 'transcript', 'again'].includes(name),
+    ['guide', 'brief', 'whiteboard', 'verdict', 'leave', 'reference', 'transcript', 'again'].includes(name),
   onlooker: (name) => ['join', 'brief', 'whiteboard', 'verdict', 'reference', 'again'].includes(name),
 } satisfies Record<string, (name: string) => boolean>;
 

@@ -171,7 +171,7 @@ export function listTeamControls(team: TeamInterview): Button[] {
   const verdict =
     state.design.submissions.length > 0 && !isVerdictHeld(state) && create('verdict', 'Design and verdict');
   const extend = create('extend', 'Add 5 minutes');
-  const guide = create('kit', 'Interviewer guide');
+  const guide = create('guide', 'Interviewer guide');
   const canDesign = isBriefRevealed(state, problem);
   const waysForward =
     interviewers.length === 0 ? [create('alone', 'Continue alone'), listJoinButtons(team)[0]] : [];

@@ -12,7 +12,7 @@ import { syncCard } from '../card/live-card.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { buildReviewTrace } from '../design/review.ts';
 import { REVIEW_TRACE_CUE_ID } from '../guide/cues.ts';
-import { buildInterviewerGuide, buildInterviewerKit } from '../guide/guide.ts';
+import { buildInterviewerGuide, loadInterviewerGuide } from '../guide/guide.ts';
 import { assertCanReadAnswer } from '../preparation/sketch.ts';
 import { formatReplyText } from '../running/effects.ts';
 import { isInterviewOver } from '../running/interview.ts';
@@ -76,7 +76,7 @@ export async function tickPoint(
   const { record } = await saveGuideMove(interviewId, move, context);
   if (topic === record.state.topic || view === 'earlier' || isInterviewOver(record.state))
     return replyWithGuide(record, context, { topic });
-  const { title } = await buildInterviewerKit(record, context, topic);
+  const { title } = await loadInterviewerGuide(record, context, topic);
   return privateReply(
     text(`I saved that for **${title}**. The interview has since moved on to the topic below.`),
     buttons({

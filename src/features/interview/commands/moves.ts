@@ -186,7 +186,7 @@ async function presentFormTurn(
   // The echo comes below a team's card, so it keeps the guide within reach.
   const rest =
     isTeamInterview(result.record.state) && response.blocks.length === 0
-      ? [buttons(createButtonFactory(result.record.id)('kit', 'Interviewer guide'))]
+      ? [buttons(createButtonFactory(result.record.id)('guide', 'Interviewer guide'))]
       : response.blocks;
   return shareResponse(result.record, { ...response, blocks: [echo, ...notice, ...rest] }, context, []);
 }

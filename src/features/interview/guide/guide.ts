@@ -15,7 +15,7 @@ import {
 import { breakLinks } from '../../design/index.ts';
 import { findOwnParticipant, requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
-import type { GuideCue, InterviewerKit } from '../api.ts';
+import type { GuideCue, InterviewerGuide } from '../api.ts';
 import { formatList, listKeyFacts } from '../conversation/facts.ts';
 import { DISMISSAL_TEXTS } from '../conversation/respond.ts';
 import { findLatestSubmission, isVerdictHeld } from '../design/task.ts';
@@ -50,15 +50,15 @@ const MAX_DESCRIPTION_LENGTH = 75;
 
 /**
  * Returns the guide to a topic, by default the current one. It has the strong answers, so it counts as a look at the model
- * answer. Callers must check `interviewerKitPolicy` first.
+ * answer. Callers must check `interviewerGuidePolicy` first.
  *
  * @throws UserError if the reader is being interviewed on the same problem.
  */
-export async function buildInterviewerKit(
+export async function loadInterviewerGuide(
   record: InterviewRecord,
   context: InterviewContext,
   requestedTopic?: string,
-): Promise<InterviewerKit> {
+): Promise<InterviewerGuide> {
   const { state } = record;
   const topic = listAllTopicIds(state).find((id) => id === requestedTopic) ?? state.topic;
   const problem = requireInterviewProblem(record);
@@ -140,8 +140,8 @@ export async function buildInterviewerGuide(
   context: InterviewContext,
   { page = 0, topic = record.state.topic } = {},
 ): Promise<MessageBlock[]> {
-  const kit = await buildInterviewerKit(record, context, topic);
-  const blocks = buildFactsPage(record.id, kit, page) ?? buildQuestionPage(record, kit, context.now());
+  const guide = await loadInterviewerGuide(record, context, topic);
+  const blocks = buildFactsPage(record.id, guide, page) ?? buildQuestionPage(record, guide, context.now());
   // The room has a pane for the guide while the interview runs.
   return isInterviewOver(record.state) ? blocks : blocks.map(markChatOnly);
 }
@@ -170,7 +170,7 @@ const formatCue = (cue: GuideCue): string => `${cue.isPosted ? '✓ ' : ''}**${c
 /** Returns undefined if that page has no facts. */
 function buildFactsPage(
   interviewId: number,
-  { facts, canLead }: InterviewerKit,
+  { facts, canLead }: InterviewerGuide,
   page: number,
 ): MessageBlock[] | undefined {
   const pages = chunk(facts, FACTS_PER_PAGE);
@@ -198,14 +198,14 @@ function buildFactsPage(
   ];
 }
 
-function buildQuestionPage(record: InterviewRecord, kit: InterviewerKit, now: number): MessageBlock[] {
+function buildQuestionPage(record: InterviewRecord, guide: InterviewerGuide, now: number): MessageBlock[] {
   const { id: interviewId, state } = record;
-  const { topic, title, alert, script, facts, notes, canTick, canLead } = kit;
+  const { topic, title, alert, script, facts, notes, canTick, canLead } = guide;
   if (isInterviewOver(state))
     return [
       heading(title),
       ...script.slice(0, 1).map((cue) => text(cue.text)),
-      ...buildPointBlocks(record, kit),
+      ...buildPointBlocks(record, guide),
     ];
   const place = topic in state.discussions ? 'has left' : 'hasn’t reached';
   const cueButtons = script.flatMap(({ id: cueId, label, isPosted, dismissals }) => [
@@ -221,7 +221,7 @@ function buildQuestionPage(record: InterviewRecord, kit: InterviewerKit, now: nu
     ...script.map(formatCue).map(text),
     ...(canLead && cueButtons.length > 0 ? [buttons(...cueButtons)] : []),
     ...notes.map(text),
-    ...buildPointBlocks(record, kit),
+    ...buildPointBlocks(record, guide),
     footnote(formatInterviewTimeLeft(state, now)),
     buttons(
       ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
@@ -238,7 +238,7 @@ function buildQuestionPage(record: InterviewRecord, kit: InterviewerKit, now: nu
 
 function buildPointBlocks(
   { id, state }: InterviewRecord,
-  { topic, points, canTick, canMissRest }: InterviewerKit,
+  { topic, points, canTick, canMissRest }: InterviewerGuide,
 ): MessageBlock[] {
   if (points.length === 0) return [];
   const list = points.map((point, index) => `${index + 1}. ${point.text}`).join('\n');

@@ -152,7 +152,7 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
 type ButtonName =
   | InterviewControlAction
   | 'ask'
-  | 'kit'
+  | 'guide'
   | 'brief'
   | 'test'
   | 'more'
@@ -172,7 +172,7 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   brief: 'chat-only',
   verdict: 'chat-only',
   whiteboard: 'chat-only',
-  kit: 'chat-only',
+  guide: 'chat-only',
   card: 'chat-only',
   feedback: 'interviewer-only',
   extend: 'turn',

@@ -143,7 +143,7 @@ it('gives each role in a panel only what chat gives it [API-2]', async () => {
   for (const user of [ana, ...others]) await saveDraft(user, user.name);
   for (const user of [ana, ...others])
     access[(await call(user, 'mock/room', ROOM)).role] = [
-      await isAllowed(call(user, 'mock/kit', ROOM)),
+      await isAllowed(call(user, 'mock/guide', ROOM)),
       await isAllowed(call(user, 'mock/tick', { ...ROOM, topic: 'design', index: 0, isHeard: true })),
       await isAllowed(call(user, 'mock/submit-design', { ...ROOM, text: DESIGN })),
       await isAllowed(call(user, 'mock/move', { ...ROOM, type: 'next', position: 'api.question' })),
@@ -163,7 +163,7 @@ it('gives each role in a panel only what chat gives it [API-2]', async () => {
     text: expect.stringContaining(DESIGN.trim()),
   });
   for (const user of [ana, createUser('Eva')])
-    expect(await isAllowed(call(user, 'mock/kit', ROOM))).toBe(false);
+    expect(await isAllowed(call(user, 'mock/guide', ROOM))).toBe(false);
 });
 
 it.each([
@@ -177,7 +177,7 @@ it.each([
     ...names.map((name) => Object.assign(createUser(name), place)),
   );
   const eva = createUser('Eva');
-  for (const endpoint of ['mock/room', 'mock/drawing', 'mock/kit'] as const)
+  for (const endpoint of ['mock/room', 'mock/drawing', 'mock/guide'] as const)
     await expect(call(eva, endpoint, ROOM)).rejects.toThrow(/someone else’s interview|haven’t joined/);
   expect(await call(eva, 'mock/interviews', {})).toEqual({ ownInterviews: [], invitations: [], lobbies: [] });
 });
@@ -316,7 +316,10 @@ it('opens no room for an interview in a thread under a private message [AUTH-4]'
   );
   expect(await call(createUser('Ben'), 'mock/interviews', {})).toMatchObject({ lobbies: [] });
   await author.press(lobby.id, start);
-  await vi.waitUntil(async () => JSON.stringify(await author.messages(root.id)).includes('mock:kit'), 30_000);
+  await vi.waitUntil(
+    async () => JSON.stringify(await author.messages(root.id)).includes('mock:guide'),
+    30_000,
+  );
   const ben = createUser('Ben');
   await expect(call(ben, 'mock/room', ROOM)).rejects.toThrow('someone else’s interview');
   expect(await call(ben, 'mock/interviews', {})).toMatchObject({ invitations: [] });

@@ -55,7 +55,7 @@ async function endInterview(user: TestUser): Promise<void> {
   user.reply = getLiveCard(user);
 }
 
-it("gives a pair's interviewer a kit that the candidate cannot see, while the bot stays silent", async () => {
+it("gives a pair's interviewer a guide that the candidate cannot see, while the bot stays silent", async () => {
   const [ana, ben, eva] = (await gatherInThread('ticket-sales', 1, 'Ben', 'Eva')) as [
     TestUser,
     TestUser,
@@ -79,9 +79,9 @@ it("gives a pair's interviewer a kit that the candidate cannot see, while the bo
   expect(await writeInThread(ana, `Let me clarify first. ${asked.question}`)).toBe('');
   expect(await ben.sendEvent({ kind: 'message', text: 'Take your time.' })).toBe('');
   ben.reply = startReply;
-  const kit = await ben.press('Interviewer guide');
+  const guide = await ben.press('Interviewer guide');
   expect(ben.reply?.private).toBe(true);
-  for (const line of [asked.point.text, missed.point.text, missed.answer]) expect(kit).toContain(line);
+  for (const line of [asked.point.text, missed.point.text, missed.answer]) expect(guide).toContain(line);
   expect(await ben.press('All facts')).toContain(getProblem('ticket-sales').factSheet.facts[0]!.answer);
 
   await ben.press('Next topic');

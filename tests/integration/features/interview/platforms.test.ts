@@ -250,9 +250,9 @@ describe.each([
     expect(await interviews.listParticipants(1)).toMatchObject([{ name: 'Cy' }]);
 
     place.remove('Cy');
-    for (const action of ['mock:transcript:1', 'mock:kit:1'])
+    for (const action of ['mock:transcript:1', 'mock:guide:1'])
       expect(await pressForged(platform, 'Cy', action), action).toContain('no longer have access');
-    for (const endpoint of ['mock/room', 'mock/kit'])
+    for (const endpoint of ['mock/room', 'mock/guide'])
       expect(await callAsGuest(endpoint)).toMatchObject({
         message: expect.stringContaining('no longer have access'),
       });

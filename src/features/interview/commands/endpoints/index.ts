@@ -9,7 +9,7 @@ import {
   enterOpenChannel,
   interviewAnswerPolicy,
   interviewCuePolicy,
-  interviewerKitPolicy,
+  interviewerGuidePolicy,
   interviewRoomPolicy,
   interviewTickPolicy,
   interviewTimerControlPolicy,
@@ -20,7 +20,7 @@ import type { InterviewApi } from '../../api.ts';
 import { loadRound, roundRoomPolicy } from '../../behavioral/access.ts';
 import { loadInterviewDrawing } from '../../drawing/load.ts';
 import { buildFeedbackPrompt } from '../../feedback/form.ts';
-import { buildInterviewerKit } from '../../guide/guide.ts';
+import { loadInterviewerGuide } from '../../guide/guide.ts';
 import { describeSketchTask, finishSketch } from '../../preparation/sketch.ts';
 import { requireProblem } from '../../preparation/start.ts';
 import { isInterviewOver } from '../../running/interview.ts';
@@ -140,17 +140,17 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
   'mock/transcribe': { input: clipInput, policy: allowAll, run: transcribeClip },
   'mock/sheet': {
     input: interviewInput,
-    policy: reuseButtonPolicy(interviewerKitPolicy),
+    policy: reuseButtonPolicy(interviewerGuidePolicy),
     async run({ interviewId }, context) {
       await recordPress({ interviewId }, context);
       return { pages: await loadInterviewSheet(interviewId, context) };
     },
   },
-  'mock/kit': {
+  'mock/guide': {
     input: interviewInput.extend({ topic: z.string().max(40).optional() }),
-    policy: reuseButtonPolicy(interviewerKitPolicy),
+    policy: reuseButtonPolicy(interviewerGuidePolicy),
     run: async ({ interviewId, topic }, context) =>
-      buildInterviewerKit(await loadInterview(interviewId, context), context, topic),
+      loadInterviewerGuide(await loadInterview(interviewId, context), context, topic),
   },
   'mock/cue': {
     input: interviewInput.extend({ cueId: z.string().max(100) }),
@@ -170,7 +170,7 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
       const { record } = await saveGuideMove(interviewId, { type: 'tick', ...tick }, context);
       // The feedback form opens from memory, and this refreshes the ticks that it lists.
       if (isInterviewOver(record.state)) await buildFeedbackPrompt(record, context);
-      return buildInterviewerKit(record, context, tick.topic);
+      return loadInterviewerGuide(record, context, tick.topic);
     },
   },
   'mock/move': {

@@ -69,8 +69,8 @@ const planCommand: Command<PlanServices> = defineCommandGroup({
     setup: {
       policy: allowAll,
       ackMode: 'form',
-      form: ({ args: { daysUntilInterview: days } }) =>
-        buildGoalForm({ interviewDate: days === undefined ? undefined : formatPeriod(days) }),
+      form: ({ args: { daysUntilInterview: days, level } }) =>
+        buildGoalForm({ interviewDate: days === undefined ? undefined : formatPeriod(days), level }),
       run: (_interaction, context) => showGoal(context),
     },
     edit: {
