@@ -15,7 +15,7 @@ import {
   findReasonCannotPost,
   isInAnyGuild,
 } from './permissions.ts';
-import { editMultipartDiscordPost } from './rewrite.ts';
+import { deleteMultipartDiscordPost, editMultipartDiscordPost } from './rewrite.ts';
 import { truncateAtSentence } from './text.ts';
 
 export interface DiscordOutbox extends Outbox {
@@ -170,6 +170,12 @@ export function createDiscordOutbox(
     maxPostsPerSecond: DISCORD_LIMITS.perSecond,
     post,
     edit,
+    delete: ({ channelRef, messageId }) =>
+      deleteMultipartDiscordPost(api, {
+        channelId: getChannelId(channelRef),
+        messageId,
+        authorId: botUserId,
+      }),
     sendDirect,
     findByDedupeKey,
     listActions: async ({ channelRef, messageId }) =>

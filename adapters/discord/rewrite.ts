@@ -1,13 +1,13 @@
 /**
- * Edits posts that span several messages. Each part is a reply to the previous one, so the channel's history
- * shows which parts belong together, even after a restart.
+ * Edits and deletes posts that span several messages. Each part is a reply to the previous one, so the channel's
+ * history shows which parts belong together, even after a restart.
  */
 import { randomUUID } from 'node:crypto';
 import type { APIMessage } from 'discord.js';
 import type { Reply } from '../../src/chat/index.ts';
-import type { DiscordApi } from './api.ts';
+import { type DiscordApi, hasDiscordErrorCode } from './api.ts';
 import { encodeDiscordReply } from './encode.ts';
-import { DISCORD_LIMITS } from './limits.ts';
+import { DISCORD_ERROR_CODES, DISCORD_LIMITS } from './limits.ts';
 
 interface EditableDiscordPost {
   readonly channelId: string;
@@ -35,6 +35,17 @@ export async function editMultipartDiscordPost(
     else reusedIds.push((await api.post(channelId, part, randomUUID(), i, reusedIds.at(-1))).id);
   }
   for (const unusedId of existingIds) await api.remove(channelId, unusedId);
+}
+
+/** Deletes every part that still exists. It works from both ends inward, so that a retry can find the rest. */
+export async function deleteMultipartDiscordPost(api: DiscordApi, post: EditableDiscordPost): Promise<void> {
+  try {
+    const ids = await findPartIds(api, post);
+    const earlierIds = ids.splice(0, ids.indexOf(post.messageId));
+    for (const id of [...earlierIds, ...ids.reverse()]) await api.remove(post.channelId, id);
+  } catch (error) {
+    if (!hasDiscordErrorCode(error, DISCORD_ERROR_CODES.unknownChannel)) throw error;
+  }
 }
 
 /**

@@ -92,6 +92,7 @@ export function createMcpHttpAdapter({
       platform: 'mcp',
       post: (channelRef, reply) => getOutbox(channelRef).post(channelRef, reply),
       edit: (posted, reply) => getOutbox(posted.channelRef).edit(posted, reply),
+      delete: (posted) => getOutbox(posted.channelRef).delete(posted),
       sendDirect: (user, reply, isRetry) => getOutbox(user).sendDirect(user, reply, isRetry),
       findByDedupeKey: (channelRef, key) => getOutbox(channelRef).findByDedupeKey(channelRef, key),
       checkCanPost: (channelRef) => getOutbox(channelRef).checkCanPost(channelRef),

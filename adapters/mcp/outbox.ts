@@ -59,6 +59,12 @@ export function createMcpMailbox(channelRef: ChannelRef): McpMailbox {
       post: (_, reply) => post(reply),
       edit: async ({ messageId }, reply) =>
         enqueue(await openThreadAsMcpMessages(reply, messageId, channelRef)),
+      // A message that the assistant has already received can't be taken back.
+      async delete({ messageId }) {
+        queued = queued.filter(({ id }) => id !== messageId);
+        for (const [key, posted] of [...postsByDedupeKey])
+          if (posted.messageId === messageId) postsByDedupeKey.delete(key);
+      },
       sendDirect: async (_, reply, isRetry) =>
         (isRetry && postsByDedupeKey.get(reply.dedupeKey ?? '')) || post(reply),
       findByDedupeKey: async (_, dedupeKey) => postsByDedupeKey.get(dedupeKey),

@@ -38,7 +38,7 @@ import { type ImageUploader, type SlackFileShareThread, uploadSlackFile } from '
 type ImageBlock = Extract<MessageBlock, { kind: 'image' }>;
 
 export interface SlackOutbox
-  extends Pick<Required<Outbox>, 'findByDedupeKey' | 'listActions' | 'checkCanPost'> {
+  extends Pick<Required<Outbox>, 'delete' | 'findByDedupeKey' | 'listActions' | 'checkCanPost'> {
   sendDirect(
     user: ChatUser,
     reply: Reply,
@@ -56,7 +56,6 @@ export interface SlackOutbox
   /** Uploads the images in the blocks. An image that fails to upload is shown as its alt text. */
   uploadImages(blocks: readonly MessageBlock[]): Promise<ImageIdLookup>;
   edit(posted: PostedMessage, reply: Reply, target?: EditTarget): Promise<void>;
-  remove(posted: PostedMessage): Promise<void>;
 }
 
 /** The delays before resending a message whose image Slack rejected. */
@@ -288,8 +287,10 @@ export function createSlackOutbox(services: {
     post,
     postMessage,
     edit,
-    async remove({ channelRef, messageId }) {
-      await client.chat.delete({ channel: channelRef.channel, ts: messageId });
+    async delete({ channelRef, messageId }) {
+      await client.chat.delete({ channel: channelRef.channel, ts: messageId }).catch((error: unknown) => {
+        if (getSlackErrorCode(error) !== 'message_not_found') throw error;
+      });
     },
     async sendDirect(user, reply, isRetry, target) {
       const channelRef = getSlackDirectChannel(user);

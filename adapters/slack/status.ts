@@ -151,7 +151,7 @@ async function postTemporaryMessage(
     id: `${id}:status`,
     crashedAttemptCount,
   });
-  return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.remove(posted) };
+  return { update: (notice) => outbox.edit(posted, notice), remove: () => outbox.delete(posted) };
 }
 
 async function addStatusLine(

@@ -175,6 +175,7 @@ export function createMultiWorkspaceOutbox(workspaces: SlackWorkspaceRegistry): 
     postLimitScope: 'workspace',
     post: async (channelRef, reply) => (await requireOutbox(channelRef)).post(channelRef, reply),
     edit: async (posted, reply) => (await requireOutbox(posted.channelRef)).edit(posted, reply),
+    delete: async (posted) => (await requireOutbox(posted.channelRef)).delete(posted),
     listActions: async (posted) => (await requireOutbox(posted.channelRef)).listActions(posted),
     findByDedupeKey: async (channelRef, dedupeKey) =>
       (await requireOutbox(channelRef)).findByDedupeKey(channelRef, dedupeKey),

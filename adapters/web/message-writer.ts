@@ -73,6 +73,11 @@ export class WebMessageWriter {
     return message;
   }
 
+  /** Deletes a message, if it still exists. */
+  delete(id: string): Promise<void> {
+    return this.#writeAndNotify(() => this.#services.store.delete(id));
+  }
+
   /** Makes a message visible only to the given user. */
   async makePrivate(to: string, id: string): Promise<void> {
     const message = await this.#services.store.get(id);

@@ -43,6 +43,7 @@ export function createWebOutbox(store: WebServices['store'], messages: WebMessag
       if (!(await messages.edit(messageId, reply)))
         throw new Error('cannot edit: that message is no longer available');
     },
+    delete: ({ messageId }) => messages.delete(messageId),
     async sendDirect(user, reply, isRetry = false) {
       if (user.platform !== 'page' || !isRecipientId(user.id)) return undefined;
       const channelRef = createWebChannelRef(getDirectMessageChannelName(user.id));

@@ -136,6 +136,7 @@ async function startBot() {
     platform: 'page',
     post,
     edit: async ({ channelRef }, reply) => void post(channelRef, reply),
+    delete: async () => {},
     findByDedupeKey: async () => undefined,
     checkCanPost: async () => undefined,
     sendDirect: ({ workspaceId, id }, reply) => post({ platform: 'page', workspaceId, channel: id }, reply),

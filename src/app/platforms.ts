@@ -132,6 +132,7 @@ export function createLazyMcpHttpAdapter(
       platform: 'mcp',
       post: async (...args) => (await load()).outbox.post(...args),
       edit: async (...args) => (await load()).outbox.edit(...args),
+      delete: async (...args) => (await load()).outbox.delete(...args),
       sendDirect: async (...args) => (await load()).outbox.sendDirect(...args),
       findByDedupeKey: async (...args) => (await load()).outbox.findByDedupeKey(...args),
       checkCanPost: async (...args) => (await load()).outbox.checkCanPost(...args),

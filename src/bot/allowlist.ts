@@ -114,6 +114,7 @@ export function restrictOutbox(outbox: Outbox, allowlist: Allowlist | undefined)
     ...outbox,
     post: (place, reply) => (isPlaceAllowed(place) ? outbox.post(place, reply) : refuse()),
     edit: (posted, reply) => (isPlaceAllowed(posted.channelRef) ? outbox.edit(posted, reply) : refuse()),
+    delete: (posted) => (isPlaceAllowed(posted.channelRef) ? outbox.delete(posted) : refuse()),
     checkCanPost: async (place) => (isPlaceAllowed(place) ? outbox.checkCanPost(place) : message),
     sendDirect: async (user, ...rest) =>
       (await isExcluded(user.id, { ...user, isDirect: true })) ? undefined : outbox.sendDirect(user, ...rest),

@@ -262,6 +262,11 @@ export interface Outbox {
    */
   edit(posted: PostedMessage, reply: Reply): Promise<void>;
   /**
+   * Deletes one of the bot's messages, which should have no thread under it. It resolves if the message is already
+   * gone, so it is safe to repeat, and it rejects if the platform refuses.
+   */
+  delete(posted: PostedMessage): Promise<void>;
+  /**
    * Sends a direct message, or resolves to undefined if the user does not accept them. If `isRetry` is true,
    * the message is first looked up by its deduplication key so that it is not sent twice.
    */

@@ -10,6 +10,8 @@ export interface WebChatStore<Block = unknown> {
   append(draft: WebMessageDraft<Block>): Promise<StoredWebMessage<Block>>;
   /** Updates a message, or resolves to undefined if it has been deleted. */
   update(id: string, change: WebMessageUpdate<Block>): Promise<StoredWebMessage<Block> | undefined>;
+  /** Deletes a message, if it still exists. */
+  delete(id: string): Promise<void>;
   /**
    * Loads a message. If `viewerId` is given, the result also counts the replies that only that user can see.
    */

@@ -243,7 +243,7 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       ).toHaveLength(1);
     });
 
-    defineCase('posts, finds by marker and edits without being asked', async () => {
+    defineCase('posts, finds by marker, edits and deletes without being asked', async () => {
       const { adapter } = chat;
       const channelRef = bot.received.find((h) => h.kind === 'command')!.channelRef;
       const channel = {
@@ -262,6 +262,14 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       expect(containsText('good morning')(seen)).toBe(false);
       expect(await adapter.checkCanPost(channel)).toBeUndefined();
       expect(await adapter.checkCanPost({ ...channel, channel: '999999999999999999' })).toBeTruthy();
+
+      const mistake = await adapter.post(channel, { blocks: [text('good grief')], dedupeKey: 'mistake' });
+      await adapter.delete(mistake);
+      await adapter.delete(mistake);
+      await adapter.post(channel, reply(text('good night')));
+      const remaining = await chat.person('Ana').waitForMessages(containsText('good night'));
+      expect(containsText('good grief')(remaining)).toBe(false);
+      expect(await adapter.findByDedupeKey(channel, 'mistake')).toBeUndefined();
     });
   });
 }

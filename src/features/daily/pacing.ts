@@ -38,6 +38,7 @@ export function createRateLimitedOutbox(outbox: Outbox): Outbox {
       waitForCapacity(channelRef, reply.thread ? 3 : 1).then(() => outbox.post(channelRef, reply)),
     edit: (posted, reply) =>
       waitForCapacity(posted.channelRef, reply.thread ? 4 : 2).then(() => outbox.edit(posted, reply)),
+    delete: (posted) => waitForCapacity(posted.channelRef, 2).then(() => outbox.delete(posted)),
     sendDirect: (user, ...rest) => waitForCapacity(user, 2).then(() => outbox.sendDirect(user, ...rest)),
     findByDedupeKey: (channelRef, dedupeKey) =>
       waitForCapacity(channelRef, 1).then(() => outbox.findByDedupeKey(channelRef, dedupeKey)),

@@ -102,9 +102,9 @@ export class FakePlatform implements Outbox {
     await this.#openThread(message, reply);
   }
 
-  /** Deletes a message, as a moderator would. */
-  delete(posted: PostedMessage): void {
-    this.messages.splice(this.messages.indexOf(this.#get(posted)), 1);
+  async delete({ messageId }: PostedMessage): Promise<void> {
+    const index = this.messages.findIndex((message) => message.messageId === messageId);
+    if (index >= 0) this.messages.splice(index, 1);
   }
 
   async sendDirect(user: ChatUser, reply: Reply, isRetry = false): Promise<PostedMessage | undefined> {

@@ -49,7 +49,7 @@ it.each<{
   const outbox = {
     post: async ({ channel }: ChannelRef) => shown.push(`post to ${channel}`),
     edit: async (_: unknown, { blocks }: Reply) => shown.push(`edit to ${toPlainText(blocks)}`),
-    remove: async () => shown.push('remove'),
+    delete: async () => shown.push('remove'),
   } as unknown as SlackOutbox;
   const event = { channelRef: { channel: 'C1' }, user: { id: 'U1' }, crashedAttemptCount: crashes };
   const status = createSlackBusyIndicator(

@@ -28,7 +28,7 @@ import { webChatTables } from './tables.ts';
 
 export function createWebChatWriteMethods(
   database: Database,
-): Pick<WebChatStore, 'append' | 'update' | 'addChannel'> {
+): Pick<WebChatStore, 'append' | 'update' | 'delete' | 'addChannel'> {
   const { webChannels, webChangeLog, webMessages } = webChatTables(database);
   const mutableValues = placeholdersFor(webMessages, 'rev', 'onlyUserId', 'dedupeKey', 'replies', 'body');
   const fixedValues = placeholdersFor(
@@ -51,10 +51,11 @@ export function createWebChatWriteMethods(
     db.update(webMessages).set(mutableValues).where(equalsPlaceholder(webMessages.seq)),
   );
 
-  /** Counts a new reply on its thread's first message, and returns the log entries that show the new count. */
+  /** Changes the reply count on a thread's first message, and returns the log entries that show the new count. */
   async function countReply(
     tx: Transaction,
     { thread, onlyUserId }: WebMessageRow,
+    change: 1 | -1,
   ): Promise<NewWebChangeLogEntry[]> {
     const root = thread && (await fetchFirstRow(selectWebMessage(tx, { id: thread, viewer: onlyUserId })));
     if (!root) return [];
@@ -62,7 +63,7 @@ export function createWebChatWriteMethods(
     if (root.onlyUserId === null && onlyUserId !== null)
       return [toWebChangeLogEntry(webMessageFromRow(root), onlyUserId)];
     if (root.onlyUserId !== onlyUserId) return [];
-    const updated = { ...root, rev: root.rev + 1, replies: root.replies + 1 };
+    const updated = { ...root, rev: root.rev + 1, replies: root.replies + change };
     await updateMessage(tx, updated);
     return [toWebChangeLogEntry(webMessageFromRow(updated))];
   }
@@ -93,7 +94,7 @@ export function createWebChatWriteMethods(
           );
           if (existing) return webMessageFromRow(existing);
           const row = toRow(randomBytes(9).toString('base64url'), head + 1, draft);
-          const [, threadUpdates] = await pipelineQueries([insertMessage(tx, row), countReply(tx, row)]);
+          const [, threadUpdates] = await pipelineQueries([insertMessage(tx, row), countReply(tx, row, 1)]);
           const message = webMessageFromRow(row);
           await appendToWebChangeLog(tx, head, [toWebChangeLogEntry(message), ...threadUpdates]);
           // One random ID in 64 starts with an A, which spaces out the trimming without a counter.
@@ -139,6 +140,20 @@ export function createWebChatWriteMethods(
           const message = webMessageFromRow(row);
           await appendToWebChangeLog(tx, head, [...entries, toWebChangeLogEntry(message)]);
           return message;
+        },
+        { withoutFsync: true },
+      ),
+    delete: (id) =>
+      database.transaction(
+        async (tx) => {
+          const head = await lockWebChangeLogAndGetHead(tx);
+          const [row] = await tx.delete(webMessages).where(eq(webMessages.id, id)).returning();
+          if (!row) return;
+          const { channel, onlyUserId } = row;
+          await appendToWebChangeLog(tx, head, [
+            { event: 'gone', data: JSON.stringify({ ids: [id] }), channel, onlyUserId },
+            ...(await countReply(tx, row, -1)),
+          ]);
         },
         { withoutFsync: true },
       ),
