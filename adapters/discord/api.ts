@@ -124,6 +124,11 @@ export function createDiscordApi(
       });
     },
 
+    /** Deletes a reply, even a private one, for as long as its interaction's token lasts. */
+    async deleteReply(token: string, messageId: string): Promise<void> {
+      await interactionRest.delete(Routes.webhookMessage(applicationId, token, messageId), { auth: false });
+    },
+
     /**
      * Sends a follow-up message. Webhooks do not support nonces
      * (https://github.com/discord/discord-api-docs/pull/6647), so the message is looked up before each retry.

@@ -22,6 +22,7 @@ import {
 } from '../../src/chat/index.ts';
 import { startAckTimer } from '../../src/chat/metrics.ts';
 import { createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
+import { ReplySeriesTracker } from '../../src/chat/reply-series.ts';
 import { runWithCurrentChatEvent } from '../../src/chat/request-context.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import { hasDiscordErrorCode, toRedactedErrorLogFields } from './api.ts';
@@ -63,6 +64,7 @@ export function createInteractionHandler(services: DiscordServices) {
   const displayQueue = createKeyedQueue();
   /** The IDs of recent interactions, which tell a redelivery from a race with another copy of the bot. */
   const seenIds = new LRUCache<string, true>({ max: 5000 });
+  const series = new ReplySeriesTracker<{ id: string; token: string; receivedAt: number }>();
 
   async function handleInteraction(raw: DiscordInteraction, pending?: UnansweredChatEvent): Promise<void> {
     const completion = decodeAutocomplete(raw);
@@ -201,6 +203,29 @@ export function createInteractionHandler(services: DiscordServices) {
       else await outbox.openThread(event.channelRef, message, thread, raw.id, sendBelow);
     }
     if (privateFollowUp && message) await sendBelow(privateFollowUp, true);
+    if (message && isPrivate)
+      await deleteObsoleteMessages(active, reply, message.id).catch((error: unknown) =>
+        log.info(
+          { ...toRedactedErrorLogFields(error), event: raw.id },
+          'failed to delete an obsolete message',
+        ),
+      );
+  }
+
+  async function deleteObsoleteMessages(
+    { raw, event, responseMode, receivedAt }: ActiveInteraction,
+    reply: Reply,
+    id: string,
+  ): Promise<void> {
+    const previous = series.swap(event, reply, { id, token: raw.token, receivedAt });
+    const pressedId = reply.replacesMessage && responseMode === 'update' ? raw.message?.id : undefined;
+    if (pressedId) await api.deleteOriginal(raw);
+    if (
+      previous &&
+      ![id, pressedId].includes(previous.id) &&
+      now() - previous.receivedAt <= DISCORD_LIMITS.tokenMs
+    )
+      await api.deleteReply(previous.token, previous.id);
   }
 
   /**

@@ -31,7 +31,7 @@ import {
   toSlackErrorLogFields,
 } from './refusal.ts';
 import type { SlackBotIdentity } from './register.ts';
-import { postToResponseUrl } from './respond.ts';
+import { deleteClickedMessage, postToResponseUrl } from './respond.ts';
 import { createSlackBusyIndicator, type SlackBusyIndicator } from './status.ts';
 
 /**
@@ -351,6 +351,9 @@ export function createSlackResponder(services: {
     followUp: (delivery, blocks) => sendEphemeral(delivery, { blocks }),
     async show(ackMode, delivery, reply, status) {
       const { event, surface } = delivery;
+      // This comes first, because a crash during any call after an ephemeral message would repeat that message.
+      if (reply.replacesMessage && surface.ephemeral && surface.responseUrl)
+        await deleteClickedMessage(surface.responseUrl, log);
       if (ackMode.type === 'update' && !reply.private) {
         if (surface.home) return publishHome(event.user.id, reply.blocks);
         if (surface.ephemeral) return updateEphemeral(delivery, reply);

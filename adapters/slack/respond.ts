@@ -20,6 +20,23 @@ class RetryAfterError extends Error {
   }
 }
 
+const postJson = (url: string, body: object) =>
+  fetch(url, {
+    method: 'POST',
+    headers: { 'content-type': 'application/json' },
+    body: JSON.stringify(body),
+    redirect: 'error',
+    signal: AbortSignal.timeout(10_000),
+  });
+
+/** Deletes the clicked message, which is the only way to delete an ephemeral one. A failure only leaves it there. */
+export async function deleteClickedMessage(url: string, log: AppLogger): Promise<void> {
+  await assertLeaseHeld();
+  await trackPlatformCall('slack', postJson(url, { delete_original: true }))
+    .then((response) => response.text())
+    .catch((cause: unknown) => log.info({ cause }, 'failed to delete an obsolete message'));
+}
+
 /**
  * Posts to a response_url, either as a new ephemeral message or to replace the clicked message. Each URL
  * allows five responses within 30 minutes.
@@ -37,13 +54,7 @@ export async function postToResponseUrl(
   getRetryMessage = () => message,
 ): Promise<boolean> {
   const send = ({ text, blocks }: SlackMessage) =>
-    fetch(url, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ response_type: 'ephemeral', replace_original: shouldReplace, text, blocks }),
-      redirect: 'error',
-      signal: AbortSignal.timeout(10_000),
-    });
+    postJson(url, { response_type: 'ephemeral', replace_original: shouldReplace, text, blocks });
   let waits = 0;
   let failures = 0;
   const sendOnce = async (attempt: number) => {

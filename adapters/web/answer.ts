@@ -12,6 +12,7 @@ import {
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
 import type { ConversationQueue } from '../../src/chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../../src/chat/outage.ts';
+import type { ReplySeriesTracker } from '../../src/chat/reply-series.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
 import type { SerializedAttachments } from './files.ts';
 import type { EventStreamHub } from './hub.ts';
@@ -38,6 +39,7 @@ export interface PendingWebEvent extends StoredWebEventPayload {
 export interface WebReplyServices extends WebServices {
   readonly hub: EventStreamHub;
   readonly messageWriter: WebMessageWriter;
+  readonly series: ReplySeriesTracker<string>;
   readonly enqueue: ConversationQueue;
   /** Aborts when the web app has shut down and can no longer display anything. */
   readonly closeSignal: AbortSignal;
@@ -111,7 +113,7 @@ function createProgressNotice(
 
 /** Displays a reply. It is idempotent, even across a crash. */
 async function showReply(
-  { messageWriter, store }: WebReplyServices,
+  { messageWriter, store, series }: WebReplyServices,
   request: PendingWebEvent,
   reply: Reply,
   noticeId: string | undefined,
@@ -128,7 +130,14 @@ async function showReply(
   if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
   // If the message to edit is gone, as after an erasure, its replacement must be just as private.
   const recipient = ackMode.type === 'update' && chatEvent.private ? chatEvent.user.id : to;
-  await messageWriter.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to: recipient });
+  const posted = await messageWriter.post(chatEvent.channelRef, reply, {
+    event: event.id,
+    idempotencyKey,
+    to: recipient,
+  });
+  const pressedId = reply.replacesMessage && getEditedMessageId(request);
+  for (const id of new Set([pressedId, series.swap(chatEvent, reply, posted.id)]))
+    if (id) await messageWriter.delete(id);
 }
 
 async function reportDisplayFailure(

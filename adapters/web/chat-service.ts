@@ -9,6 +9,7 @@ import type {
   NamedUser,
 } from '../../src/chat/index.ts';
 import { createConversationQueue } from '../../src/chat/ordering.ts';
+import { ReplySeriesTracker } from '../../src/chat/reply-series.ts';
 import { getWebEventIdPrefix, isDirectChannel } from '../../src/chat/web-store.ts';
 import {
   answerWebEvent,
@@ -65,6 +66,7 @@ export function createWebChatService(services: WebServices, hub: EventStreamHub)
     hub,
     messageWriter,
     enqueue: createConversationQueue(),
+    series: new ReplySeriesTracker(),
     closeSignal: closing.signal,
   };
   const inFlight = new Set<Promise<void>>();

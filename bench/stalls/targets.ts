@@ -26,7 +26,7 @@ const MAX_COMPLETION_LENGTH = 200;
 
 const startInterviewAtTopic = (index: number): Step[] => [
   '/mock start checkout',
-  ...Array.from({ length: index }, () => 'mock:next'),
+  ...Array.from({ length: index }, (_, topic) => (topic === 0 ? 'mock:done' : 'mock:next')),
 ];
 const START_PANEL = [
   '/mock start',
@@ -42,7 +42,7 @@ const START_PANEL = [
  */
 const DEEP_STATES: Readonly<Record<string, readonly Step[]>> = {
   'clarifying questions': startInterviewAtTopic(0),
-  'an estimate': [...startInterviewAtTopic(1), 'mock:answer'],
+  'an estimate': [...startInterviewAtTopic(1), 'mock:more', 'mock:answer'],
   'the design': startInterviewAtTopic(3),
   'a self-assessment': [...startInterviewAtTopic(2), 'mock:answer', 'mock:done', 'mock:done'],
   'a panel': START_PANEL,

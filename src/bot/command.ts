@@ -188,6 +188,11 @@ export interface ActionHandler<in Services, in Args> {
   /** Turns `update` into `private` for a control whose message has other content that must stay. */
   keepsMessage?(args: Args): boolean;
   /**
+   * With `reply` or `private`, deletes the control's message if that is private, unless the request is refused. Unlike
+   * with `update`, the reply appears at the bottom, below whatever the handler has posted.
+   */
+  readonly replacesMessage?: true;
+  /**
    * With `form`, makes the reply to the submitted form visible to everyone who could see the button. It is
    * private by default.
    */

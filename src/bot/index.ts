@@ -159,7 +159,9 @@ export function createBot<Services extends BotServices>(
     const reply = await runWithLearnerRemovalRecovery(context, (current) =>
       'run' in match ? match.run(current) : match.action.run(match.interaction, current),
     );
-    const presented = await presentReply(reply, match, type === 'update', context);
+    const isReplacement = shouldReplaceMessage(match, event);
+    const presented = await presentReply(reply, match, type === 'update' && !isReplacement, context);
+    if (isReplacement && !presented.isRejection) return { ...presented, replacesMessage: true };
     return type === 'reply' && (presented.private || event.channelRef.isDirect)
       ? appendUndeliveredReminderNotice(presented, context.learner, services.store)
       : presented;
@@ -231,6 +233,9 @@ export function createBot<Services extends BotServices>(
   };
 }
 
+const shouldReplaceMessage = (match: RouteMatch, event: ChatEvent): boolean =>
+  'action' in match && match.action.replacesMessage === true && event.private === true;
+
 function getAckModeForRoute(match: RouteMatch, event: ChatEvent, services: BotServices): AckMode {
   if ('isIgnored' in match) return { type: 'nothing' };
   if ('errorBlocks' in match) return { type: 'reply', private: true };
@@ -242,6 +247,8 @@ function getAckModeForRoute(match: RouteMatch, event: ChatEvent, services: BotSe
         ? { type: 'form', form: fitFormToPlatform(form, event.channelRef.platform) }
         : { type: 'reply', private: true, replacesForm: true };
     }
+    // Discord gives access to a private message only if its press is acknowledged as an update.
+    if (shouldReplaceMessage(match, event)) return { type: 'update' };
     if (action.ackMode === 'update' && !action.keepsMessage?.(interaction.args)) return { type: 'update' };
   } else if (match.form)
     return { type: 'form', form: fitFormToPlatform(match.form, event.channelRef.platform) };

@@ -186,6 +186,13 @@ export interface Reply {
    * If a message was going to be edited, it stays unchanged and this reply is sent separately.
    */
   readonly private?: boolean;
+  /** True if this private reply takes the place of the private message whose control was used, which is deleted. */
+  readonly replacesMessage?: true;
+  /**
+   * Names a series of private replies, of which a user needs only the latest. The one before is deleted if this process
+   * sent it and the platform allows that: Discord does for 15 minutes, and Slack never does.
+   */
+  readonly series?: string;
   /** True if the reply explains why the request was rejected. */
   readonly isRejection?: true;
   readonly thread?: ReplyThread;

@@ -70,8 +70,8 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       };
       const problem = getProblem('ticket-sales');
       const api = getTopic(problem, 'api');
-      await ana.press(next, 'Next topic');
-      await pressAfter('Estimation ·', 'Next topic');
+      await ana.press(next, 'Done');
+      await pressAfter('Estimation ·', 'Done');
       for (const [index, question] of [api.question, api.pushback!].entries()) {
         await pressAfter(question, 'Answer');
         await ana.getOpenForm();

@@ -67,6 +67,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       );
       await expect.poll(async () => (await site.store.interviews.get(1))?.state.messageCount).toBe(1);
       await ben.press(await waitForMatch(ben, /This is question 1/), 'Interviewer guide');
+      await ben.press(await waitForMatch(ben, /Listen for/), 'Full guide');
       const guide = await waitForMatch(ben, /Tick what you hear/);
       const { point } = getRequirement('payments');
       expect([guide.private, guide.text]).toEqual([true, expect.stringContaining(point.text)]);
@@ -90,7 +91,7 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       expect((await waitForMatch(ana, /5 out of 5/)).private).toBe(true);
       const others = await ina.waitForMessages(() => true);
       expect(
-        others.filter(({ text }) => /Tick what you hear|So it went|No hire|5 out of 5/.test(text)),
+        others.filter(({ text }) => /Listen for|Tick what you hear|So it went|No hire|5 out of 5/.test(text)),
       ).toEqual([]);
       expect(site.errors).toEqual([]);
     }, 240_000);

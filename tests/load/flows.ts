@@ -292,7 +292,7 @@ export const interview: UserFlow = async (episode, rng) => {
   await episode.options.halfway();
   const hint = await episode.actAndAwaitReply(
     user,
-    pressButton(first, 'Hint'),
+    (client) => client.mention('hint', opening.thread),
     matchTurn('a hint', /Hint:|That’s all I can tell you/),
   );
   const burst = [generateSentence(), generateSentence()];

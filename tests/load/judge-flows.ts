@@ -134,7 +134,7 @@ export const judgedInterview: UserFlow = async (episode, rng) => {
   const moveOn = (turn: PostedBotMessage, label: string) =>
     episode.actAndAwaitReply(user, pressButton(turn, label), INTERVIEW_TURN, stale);
   for (let turn = opening; !/Design ·/.test(turn.text); turn = findLatestTurn())
-    await moveOn(turn, 'Next topic');
+    await moveOn(turn, turn.text.includes('Which of these') ? 'Next topic' : 'Done');
 
   const design = writeWrongDesign(rng);
   const form = { label: 'Write it down', title: /Your design/ };

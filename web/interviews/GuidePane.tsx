@@ -32,6 +32,7 @@ export function GuidePane({
   pollIntervalMs,
 }: GuidePaneProps) {
   const [chosenTopic, setChosenTopic] = useState<string>();
+  const [isFull, setFull] = useState(false);
   const [isSheetOpen, setSheetOpen] = useState(false);
   const {
     data: guide,
@@ -39,7 +40,20 @@ export function GuidePane({
     mutate,
   } = interviewApi.useQuery('mock/guide', { interviewId, topic: chosenTopic }, pollEvery(pollIntervalMs));
   if (!guide) return error ? <ErrorMessage error={error} /> : <Loading />;
-  const { topic, title, alert, script, canLead, points, canMissRest, canTick, notes, facts, next } = guide;
+  const {
+    topic,
+    title,
+    alert,
+    script,
+    canLead,
+    points,
+    canMissRest,
+    canTick,
+    essentials,
+    notes,
+    facts,
+    next,
+  } = guide;
 
   const tick = (isHeard: boolean, index?: number) =>
     mutate(interviewApi.call('mock/tick', { interviewId, topic, index, isHeard }), {
@@ -48,6 +62,7 @@ export function GuidePane({
         points: points.map((point, i) => (i === index ? { ...point, isHeard, isMissed: false } : point)),
       } satisfies InterviewerGuide,
     }).catch((reason) => showToast(getErrorText(reason)));
+  const dismissals = script.find(({ kind }) => kind === 'pushback')?.dismissals;
   const missedCount = points.filter(({ isMissed }) => isMissed).length;
 
   async function post(cueId: string) {
@@ -60,21 +75,11 @@ export function GuidePane({
   const renderCue = (cue: GuideCue) => (
     <div key={cue.id} className="cue">
       <Markdown source={`**${cue.title}:** ${cue.text}`} />
-      {canLead && (
+      {canLead && !(cue.kind === 'question' && cue.isPosted) && (
         <div className="toolbar">
           <ActionButton disabled={cue.isPosted} onActivate={() => post(cue.id)}>
             {cue.isPosted ? '✓ Posted' : cue.label}
           </ActionButton>
-          {cue.dismissals?.map(({ reason, label }) => (
-            <MoveButton
-              key={reason}
-              className="ghost"
-              move={{ interviewId, type: 'dismiss-pushback', reason, position: next.position }}
-              onMoved={() => mutate()}
-            >
-              {label}
-            </MoveButton>
-          ))}
         </div>
       )}
     </div>
@@ -95,50 +100,89 @@ export function GuidePane({
             <Markdown source={alert} />
           </div>
         )}
+        <Markdown source={essentials.join('\n\n')} />
         <div>{script.map(renderCue)}</div>
-        <fieldset className="points" disabled={!canTick} hidden={points.length === 0}>
-          <legend>{canTick ? 'Tick what you hear' : 'Listen for'}</legend>
-          {points.map(({ term, text, isHeard }, index) => (
-            <label key={index}>
-              <input type="checkbox" checked={isHeard} onChange={() => tick(!isHeard, index)} />
-              <span>
-                <Markdown isInline source={`**${term}:** ${text}`} />
-              </span>
-            </label>
-          ))}
-        </fieldset>
-        <Markdown source={notes.join('\n\n')} />
-        <select
-          hidden={!canTick}
-          aria-label="Tick any topic’s points"
-          value=""
-          onChange={({ target }) => setChosenTopic(target.value)}
-        >
-          <option value="" disabled>
-            Tick any topic’s points
-          </option>
-          {checklist.map((item) => (
-            <option key={item.id} value={item.id}>
-              {item.title}
-            </option>
-          ))}
-        </select>
-        <details open={isSheetOpen} onToggle={({ currentTarget }) => setSheetOpen(currentTarget.open)}>
-          <summary>Prep sheet</summary>
-          {isSheetOpen && <PrepSheet interviewId={interviewId} />}
+        <details open={isFull} onToggle={({ currentTarget }) => setFull(currentTarget.open)}>
+          <summary>Full guide</summary>
+          <div className="stack">
+            <fieldset className="points" disabled={!canTick} hidden={points.length === 0}>
+              <legend>{canTick ? 'Tick what you hear' : 'Listen for'}</legend>
+              {points.map(({ term, text, isHeard }, index) => (
+                <label key={index}>
+                  <input type="checkbox" checked={isHeard} onChange={() => tick(!isHeard, index)} />
+                  <span>
+                    <Markdown isInline source={`**${term}:** ${text}`} />
+                  </span>
+                </label>
+              ))}
+            </fieldset>
+            {canTick && (
+              <div className="toolbar">
+                {canMissRest && (
+                  <button type="button" onClick={() => tick(false)}>
+                    Missed the rest
+                  </button>
+                )}
+                <span className="hint" role="status">
+                  {missedCount > 0 && `${missedCount} marked as missed`}
+                </span>
+              </div>
+            )}
+            <Markdown source={notes.join('\n\n')} />
+            {canLead && dismissals && (
+              <div className="toolbar">
+                <span className="hint">The pushback:</span>
+                {dismissals.map(({ reason, label }) => (
+                  <MoveButton
+                    key={reason}
+                    className="ghost"
+                    move={{ interviewId, type: 'dismiss-pushback', reason, position: next.position }}
+                    onMoved={() => mutate()}
+                  >
+                    {label}
+                  </MoveButton>
+                ))}
+              </div>
+            )}
+            <select
+              hidden={!canTick}
+              aria-label="Tick any topic’s points"
+              value=""
+              onChange={({ target }) => setChosenTopic(target.value)}
+            >
+              <option value="" disabled>
+                Tick any topic’s points
+              </option>
+              {checklist.map((item) => (
+                <option key={item.id} value={item.id}>
+                  {item.title}
+                </option>
+              ))}
+            </select>
+            <details open={isSheetOpen} onToggle={({ currentTarget }) => setSheetOpen(currentTarget.open)}>
+              <summary>Prep sheet</summary>
+              {isSheetOpen && <PrepSheet interviewId={interviewId} />}
+            </details>
+            {/* A member’s own question has neither facts nor a model answer. */}
+            <a
+              hidden={facts.length === 0}
+              href={`problems/${problemId}/answer`}
+              target="_blank"
+              rel="noreferrer"
+            >
+              Model answer
+            </a>
+          </div>
         </details>
         <details hidden={facts.length === 0}>
-          <summary>All facts</summary>
+          <summary>Facts</summary>
           <p className="hint">If the answer isn’t here, ask the candidate to state an assumption.</p>
           {facts.map(renderCue)}
         </details>
-        {/* A member’s own question has neither facts nor a model answer. */}
-        <a hidden={facts.length === 0} href={`problems/${problemId}/answer`} target="_blank" rel="noreferrer">
-          Model answer
-        </a>
       </div>
       {canTick && (
         <footer className="toolbar">
+          {canLead && !chosenTopic && <Markdown source={next.preview} />}
           {chosenTopic && (
             <button type="button" className="primary" onClick={() => setChosenTopic(undefined)}>
               Current question
@@ -153,14 +197,6 @@ export function GuidePane({
               {next.label}
             </MoveButton>
           )}
-          {canMissRest && (
-            <button type="button" onClick={() => tick(false)}>
-              Missed the rest
-            </button>
-          )}
-          <span className="hint" role="status">
-            {missedCount > 0 && `${missedCount} marked as missed`}
-          </span>
         </footer>
       )}
     </div>

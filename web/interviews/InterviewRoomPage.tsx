@@ -87,8 +87,8 @@ function DesignRoom({ id }: { readonly id: number }) {
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
 
   const { room, receivedAt } = query.data;
-  const { role, format, debriefAction, lacksModel } = room;
-  const seat = { interviewId: id, role, format, status: room.clock.status, debriefAction, lacksModel };
+  const { role, debriefAction, lacksModel } = room;
+  const seat = { interviewId: id, role, status: room.clock.status, debriefAction, lacksModel };
   const isOver = seat.status === 'over';
   const hasGuide = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [

@@ -20,9 +20,8 @@ import { SetupTip } from './SetupTip.tsx';
 
 /** The user's place in a room. */
 export interface Seat extends Pick<InterviewRoom, 'role' | 'debriefAction' | 'lacksModel'> {
-  /** A behavioral round has neither of these two. */
+  /** A behavioral round has none. */
   readonly interviewId?: number;
-  readonly format?: InterviewRoom['format'];
   readonly status: InterviewClock['status'];
 }
 
@@ -86,25 +85,22 @@ function findSendAction(
   );
 }
 
-function Controls({
-  interviewId,
-  role,
-  format,
-  status,
-  message,
-}: Seat & { readonly message?: WebChatMessage }) {
+function Controls({ interviewId, role, status, message }: Seat & { readonly message?: WebChatMessage }) {
   if (!message) return null;
   const canLead = role !== 'observer' && role !== 'onlooker';
   const sendButton = findSendButton(message);
   const blocks = message.blocks.filter((block) => block.role === 'interview-controls');
-  // In a team, More has what the room doesn't: joining, leaving and continuing alone.
-  const buttons = listButtons({ blocks })
+  const offered = listButtons({ blocks });
+  // One way to skip is enough, until More has listed every control.
+  const hasSkip = ['turn', 'more'].every((wanted) => offered.some((button) => button.role === wanted));
+  const buttons = offered
+    .filter((button) => !(hasSkip && canSkipQuestion(button, interviewId)))
     .map((button) => (canSkipQuestion(button, interviewId) ? { ...button, label: 'Nothing to add' } : button))
     .filter((button) => role === 'interviewer' || button.role !== 'interviewer-only')
-    .filter((button) =>
-      button.role === 'more'
-        ? format !== 'solo'
-        : canLead && button !== sendButton && button.role !== 'chat-only' && button.role !== 'stop',
+    .filter(
+      (button) =>
+        button.role === 'more' ||
+        (canLead && button !== sendButton && button.role !== 'chat-only' && button.role !== 'stop'),
     )
     .map((button) => (sendButton ? { ...button, style: undefined } : button));
   return (

@@ -184,6 +184,7 @@ export type PushbackDismissal = 'covered' | 'not-applicable';
 
 /** `title` introduces the cue in the guide, and `label` is that of the button that posts it. */
 export interface GuideCue extends Cue {
+  readonly kind: 'question' | 'pushback' | 'hint' | 'trace' | 'fact';
   readonly title: string;
   readonly label: string;
   /** The ways to mark a pushback that needs no answer. */
@@ -209,12 +210,14 @@ export interface InterviewerGuide {
   /** Whether the topic was asked, and has points for this level that no interviewer has assessed. */
   readonly canMissRest: boolean;
   readonly canTick: boolean;
-  /** The strong answer, or the key facts or calculations. */
+  /** What to check an answer against at a glance: the points for this level, or the key facts. */
+  readonly essentials: readonly string[];
+  /** The strong answer or the calculations, and advice. */
   readonly notes: readonly string[];
   /** The answers to clarifying questions. */
   readonly facts: readonly GuideCue[];
-  /** The button that leaves the current question, and what it passes to `mock/move`. */
-  readonly next: { readonly label: string; readonly position: string };
+  /** The button that leaves the current question, what it passes to `mock/move`, and what it will ask or do. */
+  readonly next: { readonly label: string; readonly position: string; readonly preview: string };
 }
 
 /** A page of the prep sheet, which the candidate must never receive. The paragraphs are Markdown. */

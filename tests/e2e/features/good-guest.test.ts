@@ -164,17 +164,17 @@ describe.each(platforms)('on %s', (_name, start) => {
     expect(await countVisible(ana, 'Leaderboard: this week')).toBe(2);
   });
 
-  it('keeps the interviewer’s guide in one private message for each topic', async () => {
+  it('keeps the interviewer’s guide in one private message', async () => {
     const { ana, ben } = await open(start);
     await ana.command('/mock start problem=chat');
     await startFromLobby(ana, 'Ana', ben);
     await ben.press(await see(ben, 'interview takes'), 'Interviewer guide');
-    await ben.press(await see(ben, '(1 of'), 'All facts');
+    await ben.press(await see(ben, '(1 of'), 'Facts');
     await ben.press(await see(ben, 'state an assumption'), 'Back to the question');
     await ben.press(await see(ben, '(1 of'), 'Next topic');
     await see(ben, '(2 of');
-    expect(await countVisible(ben, 'Tick what you hear')).toBe(2);
-    expect(await countVisible(ana, 'Tick what you hear')).toBe(0);
+    await expect.poll(() => countVisible(ben, 'Listen for')).toBe(1);
+    expect(await countVisible(ana, 'Listen for')).toBe(0);
   });
 
   it('tells commands from answers in an interview’s thread', async () => {
@@ -206,7 +206,7 @@ it('passes the main box of a Slack direct message to the running interview or ro
   await ana.press(await see(ana, 'End the interview now?'), 'End now');
   await expect.poll(() => group.store.interviews.findActive(1), { timeout: 30_000 }).toBeUndefined();
   await ana.command('/mock start round=behavioral', { channel });
-  await ana.waitForMessages((all) => all.some(({ buttons }) => buttons.includes('Rephrase')));
+  await ana.waitForMessages((all) => all.some(({ buttons }) => buttons.includes('Skip')));
   const story = 'Last year our checkout service kept timing out, so I traced it to a lock and removed it.';
   await ana.writeInThread(story);
   await expect

@@ -368,9 +368,13 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
       await candidate.send('done', thread);
       expect((await see(candidate, 'A strong answer')).text).toContain(CENTRAL_ANSWER);
       await answer('1');
-    } else if (kind === 'pair')
-      await (partner.call?.('mock/tick', { interviewId, topic: central.id, index: 0, isHeard: true }) ??
-        question.press(question.buttons.find((label) => label.startsWith('○'))!));
+    } else if (kind === 'pair' && partner.call)
+      await partner.call('mock/tick', { interviewId, topic: central.id, index: 0, isHeard: true });
+    else if (kind === 'pair') {
+      await question.press('Full guide');
+      const full = await see(partner, 'Tick what you hear');
+      await full.press(full.buttons.find((label) => label.startsWith('○'))!);
+    }
     if (kind !== 'model')
       await pollState().toHaveProperty(
         kind === 'pair' ? ['peerTicks', central.id] : ['discussions', central.id, 'assessment'],

@@ -70,6 +70,14 @@ async function finishAnswer(page: Page, text: string, expected: string): Promise
   await page.locator('article.bot').last().getByText(expected).first().waitFor();
 }
 
+const listControls = (page: Page) =>
+  page.getByRole('group', { name: 'Interview controls' }).getByRole('button').allInnerTexts();
+
+async function openMore(page: Page): Promise<void> {
+  await getButton(page, 'More').click();
+  await getButton(page, 'More').waitFor({ state: 'detached' });
+}
+
 const openAgenda = (page: Page) => page.getByRole('button', { name: /^Agenda/ }).click();
 const chooseTopic = (page: Page, name: string) =>
   page.getByRole('dialog').getByRole('button', { name }).click();
@@ -284,7 +292,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await page.getByRole('button', { name: /^(Submit|Answer)$/ }).count()).toBe(0);
   await getButton(page, 'Add a note').click();
   await page.keyboard.insertText('Never charge twice');
-  await press(page, 'Next topic');
+  await press(page, 'Done');
   await getButton(page, 'Enter my figures').click();
   await page.getByRole('dialog').getByRole('textbox').first().fill('3');
   await page.getByRole('dialog').getByRole('button', { name: 'Check' }).click();
@@ -293,7 +301,10 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
     /Worked figures.*✗ You entered 3.*API/s,
   );
 
+  expect(await listControls(page)).toEqual(['Next topic', 'More', 'Pause', 'End']);
+  await openMore(page);
   await press(page, 'Hint');
+  await openMore(page);
   await getButton(page, 'Ask').click();
   await page.getByRole('dialog').getByRole('textbox').fill(getRequirement(PROBLEM_ID, 1).question);
   await takeTurn(page, () => page.getByRole('dialog').locator('button[type=submit]').click());
@@ -305,9 +316,13 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await page.getByPlaceholder('Type your reply').fill('x '.repeat(MAX_MESSAGE_LENGTH));
   await getButton(page, 'Done').click();
   await getButton(page, 'Discard').click();
-  await finishAnswer(page, 'I would have POST /payments with an idempotency key.', 'Already covered');
+  await finishAnswer(
+    page,
+    'I would have POST /payments with an idempotency key.',
+    getTopic(problem, 'api').pushback!,
+  );
   expect(await getButton(page, 'Done').isDisabled()).toBe(true);
-  await getButton(page, 'Nothing to add').waitFor();
+  expect(await listControls(page)).toEqual(['Nothing to add', 'More', 'Pause', 'End']);
   expect(await auditView(page, 'solo-room-pushback')).toEqual([]);
   await finishAnswer(page, 'A retry gets the stored result.', 'A strong answer');
   expect(await page.getByText('A retry gets the stored result.').count()).toBe(1);
@@ -360,7 +375,8 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await auditView(page, 'solo-room-choice')).toEqual([]);
   await press(page, 'Next topic');
   expect(await page.locator('article.bot').last().innerText()).toContain(central.question);
-  await finishAnswer(page, VAGUE_ANSWER, 'Already covered');
+  await finishAnswer(page, VAGUE_ANSWER, central.pushback!);
+  await openMore(page);
   await press(page, 'Already covered');
   await press(page, 'None of these');
   while (!(await getButton(page, 'Finish').count())) await press(page, 'Next topic');
@@ -425,6 +441,8 @@ it('shows the design live in a pair interview, and the guide only to the intervi
     await guide.getByRole('heading', { name: title }).waitFor();
   };
   for (const title of ['Estimation', 'API', 'Design']) await moveOnTo(title);
+  await guide.getByText(getTopic(problem, 'hardest').question).waitFor();
+  expect(await guide.getByRole('button').allInnerTexts()).toEqual(['Push back', 'Give hint', 'Next topic']);
   expect(await interviewer.getByText('Tick what you hear').count()).toBe(1);
   await getButton(candidate, 'Add a note').click();
   await candidate.keyboard.insertText('Ask about refunds');
@@ -460,12 +478,14 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await candidate.getByRole('tab', { name: 'Conversation', selected: true }).waitFor();
   await guide.getByRole('button', { name: 'Show result' }).click();
   await candidate.getByRole('log').getByText('Rejected by the Races test').waitFor();
+  await guide.getByText('Full guide').click();
   await guide.getByRole('button', { name: 'Missed the rest' }).click();
   await openAgenda(interviewer);
   await chooseTopic(interviewer, central.question);
   const { question, points } = central;
   await guide.locator('.cue').getByText(question).waitFor();
   await candidate.getByRole('log').getByText(question).waitFor();
+  await getButton(interviewer, 'Push back').click();
   await getButton(interviewer, '✓ Posted').waitFor();
   for (const index of [0, 1]) await guide.getByRole('checkbox').nth(index).click();
   await interviewer.setViewportSize(VIEWPORTS.phone);
@@ -505,6 +525,7 @@ it('links from an Amazon round in chat to its room, which goes on to the design'
   await page.locator('textarea').fill('Our checkout was timing out, so I added a cache.');
   await page.getByRole('button', { name: 'Done' }).click();
   await waitForText(page, 'back to the start');
+  await openMore(page);
   await page.getByRole('button', { name: 'Next story' }).click();
   await waitForText(page, 'Story 2 of 2');
   await page.getByRole('button', { name: 'Skip', exact: true }).click();
@@ -523,6 +544,7 @@ it('takes a story in one press for each answer, asks in a dialog before ending, 
     await say(page, answer);
   expect(await page.locator('article.bot').count()).toBe(4);
 
+  await openMore(page);
   await getButton(page, 'End round').click();
   await getButton(page, 'Cancel').click();
   expect(await page.getByRole('log').innerText()).not.toMatch(/listening|ignore this|Behavioral round/);

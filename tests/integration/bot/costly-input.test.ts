@@ -18,7 +18,7 @@ it.each([
   [[], '/design submit payments\ndb: postgres', undefined],
   [['/assess design', /^Start/], /design/i, { design: DESIGN }],
   [['/mock start checkout'], 'Answer', { words: 'About 500 requests per second.' }],
-  [['/mock start checkout', ...Array(3).fill('Next topic')], 'Write it down', { text: DESIGN }],
+  [['/mock start checkout', 'Done', 'Done', 'More', 'Next topic'], 'Write it down', { text: DESIGN }],
 ])(
   'leaves the reading to the pool, and reports its budget: %j, %s [INPUT-1]',
   async (steps, input, fields) => {

@@ -93,10 +93,10 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     // After an outage, the bot offers to restore the lost time.
     group.now += 10 * 60_000;
     await group.advance({ minutes: 1 });
-    await play(ana, 'Next topic', 'Next topic');
+    await play(ana, 'More', 'Next topic', 'Done');
     await ana.fill('Answer', { words: VAGUE_ANSWER });
     await ana.fill('Ask', { question: PRIVATE_MARKER });
-    await play(ana, 'Done', 'Doesn’t apply', 'None of these', 'More', 'Design brief');
+    await play(ana, 'Done', 'More', 'Doesn’t apply', 'None of these', 'More', 'Design brief');
     await ana.fill('Write it down');
     await play(ana, 'End interview', 'End now', 'My debrief');
     await ana.choose('Compare an answer with a strong one', /./);
@@ -109,7 +109,7 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await startInterview(ana, 'ticket-sales', ben, cem);
     await ana.press('More');
     await ana.fill('Answer', writtenAnswer);
-    await play(ben, 'Interviewer guide', 'Missed the rest', 'More', 'End interview', 'End now');
+    await play(ben, 'Interviewer guide', 'Full guide', 'Missed the rest', 'More', 'End interview', 'End now');
     for (const member of [ben, cem]) await giveFeedback(member, PRIVATE_MARKER);
     await ana.press('More');
   },

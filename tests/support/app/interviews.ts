@@ -135,6 +135,10 @@ export const loadOwnInterview = async (user: TestUser) =>
 
 /** Presses Next topic until a topic such as `design` is open, and returns the reply that opens it. */
 export async function skipToTopic(user: TestUser, topic: string): Promise<string> {
-  while ((await loadOwnInterview(user)).state.topic !== topic) await user.press('Next topic');
+  while ((await loadOwnInterview(user)).state.topic !== topic) {
+    const labels = user.buttons.map(({ label }) => label);
+    if (labels.includes('More') && !labels.includes('Next topic')) await user.press('More');
+    await user.press('Next topic');
+  }
   return user.replyText;
 }

@@ -10,6 +10,7 @@ import {
   type SelectOption,
   text,
 } from '../../../src/chat/index.ts';
+import { ReplySeriesTracker } from '../../../src/chat/reply-series.ts';
 
 export interface ChatMessage extends PostedMessage {
   readonly at: number;
@@ -81,6 +82,7 @@ export class FakePlatform implements Outbox {
   revision = 0;
   maxPostsPerSecond?: number;
   isWorkspaceMember?: Outbox['isWorkspaceMember'];
+  readonly #series = new ReplySeriesTracker<ChatMessage>();
   readonly #now: () => number;
 
   constructor(now: () => number, platform: Platform = 'page') {
@@ -155,6 +157,10 @@ export class FakePlatform implements Outbox {
     const isSilent = onlyFor || (this.platform === 'discord' && kind !== 'message');
     if (edited) await this.edit(edited, shown);
     else await this.add(channelRef, shown, { onlyFor, ...(isSilent && { notified: [] }) });
+    if (reply.replacesMessage && source) await this.delete(source);
+    const latest = edited ?? this.messages.findLast((one) => one.reply === shown);
+    const previous = latest && this.platform !== 'slack' && this.#series.swap(event, reply, latest);
+    if (previous && previous !== latest) await this.delete(previous);
     if (reply.privateFollowUp)
       await this.add(channelRef, { blocks: reply.privateFollowUp }, { onlyFor: user.id });
   }

@@ -204,6 +204,10 @@ export class FakeSlackServer extends SlackEventDispatcher {
       if (!target || Date.now() - target.at > 30 * 60_000) throw new SlackRejectionError('expired_url');
       if (++target.uses > 5) throw new SlackRejectionError('used_url');
       const payload = JSON.parse(body.toString()) as SlackJson;
+      if (payload.delete_original === true && target.message) {
+        world.remove(target.message);
+        return { ok: true };
+      }
       const replace = payload.replace_original === true;
       const ephemeral = payload.response_type !== 'in_channel';
       const blocks = checkSlackMessage(

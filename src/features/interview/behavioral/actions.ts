@@ -24,9 +24,9 @@ export const behavioralActionSchemas = {
   'star-leave': roundArgs,
   /** Shows the round's status and every control in private. */
   'star-more': roundArgs,
-  /** `star-guide` opens the partner guide. `star-refresh` and `star-steer` are its own buttons, and update it in place. */
+  /** `star-guide` opens the partner guide. `star-refresh` and `star-steer` are its own buttons. */
   'star-guide': roundArgs,
-  'star-refresh': roundArgs,
+  'star-refresh': roundArgs.extend({ view: z.literal('full').optional() }),
   'star-steer': moveArgs,
   'star-feedback': roundArgs,
   /** Opens a model's feedback on story `page`, or else its checklist. A select supplies the round as its value. */

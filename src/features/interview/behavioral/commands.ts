@@ -11,6 +11,7 @@ import {
   buttons,
   type ChannelRef,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   reply,
@@ -32,6 +33,7 @@ import {
 } from '../card/thread.ts';
 import { recordFeedback, recordStart } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { createGuideReply } from '../guide/guide.ts';
 import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
@@ -77,6 +79,7 @@ import {
   buildPartnerGuide,
   buildRoundButtons,
   describeStoryTime,
+  listPartnerControls,
   MAX_STORY_ANSWER_LENGTH,
 } from './views.ts';
 
@@ -162,9 +165,15 @@ export async function startBehavioralRound(
   };
 }
 
-const buildPromptBlocks = (round: BehavioralRound, context: InterviewContext): MessageBlock[] => [
+const buildPromptBlocks = (
+  round: BehavioralRound,
+  context: InterviewContext,
+  showsAll = false,
+): MessageBlock[] => [
   text(formatCurrentPrompt(round.state)),
-  ...buildRoundButtons(round),
+  ...(round.partner
+    ? [buttons(...listPartnerControls(round, round.learner === context.learner.id ? 'candidate' : 'partner'))]
+    : buildRoundButtons(round, { showsAll })),
   ...buildBrowserBlocks(`interviews/${formatBehavioralRoomId(round.id)}`, context),
 ];
 
@@ -211,10 +220,12 @@ const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Rep
   isRoundOver(round.state, context.now())
     ? privateReply(text(describeEnd(round.state)), ...buildEndBlocks(round))
     : privateReply(
-        text(
-          `Your ${nameRound(round.state).noun} is in progress. ${describeStoryTime(round.state, context.now())}`,
+        markChatOnly(
+          text(
+            `Your ${nameRound(round.state).noun} is in progress. ${describeStoryTime(round.state, context.now())}`,
+          ),
         ),
-        ...buildPromptBlocks(round, context),
+        ...buildPromptBlocks(round, context, true),
         ...(round.learner === context.learner.id
           ? []
           : [buttons({ action: behavioralActions['star-leave'].id({ roundId: round.id }), label: 'Leave' })]),
@@ -237,10 +248,10 @@ async function joinRound({ id, state, partner }: BehavioralRound, context: Inter
   return confirmJoin(createRoundCardSource(id, context), round.channelRef, context);
 }
 
-const showPartnerGuide = (round: BehavioralRound, context: InterviewContext): Reply =>
+const showPartnerGuide = (round: BehavioralRound, context: InterviewContext, isFull = false): Reply =>
   isRoundOver(round.state, context.now())
     ? showRoundStatus(round, context)
-    : privateReply(...buildPartnerGuide(round));
+    : createGuideReply(round, ...buildPartnerGuide(round, { isFull }));
 
 const withRound =
   (run: (round: BehavioralRound, context: InterviewContext) => Reply | Promise<Reply>) =>
@@ -264,6 +275,7 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
   'star-end': {
     policy: roundControlPolicy,
     ackMode: 'reply',
+    replacesMessage: true,
     run: withRound((round, context) => playRoundMove(round, { type: 'end' }, context)),
   },
   'star-private': { policy: roundAnswerPolicy, ackMode: 'private', run: withRound(moveRoundToPrivate) },
@@ -271,8 +283,18 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
   'star-leave': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(leaveRound) },
   'star-more': { policy: roundControlPolicy, ackMode: 'private', run: withRound(showRoundStatus) },
   'star-guide': { policy: roundPartnerPolicy, ackMode: 'private', run: withRound(showPartnerGuide) },
-  'star-refresh': { policy: roundPartnerPolicy, ackMode: 'update', run: withRound(showPartnerGuide) },
-  'star-steer': { policy: roundPartnerPolicy, ackMode: 'update', run: handleGuideControl },
+  'star-refresh': {
+    policy: roundPartnerPolicy,
+    ackMode: 'update',
+    run: async (press, context) =>
+      showPartnerGuide(await loadRound(press, context), context, press.args.view === 'full'),
+  },
+  'star-steer': {
+    policy: roundPartnerPolicy,
+    ackMode: 'private',
+    replacesMessage: true,
+    run: handleGuideControl,
+  },
   'star-feedback': {
     policy: storyFeedbackPolicy,
     ackMode: 'form',
@@ -353,7 +375,8 @@ async function handleGuideControl(
   const isRedelivery = round.state.handledEvents.some(({ key }) => key === context.eventKey);
   if (isRedelivery || (step === round.state.step && !isRoundOver(round.state, context.now())))
     return playRoundMove(round, { type, step, followUp: interaction.selectedValues[0] }, context);
-  return privateReply(
+  return createGuideReply(
+    round,
     text('The round has moved past that, so I posted nothing. Your guide is now up to date.'),
     ...showPartnerGuide(round, context).blocks,
   );

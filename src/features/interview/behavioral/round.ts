@@ -180,7 +180,7 @@ export function getStoryStatus(
 export function requireQuestion({ questionId }: BehavioralStory): BehavioralQuestion {
   const question = findQuestion(questionId);
   if (question) return question;
-  throw new UserError('This question is no longer available. Press *End round*.');
+  throw new UserError('This question is no longer available. Press *More*, and then *End round*.');
 }
 
 export const createStory = (questionId: string, number: number): BehavioralStory => ({
@@ -305,3 +305,13 @@ export function createRound(
 
 /** Returns the last segment of the address of a round's room in the web app. */
 export const formatBehavioralRoomId = (roundId: number): string => `behavioral-${roundId}`;
+
+/** Checks whether the candidate has yet to say anything about the question, or about its open follow-up. */
+export const isAwaitingAnswer = ({ phase, messages, askedFollowUps }: BehavioralStory): boolean =>
+  phase === 'probing' ? messages.at(-1)?.followUp !== askedFollowUps.at(-1) : messages.length === 0;
+
+/** Returns the first unused question that is planned for a story, whose `number` starts at 1. */
+export const findNextQuestionId = (
+  { plan, stories }: BehavioralRoundState,
+  number: number,
+): string | undefined => plan[number - 1]?.find((id) => stories.every(({ questionId }) => questionId !== id));

@@ -13,9 +13,11 @@ import {
   type BehavioralStory,
   createStory,
   endRound,
+  findNextQuestionId,
   findOpenModelFollowUp,
   getCurrentStory,
   getOpenFollowUp,
+  isAwaitingAnswer,
   isRoundOver,
   nameRound,
   requireQuestion,
@@ -158,9 +160,12 @@ function dispatchMove(
     case 'done': {
       if (move.followUp) return askFollowUp(state, { chosenId: move.followUp });
       // A "done" that crosses with the bot's follow-up must not skip it.
-      const isUnanswered =
-        story.phase === 'probing' && story.messages.at(-1)?.followUp !== story.askedFollowUps.at(-1);
-      return isUnanswered && !context.hasPartner ? showPrompt(state) : requestFollowUp(state, context);
+      if (story.phase !== 'probing' || !isAwaitingAnswer(story) || context.hasPartner)
+        return requestFollowUp(state, context);
+      return {
+        state,
+        replyText: `I have no answer to this one yet. Answer it, or press *Skip*.\n\n${formatCurrentPrompt(state)}`,
+      };
     }
     case 'rephrase':
       return { state, replyText: getCurrentPrompt(state).rephrased };
@@ -299,9 +304,7 @@ function askFollowUp(
 
 /** Returns undefined if every question that was planned for this story has been used. */
 function askQuestion(state: BehavioralRoundState, number: number): BehavioralRoundTransition | undefined {
-  const id = state.plan[number - 1]?.find((one) =>
-    state.stories.every(({ questionId }) => questionId !== one),
-  );
+  const id = findNextQuestionId(state, number);
   if (id === undefined) return undefined;
   return showPrompt({ ...state, stories: [...state.stories, createStory(id, number)], step: state.step + 1 });
 }

@@ -12,6 +12,7 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import { presentDesign, startDesignIfReached } from '../amazon/design.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
@@ -25,6 +26,8 @@ import {
 import { parseTypedControl } from '../conversation/typed-controls.ts';
 import { recordAction, recordAnswer } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { buildInterviewerGuide, createGuideReply } from '../guide/guide.ts';
+import { canReadAnswer } from '../preparation/sketch.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
@@ -128,8 +131,20 @@ export async function playRoundMove(
     context.chatEvent.private || (round.channelRef.isDirect && !context.channelRef.isDirect);
   if (!before.partner && !(isElsewhere && (await isStillInChannel(round.channelRef, context))))
     return response;
-  const guide = isPartner && !round.state.isEnded ? buildPartnerGuide(round) : [];
+  const guide = isPartner ? await buildNextGuide(round, context) : [];
+  if (guide.length > 0 && response.blocks.length === 0) return createGuideReply(round, ...guide);
   return shareMoveInThread(round, response, context, guide);
+}
+
+/** After an Amazon round's stories, the partner goes straight on to the design's guide. */
+async function buildNextGuide(round: BehavioralRound, context: InterviewContext): Promise<MessageBlock[]> {
+  const { isEnded, amazon } = round.state;
+  if (amazon?.interviewId === undefined) return isEnded ? [] : buildPartnerGuide(round);
+  const record = await loadInterview(amazon.interviewId, context);
+  const canRead =
+    (await findOwnParticipant(record.id, context)) &&
+    (await canReadAnswer(requireInterviewProblem(record), context));
+  return canRead ? buildInterviewerGuide(record, context) : [];
 }
 
 /** Frees a partner's seat. The rest of the panel goes on, or else Quorum does. */

@@ -1,6 +1,7 @@
 /** Builds the messages and forms of a round in progress, and the partner's guide. */
 
 import { formatCountWithNoun, MINUTE_MS, truncateAtWord } from '@quorum/util';
+import { compact } from 'es-toolkit';
 import type { ActionArgs } from '../../../bot/action-id.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import type { ListeningLimit } from '../../../chat/adapter.ts';
@@ -28,9 +29,11 @@ import {
   AMAZON_ROUND,
   type BehavioralRoundState,
   canPartnerJoin,
+  findNextQuestionId,
   findOpenModelFollowUp,
   getCurrentStory,
   getOpenFollowUp,
+  isAwaitingAnswer,
   nameRound,
   requireQuestion,
 } from './round.ts';
@@ -39,6 +42,7 @@ import type { RoundControl } from './state-machine.ts';
 export const MAX_STORY_ANSWER_LENGTH = 10_000;
 export const MAX_OPTION_LABEL_LENGTH = 75;
 const MAX_FEEDBACK_LENGTH = 2000;
+const NO_FOLLOW_UPS_TEXT = 'I have no more follow-ups to suggest for this story.';
 
 export const formatList = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 
@@ -154,60 +158,58 @@ export const createJoinButton = (roundId: number): Button => ({
   label: 'Join as partner',
 });
 
-/** Lists the controls of a round with a partner, the most useful first. */
-export function listPartnerControls(round: BehavioralRound): Button[] {
+/** Lists the controls of a round with a partner, the most useful first. A `reader` gets only those that they may use. */
+export function listPartnerControls(round: BehavioralRound, reader?: 'candidate' | 'partner'): Button[] {
   const control = bindControls(round);
-  return [
+  return compact<Button | false>([
     { ...control('next', getNextLabel(round)), style: 'primary' },
-    {
+    reader !== 'candidate' && {
       action: behavioralActions['star-guide'].id({ roundId: round.id }),
       label: 'Partner guide',
       role: 'interviewer-only',
     },
-    createAnswerButton(round),
+    reader !== 'partner' && createAnswerButton(round),
     control('end', 'End round'),
     control('rephrase', 'Rephrase'),
-    control('solo', 'Continue alone'),
-    { ...createPrivateButton(round.id), label: 'Continue alone in private' },
-  ];
+    reader !== 'partner' && control('solo', 'Continue alone'),
+    reader !== 'partner' && { ...createPrivateButton(round.id), label: 'Continue alone in private' },
+  ]);
 }
 
-export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
+/** Unless it `showsAll`, a candidate who is alone gets one way to answer, one to move on, and More. */
+export function buildRoundButtons(round: BehavioralRound, { showsAll = false } = {}): MessageBlock[] {
   const { id, state, partner, channelRef } = round;
   if (partner) return [buttons(...listPartnerControls(round))];
   const story = getCurrentStory(state);
   const control = bindControls(round);
   const next = control('next', getNextLabel(round));
   const answer = createAnswerButton(round);
-  const [rephrase, end] = [control('rephrase', 'Rephrase'), control('end', 'End round')];
+  const [rephrase, skip] = [control('rephrase', 'Rephrase'), control('skip', 'Skip')];
   const another = control('another', 'Another question');
   const done: Button = { ...control('done', 'Done'), role: 'send' };
-  const soloButtons: Record<typeof story.phase, [Button, ...Button[]]> = {
-    asked: [done, answer, rephrase, another, control('skip', 'Skip')],
-    telling: [done, answer, rephrase, another, next],
-    probing: [
-      done,
-      answer,
-      ...(findOpenModelFollowUp(story) ? [] : [rephrase]),
-      control('skip', 'Skip'),
-      next,
-    ],
-    finished: [next, answer],
+  // In the room, Done sends the answer, so it has to be there before one is.
+  const unanswered = channelRef.platform === 'page' ? [done, answer, skip] : [answer, skip];
+  const asking = isAwaitingAnswer(story) ? unanswered : [done, answer];
+  const main = story.phase === 'finished' ? [next, answer] : asking;
+  const rest = {
+    asked: [rephrase, another],
+    telling: [rephrase, another, next],
+    probing: findOpenModelFollowUp(story) ? [next] : [rephrase, next],
+    finished: [],
+  }[story.phase];
+  const more: Button = {
+    action: behavioralActions['star-more'].id({ roundId: id }),
+    label: 'More',
+    role: 'more',
   };
-  const [primary, ...others] = soloButtons[story.phase];
   const isShared = !channelRef.isDirect;
-  return [
-    ...buildDesignReminder(state),
-    { ...buttons({ ...primary, style: 'primary' }, ...others), role: 'interview-controls' },
-    {
-      ...buttons(
-        ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
-        ...(isShared && canPartnerJoin(state) ? [createJoinButton(id)] : []),
-        end,
-      ),
-      role: 'interview-controls',
-    },
-  ];
+  const row = buttons(
+    ...main.map((button, index): Button => (index === 0 ? { ...button, style: 'primary' } : button)),
+    ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
+    ...(isShared && !showsAll && canPartnerJoin(state) ? [createJoinButton(id)] : []),
+    ...(showsAll ? [...rest, control('end', 'End round')] : [more]),
+  );
+  return [...buildDesignReminder(state), { ...row, role: 'interview-controls' }];
 }
 
 export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound): MessageBlock[] {
@@ -230,7 +232,14 @@ export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound)
   ];
 }
 
-export function buildPartnerGuide(round: BehavioralRound): MessageBlock[] {
+function previewNextStory(state: BehavioralRoundState): string {
+  const next = findQuestion(findNextQuestionId(state, getCurrentStory(state).number + 1) ?? '');
+  if (next) return `**Next:** ${next.text}`;
+  return state.amazon ? '**Next:** The system design.' : '**This is the last story.**';
+}
+
+/** Builds a glance at the current story or, if it `isFull`, also the question, its pitfalls and every follow-up. */
+export function buildPartnerGuide(round: BehavioralRound, { isFull = false } = {}): MessageBlock[] {
   const { level } = round.state;
   const story = getCurrentStory(round.state);
   const question = requireQuestion(story);
@@ -250,23 +259,38 @@ export function buildPartnerGuide(round: BehavioralRound): MessageBlock[] {
       label: truncateAtWord(wording, MAX_OPTION_LABEL_LENGTH - 2),
     })),
   };
+  const title = `Partner guide: story ${story.number} of ${round.state.plan.length}`;
+  const next: Button = { ...createSteerButton('next', getNextLabel(round)), style: 'primary' };
+  const [followUp] = followUps;
+  if (!isFull)
+    return [
+      footnote(`**${title}**`),
+      text(`**Listen for ${question.principle.name}**\n${formatList(question.principle.listenFor)}`),
+      text(followUp ? `**Follow up on what was vague, or ask:** ${followUp.wording}` : NO_FOLLOW_UPS_TEXT),
+      footnote(previewNextStory(round.state)),
+      ...(followUp ? [menu] : []),
+      buttons(next, {
+        action: behavioralActions['star-refresh'].id({ roundId, view: 'full' }),
+        label: 'Full guide',
+      }),
+    ];
   return [
-    heading(`Partner guide: story ${story.number} of ${round.state.plan.length}`),
+    heading(title),
     text(`${formatBlockquote(question.text)}\n\nThe candidate was told: “${EXPECTED_SCOPE[level]}”`),
     text(formatPrincipleAdvice(question.principle)),
     text(
       followUps.length > 0
         ? `**Follow-ups to choose from:**\n${formatList(followUps.map(({ wording }) => wording))}`
-        : 'I have no more follow-ups to suggest for this story.',
+        : NO_FOLLOW_UPS_TEXT,
     ),
     footnote(
       'Let the candidate finish, then press on whatever was vague. Ask in your own words in the thread, or choose a follow-up for me to post.',
     ),
     ...(followUps.length > 0 ? [menu] : []),
     buttons(
-      { action: behavioralActions['star-refresh'].id({ roundId }), label: 'Refresh guide', style: 'primary' },
+      next,
       createSteerButton('another', 'Another question'),
-      createSteerButton('next', getNextLabel(round)),
+      { action: behavioralActions['star-refresh'].id({ roundId }), label: 'Back to the question' },
       bindControls(round)('end', 'End round'),
     ),
   ];

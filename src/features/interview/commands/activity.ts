@@ -2,8 +2,10 @@
 
 import { mapValues } from 'es-toolkit';
 import type { BoundAction } from '../../../bot/command.ts';
-import { findOwnParticipant } from '../access.ts';
+import { createOpenFormButtonReply } from '../../../chat/index.ts';
+import { findOwnParticipant, interviewCandidatePolicy } from '../access.ts';
 import { recordAction } from '../credit/actions.ts';
+import { isKnownNonCandidate, type RoundIdArgs } from '../running/candidate-accounts.ts';
 import { getTimeLeft, recordActivity } from '../running/clock.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 
@@ -11,7 +13,7 @@ type Actions = Record<string, BoundAction<InterviewServices>>;
 
 /** Counts as taking part, and keeps an interview open as a move does. */
 export async function recordPress(
-  { interviewId, roundId }: { readonly interviewId?: number; readonly roundId?: number },
+  { interviewId, roundId }: RoundIdArgs,
   context: InterviewContext,
 ): Promise<void> {
   const { store, learner, now } = context;
@@ -39,3 +41,29 @@ export const recordPresses = (actions: Actions = {}): Actions =>
       return action.run(press, context);
     },
   }));
+
+/** Opens the candidate's forms for nobody else, so that the policy refuses them before they have written anything. */
+export const guardCandidateForms = (actions: Actions): Actions =>
+  mapValues(actions, (action): Actions[string] => {
+    const { form, policy } = action;
+    if (!form || policy.audienceDescription !== interviewCandidatePolicy.audienceDescription) return action;
+    return {
+      ...action,
+      form: (press, services, user, event) =>
+        isKnownNonCandidate(press.args as RoundIdArgs, user, services)
+          ? undefined
+          : form(press, services, user, event),
+      async run(press, context) {
+        const { user, chatEvent } = context;
+        const args = press.args as RoundIdArgs;
+        if (chatEvent.kind !== 'press' || !isKnownNonCandidate(args, user, context))
+          return action.run(press, context);
+        // The policy has let them through, so this is an account that the candidate has just linked.
+        await recordPress(args, context);
+        const withheld = form(press, context, user, chatEvent);
+        return withheld
+          ? createOpenFormButtonReply({ ...withheld, action: chatEvent.action })
+          : action.run(press, context);
+      },
+    };
+  });

@@ -4,7 +4,7 @@
  */
 
 import type { ActionInteraction } from '../../../bot/command.ts';
-import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { buttons, type Reply, text } from '../../../chat/index.ts';
 import { loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
@@ -12,7 +12,7 @@ import { syncCard } from '../card/live-card.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { buildReviewTrace } from '../design/review.ts';
 import { REVIEW_TRACE_CUE_ID } from '../guide/cues.ts';
-import { buildInterviewerGuide, loadInterviewerGuide } from '../guide/guide.ts';
+import { buildInterviewerGuide, createGuideReply, loadInterviewerGuide } from '../guide/guide.ts';
 import { assertCanReadAnswer } from '../preparation/sketch.ts';
 import { formatReplyText } from '../running/effects.ts';
 import { isInterviewOver } from '../running/interview.ts';
@@ -28,7 +28,8 @@ const replyWithGuide = async (
   context: InterviewContext,
   view: { page?: number; topic?: string },
 ): Promise<Reply> =>
-  privateReply(
+  createGuideReply(
+    record,
     ...(await buildInterviewerGuide(record, context, view)),
     ...(isInterviewOver(record.state) ? await buildInterviewerBlocks(record, context) : []),
   );
@@ -43,7 +44,7 @@ export async function saveGuideMove(
   return saveMove(id, move, context);
 }
 
-/** Privately shows a question and its points, or a page of facts. */
+/** Privately shows the guide, the full guide to a topic, or a page of facts. */
 export async function showInterviewerGuide(
   {
     args,
@@ -64,7 +65,7 @@ export async function goToTopicFromGuide(
   if (topic !== state.topic) return playMove(id, { type: 'go-to', topic }, context);
   // Another interviewer got there first, or an earlier attempt at this request did and has left the card behind.
   await syncCard(createInterviewCardSource(id, context), context);
-  return showInterviewerGuide(interaction, context);
+  return replyWithGuide(await loadInterview(id, context), context, {});
 }
 
 /** A tick counts for the topic whose points the interviewer was reading, even if the interview has left it. */
@@ -77,7 +78,8 @@ export async function tickPoint(
   if (topic === record.state.topic || view === 'earlier' || isInterviewOver(record.state))
     return replyWithGuide(record, context, { topic });
   const { title } = await loadInterviewerGuide(record, context, topic);
-  return privateReply(
+  return createGuideReply(
+    record,
     text(`I saved that for **${title}**. The interview has since moved on to the topic below.`),
     buttons({
       action: mockInterviewActions.guide.id({ interviewId, page: 0, tag: 'back', topic }),
@@ -124,7 +126,8 @@ export async function postCueFromGuide(
   context: InterviewContext,
 ): Promise<Reply> {
   const { record, notice } = await postCue(interviewId, selectedValues[0] ?? cueId, context);
-  return privateReply(
+  return createGuideReply(
+    record,
     ...(notice ? [text(notice)] : []),
     ...(await buildInterviewerGuide(record, context, { page })),
   );

@@ -43,7 +43,7 @@ import type { InterviewControlAction } from '../running/state-machine.ts';
 import { tickActiveInterviews } from '../running/timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewServices } from '../services.ts';
-import { recordPresses } from './activity.ts';
+import { guardCandidateForms, recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
   exportInterviewTranscript,
@@ -338,7 +338,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'reply',
       run: ({ args }, context) => askBeforeEnding(args.interviewId, context),
     },
-    quit: createMoveHandler('end'),
+    quit: { ...createMoveHandler('end'), replacesMessage: true },
     card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
@@ -365,7 +365,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
     'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
     sheet: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewSheet },
-    points: { policy: interviewTickPolicy, ackMode: 'private', run: showInterviewerGuide },
+    points: { policy: interviewTickPolicy, ackMode: 'update', run: showInterviewerGuide },
     kit: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewerGuide },
     guide: {
       policy: interviewerGuidePolicy,
@@ -374,15 +374,25 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: showInterviewerGuide,
     },
     tick: { policy: interviewTickPolicy, ackMode: 'update', run: tickPoint },
-    cue: { policy: interviewCuePolicy, ackMode: 'update', run: postCueFromGuide },
-    'guide-go-to': { policy: interviewCuePolicy, ackMode: 'private', run: goToTopicFromGuide },
+    cue: { policy: interviewCuePolicy, ackMode: 'private', replacesMessage: true, run: postCueFromGuide },
+    'guide-go-to': {
+      policy: interviewCuePolicy,
+      ackMode: 'private',
+      replacesMessage: true,
+      run: goToTopicFromGuide,
+    },
     'guide-dismiss': {
       policy: interviewCuePolicy,
       ackMode: 'update',
       run: ({ args: { interviewId, ...mark } }, context) =>
         playMove(interviewId, { type: 'dismiss-pushback', ...mark }, context),
     },
-    advance: { policy: interviewTimerControlPolicy, ackMode: 'private', run: leaveQuestion },
+    advance: {
+      policy: interviewTimerControlPolicy,
+      ackMode: 'private',
+      replacesMessage: true,
+      run: leaveQuestion,
+    },
     feedback: { policy: feedbackPolicy, ackMode: 'form', form: buildFeedbackForm, run: showFeedbackPrompt },
     'feedback-sent': { policy: feedbackPolicy, ackMode: 'private', run: sendFeedback },
     leave: { policy: leaveInterviewPolicy, ackMode: 'private', run: leaveInterview },
@@ -441,7 +451,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
 
 export default {
   ...mockCommand,
-  actions: recordPresses(mockCommand.actions),
+  actions: guardCandidateForms(recordPresses(mockCommand.actions)),
 } satisfies Command<InterviewServices>;
 
 function createMoveHandler(move: InterviewControlAction): ActionHandler<InterviewServices, InterviewIdArgs> {

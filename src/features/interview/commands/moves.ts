@@ -14,6 +14,7 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
@@ -33,7 +34,7 @@ import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt } from '../feedback/form.ts';
-import { buildInterviewerGuide } from '../guide/guide.ts';
+import { buildInterviewerGuide, createGuideReply } from '../guide/guide.ts';
 import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
 import { canReadAnswer } from '../preparation/sketch.ts';
 import {
@@ -113,14 +114,16 @@ export async function playMove(id: number, move: RequestedMove, context: Intervi
     if (move.type === 'assess') return privateReply(text('Your ticks are saved.'));
     // The press that moved on may have failed to post its question.
     if (isTeamInterview(record.state)) await syncCard(createInterviewCardSource(id, context), context);
+    if (guide.length > 0) return createGuideReply(record, text(STALE_BUTTON_TEXT), ...guide);
     const controls = isTeamInterview(record.state)
-      ? guide
+      ? []
       : buildInterviewStatusBlocks(record, requireInterviewProblem(record), context.now());
     return privateReply(text(STALE_BUTTON_TEXT), ...controls);
   }
   const response = await presentTurn(result, context, move.type === 'enter-design' && !move.shouldSubmit);
   const changesGuide = ['next', 'go-to', 'dismiss-pushback', 'end'].includes(move.type);
-  if (guide.length > 0 && changesGuide && response.blocks.length === 0) return privateReply(...guide);
+  if (guide.length > 0 && changesGuide && response.blocks.length === 0)
+    return createGuideReply(record, ...guide);
   return shareResponse(record, response, context, guide);
 }
 
@@ -133,7 +136,7 @@ export async function leaveQuestion(
   const isLate = isInterviewOver(record.state) && !(await wasSavedBefore(record, context));
   const prompt = isLate ? await buildInterviewerBlocks(record, context) : [];
   return prompt.length > 0
-    ? privateReply(...prompt)
+    ? createGuideReply(record, ...prompt)
     : playMove(interviewId, { type: 'next', position }, context);
 }
 
@@ -232,13 +235,14 @@ async function endByCommand({ id }: InterviewRecord, context: InterviewContext):
   const response = await playMove(id, { type: 'end' }, context);
   if (response.private || response.blocks.length === 0 || context.channelRef.thread !== undefined)
     return response;
-  return {
-    ...response,
-    summary: [
-      text(`**${escapeDisplayName(disambiguateName(context.learner))}** ended their mock interview.`),
-      buttons(createButtonFactory(id)('card', 'My debrief')),
-    ],
-  };
+  const { platform, isDirect } = context.channelRef;
+  if (!PLATFORM_TRAITS[platform].isBotGuest || isDirect) return response;
+  const create = createButtonFactory(id);
+  // Unlike a summary's details, More shows each reader only what they may use.
+  return reply(
+    text(`**${escapeDisplayName(disambiguateName(context.learner))}** ended their mock interview.`),
+    buttons(create('card', 'My debrief'), create('more', 'More')),
+  );
 }
 
 /** Handles a message in an interview's thread. Others may chat there, but the bot answers only the candidate. */

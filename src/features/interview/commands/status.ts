@@ -5,6 +5,7 @@ import {
   buttons,
   formatTimeTag,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   text,
@@ -17,13 +18,16 @@ import { buildTeamStatusBlocks } from '../card/details.ts';
 import { describeOutcome } from '../credit/outcome.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
-import { assertCanMove } from '../running/state-machine.ts';
 import { formatPrompt } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { getInterviewTitle } from '../views/display-names.ts';
-import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
+import {
+  buildInterviewEndBlocks,
+  buildInterviewStatusBlocks,
+  createButtonFactory,
+} from '../views/interview.ts';
 
 const MAX_SELECT_OPTIONS = 25;
 const MAX_HISTORY_LINES = 10;
@@ -33,10 +37,11 @@ export async function showInterviewStatus(
   context: InterviewContext,
 ): Promise<Reply> {
   if (isTeamInterview(record.state)) return privateReply(...(await buildTeamStatusBlocks(record, context)));
-  assertCanMove(record.state, 'end');
+  if (isInterviewOver(record.state))
+    return privateReply(text('This interview is over.'), ...buildInterviewEndBlocks(record.id));
   const problem = requireInterviewProblem(record);
   return privateReply(
-    text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`),
+    markChatOnly(text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`)),
     ...(record.state.interviewer.kind === 'quorum' ? [text(formatPrompt(record.state, problem))] : []),
     ...buildInterviewStatusBlocks(record, problem, context.now(), { showsAll: true }),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),

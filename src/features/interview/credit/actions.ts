@@ -4,6 +4,7 @@ import { canSender } from '../../../bot/assistant-policy.ts';
 import { recordPractice } from '../../practice/index.ts';
 import { findOwnParticipant } from '../access.ts';
 import { getRoundRole } from '../behavioral/access.ts';
+import { rememberCandidate } from '../running/candidate-accounts.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import { getRoundKey, loadWholeRound, type Round, type RoundPart } from './round.ts';
@@ -30,8 +31,10 @@ async function saveAction(round: Round, context: InterviewContext, details: Part
 }
 
 /** Records the press of Start, so that every round has its candidate's record. */
-export const recordStart = async (part: RoundPart, context: InterviewContext): Promise<void> =>
-  saveAction(await loadWholeRound(part, context), context);
+export async function recordStart(part: RoundPart, context: InterviewContext): Promise<void> {
+  await rememberCandidate(part, context);
+  await saveAction(await loadWholeRound(part, context), context);
+}
 
 /** Taking a seat in a running interview shows its problem, but isn't yet taking part. */
 export const recordJoin = async (part: RoundPart, context: InterviewContext): Promise<void> =>
@@ -44,6 +47,7 @@ export const recordJoin = async (part: RoundPart, context: InterviewContext): Pr
  */
 export async function recordAction(part: RoundPart, context: InterviewContext): Promise<void> {
   const round = await loadWholeRound(part, context);
+  await rememberCandidate(part, context);
   if (round.isTeam && !round.isOver) await saveAction(round, context);
 }
 

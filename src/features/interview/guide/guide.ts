@@ -1,7 +1,7 @@
 /** The private guide, with which someone who has never seen the problem can lead the interview. */
 
 import { capitalize, stripMarkdown, truncateAtWord } from '@quorum/util';
-import { chunk } from 'es-toolkit';
+import { chunk, compact, uniq } from 'es-toolkit';
 import { fitButtonLabel } from '../../../bot/links.ts';
 import {
   type Button,
@@ -10,8 +10,11 @@ import {
   heading,
   type MessageBlock,
   markChatOnly,
+  privateReply,
+  type Reply,
   text,
 } from '../../../chat/index.ts';
+import type { Problem } from '../../../content/problems/index.ts';
 import { breakLinks } from '../../design/index.ts';
 import { findOwnParticipant, requireInterviewProblem } from '../access.ts';
 import { mockInterviewActions } from '../actions.ts';
@@ -30,8 +33,8 @@ import {
 } from '../preparation/agenda.ts';
 import { createSheetButton } from '../preparation/sheet.ts';
 import { revealModelAnswer } from '../preparation/sketch.ts';
-import { isLastTopic, listChecklist } from '../running/checklist.ts';
-import { getDiscussion, getPosition, isInterviewOver } from '../running/interview.ts';
+import { findNextTopicId, isTopicOpen } from '../running/checklist.ts';
+import { getDiscussion, getPosition, type InterviewState, isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { buildAgendaSelect } from '../views/agenda.ts';
@@ -47,6 +50,8 @@ import { listCues } from './cues.ts';
 const FACTS_PER_PAGE = 15;
 /** This is Slack's limit for an option's description. */
 const MAX_DESCRIPTION_LENGTH = 75;
+/** Beyond this many characters of points and pushback, a glance fits a phone only if its pushback is in small type. */
+const MAX_LARGE_TEXT_LENGTH = 520;
 
 /**
  * Returns the guide to a topic, by default the current one. It has the strong answers, so it counts as a look at the model
@@ -74,9 +79,6 @@ export async function loadInterviewerGuide(
   const role = (await findOwnParticipant(record.id, context))?.role;
   const canTick = role !== 'observer';
   const canLead = canTick && topic === state.topic && !isInterviewOver(state);
-  const openTitles = listChecklist(state, problem, { isForInterviewer: true })
-    .filter(({ id, status }) => status === 'open' && ids.includes(id))
-    .map(({ title }) => truncateAtWord(stripMarkdown(title), MAX_DESCRIPTION_LENGTH));
   return {
     topic,
     title: `${topic === state.deepDives[0] ? 'The central question' : SECTIONS[section].title}${ids.includes(topic) ? ` (${ids.indexOf(topic) + 1} of ${ids.length})` : ''}`,
@@ -84,15 +86,26 @@ export async function loadInterviewerGuide(
       alert: `**First let them answer the judge’s question in the thread, and then press Show result.** The answer is: ${breakLinks(held.verdict.headline)}`,
     }),
     script: [
-      { ...question, title: question.isPosted ? 'Asked' : 'Ask', label: 'Ask this' },
+      {
+        ...question,
+        kind: 'question' as const,
+        title: question.isPosted ? 'Asked' : 'Ask',
+        label: 'Ask this',
+      },
       pushback && {
         ...pushback,
-        title: 'Then push back',
-        label: 'Ask this pushback',
+        kind: 'pushback' as const,
+        title: 'Pushback',
+        label: 'Push back',
         dismissals: DISMISSALS,
       },
-      hint && { ...hint, title: 'If they’re stuck', label: 'Give this hint' },
-      trace && { ...trace, title: 'Once they’ve answered', label: 'Post the trace and answer' },
+      hint && { ...hint, kind: 'hint' as const, title: 'Hint', label: 'Give hint' },
+      trace && {
+        ...trace,
+        kind: 'trace' as const,
+        title: 'Once they’ve answered',
+        label: 'Post the trace and answer',
+      },
     ].flatMap((cue) => cue || []),
     points: points.map((point) => ({
       term: capitalize(point.term),
@@ -105,46 +118,88 @@ export async function loadInterviewerGuide(
       points.some(({ id, level }) => level <= state.level && !made.includes(id) && !missed.includes(id)),
     canTick,
     canLead,
+    essentials: listEssentials(state, problem, topic),
     notes: [
       dismissal && DISMISSAL_TEXTS[dismissal],
-      topic === 'clarify' &&
-        !problem.general &&
-        `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listKeyFacts(problem))}`,
       topic === 'estimate' &&
         !problem.general &&
         `**The math:**\n${formatList(listEstimates(problem).map(({ calculation }) => calculation))}`,
-      topic === 'hardest' &&
-        'The central question is next. If they would rather start with another deep dive, go to that topic.',
       answer && !trace && `**A strong answer:** ${answer}`,
       // These points each bundle several questions or figures.
       (topic === 'clarify' || topic === 'estimate') && 'In this section, any part of a point earns its tick.',
       canTick &&
         'Ticking is optional. An unticked point counts as missed only if you press **Missed the rest**.',
-      canLead &&
-        isLastTopic(state) &&
-        openTitles.length > 0 &&
-        `**Still open before you finish:**\n${formatList(openTitles)}`,
     ].flatMap((note) => note || []),
     facts: facts.map((fact) => ({
       ...fact,
+      kind: 'fact',
       title: capitalize(fact.id.replaceAll('-', ' ')),
       label: 'Tell them',
     })),
-    next: { label: createNextButton(record).label, position: getPosition(state) },
+    next: {
+      label: createNextButton(record).label,
+      position: getPosition(state),
+      preview: previewNextTopic(state, problem, context.now()),
+    },
   };
 }
 
-/** Builds the guide as one private message. Page 0 is the question, and the others list the facts. */
+function listEssentials({ level }: InterviewState, problem: Problem, topic: string): string[] {
+  const { points, answer } = getTopic(problem, topic);
+  // These topics have the same point in every problem, so only the answer says what is right.
+  if (answer && (topic === 'design-review' || topic === 'follow-up')) return [`**Listen for:** ${answer}`];
+  const expected = points.flatMap((point) => (point.level <= level ? point.text : []));
+  return compact([
+    expected.length > 0 && `**Listen for**\n${formatList(expected)}`,
+    topic === 'clarify' &&
+      !problem.general &&
+      `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listKeyFacts(problem))}`,
+  ]);
+}
+
+/** Says what moving on will do, so that the interviewer can pass over a question that has been answered. */
+function previewNextTopic(state: InterviewState, problem: Problem, now: number): string {
+  if (isVerdictHeld(state)) return '**Next:** The judge’s result, and then back to this topic.';
+  const id = findNextTopicId(state, now);
+  if (id === undefined) {
+    const open = listTopicIds(state)
+      .filter((one) => one !== state.topic && isTopicOpen(state, one))
+      .map((one) => SECTIONS[getTopic(problem, one).section].title);
+    return `**This is the last topic.**${open.length > 0 ? ` Still open: ${uniq(open).join(', ')}.` : ''}`;
+  }
+  // The colleague's design would fill the screen, and the candidate can't have covered it already.
+  const question =
+    id === 'design-review' ? 'What goes wrong in a colleague’s design?' : getTopic(problem, id).question;
+  return `**${state.bookmarks?.[id] ? 'Next, back to' : 'Next'}:** ${question}`;
+}
+
+/**
+ * Builds the guide as one private message. By default, it is a glance at the current topic that fits a phone's screen.
+ *
+ * @param view A `topic` selects the full guide to it, and a `page` from 1 on lists the facts.
+ */
 export async function buildInterviewerGuide(
   record: InterviewRecord,
   context: InterviewContext,
-  { page = 0, topic = record.state.topic } = {},
+  { page = 0, topic }: { readonly page?: number; readonly topic?: string } = {},
 ): Promise<MessageBlock[]> {
   const guide = await loadInterviewerGuide(record, context, topic);
-  const blocks = buildFactsPage(record.id, guide, page) ?? buildQuestionPage(record, guide, context.now());
+  const isGlance = topic === undefined && !isInterviewOver(record.state);
+  const blocks =
+    buildFactsPage(record.id, guide, page) ??
+    (isGlance ? buildGlance(record, guide) : buildFullGuide(record, guide, context.now()));
   // The room has a pane for the guide while the interview runs.
   return isInterviewOver(record.state) ? blocks : blocks.map(markChatOnly);
 }
+
+/** An interviewer needs only their latest guide in a thread, whether it is to the stories or to the design. */
+export const createGuideReply = (
+  { channelRef }: Pick<InterviewRecord, 'channelRef'>,
+  ...blocks: readonly MessageBlock[]
+): Reply => ({
+  ...privateReply(...blocks),
+  series: `guide ${channelRef.channel} ${channelRef.thread}`,
+});
 
 /** Builds the menu that opens any topic's points in private, without moving the interview. It works afterward too. */
 export function buildTickTopicSelect(record: InterviewRecord): MessageBlock {
@@ -198,9 +253,43 @@ function buildFactsPage(
   ];
 }
 
-function buildQuestionPage(record: InterviewRecord, guide: InterviewerGuide, now: number): MessageBlock[] {
+/** The thread has the question just above, and the card has the time, so neither is repeated. */
+function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageBlock[] {
+  const { id: interviewId } = record;
+  const { topic, title, alert, script, essentials, facts, next, canLead } = guide;
+  const findCue = (kind: GuideCue['kind']) => script.find((cue) => cue.kind === kind);
+  const [question, pushback, hint] = [findCue('question'), findCue('pushback'), findCue('hint')];
+  const nextCue = script.find(({ kind, isPosted }) => kind !== 'hint' && !isPosted);
+  const cueButtons = compact(canLead && !alert ? [nextCue, hint] : []).map(({ id: cueId, label }) => ({
+    action: mockInterviewActions.cue.id({ interviewId, page: 0, cueId }),
+    label,
+  }));
+  const isLong = [...essentials, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
+  const needsFacts = facts.length > 0 && (topic === 'clarify' || topic === 'estimate');
+  const body = alert
+    ? [text(alert)]
+    : compact([
+        question && !question.isPosted && text(formatCue(question)),
+        ...essentials.map(text),
+        pushback && (isLong ? footnote : text)(formatCue(pushback)),
+        hint && footnote(formatCue(hint)),
+      ]);
+  return [
+    footnote(`**${title}**`),
+    ...body,
+    footnote(next.preview),
+    buttons(
+      ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
+      ...cueButtons,
+      ...(needsFacts ? [createPageButton(interviewId, 1, 'Facts')] : []),
+      { action: mockInterviewActions.guide.id({ interviewId, page: 0, topic }), label: 'Full guide' },
+    ),
+  ];
+}
+
+function buildFullGuide(record: InterviewRecord, guide: InterviewerGuide, now: number): MessageBlock[] {
   const { id: interviewId, state } = record;
-  const { topic, title, alert, script, facts, notes, canTick, canLead } = guide;
+  const { topic, title, alert, script, facts, next, notes, canTick, canLead } = guide;
   if (isInterviewOver(state))
     return [
       heading(title),
@@ -208,10 +297,7 @@ function buildQuestionPage(record: InterviewRecord, guide: InterviewerGuide, now
       ...buildPointBlocks(record, guide),
     ];
   const place = topic in state.discussions ? 'has left' : 'hasn’t reached';
-  const cueButtons = script.flatMap(({ id: cueId, label, isPosted, dismissals }) => [
-    ...(isPosted ? [] : [{ action: mockInterviewActions.cue.id({ interviewId, page: 0, cueId }), label }]),
-    ...(dismissals ? createDismissButtons(record, 'guide-dismiss') : []),
-  ]);
+  const canDismiss = canLead && script.some(({ dismissals }) => dismissals);
   return [
     heading(title),
     ...(topic === state.topic
@@ -219,15 +305,16 @@ function buildQuestionPage(record: InterviewRecord, guide: InterviewerGuide, now
       : [text(`**The interview ${place} this topic.** You can still tick its points.`)]),
     ...(alert ? [text(alert)] : []),
     ...script.map(formatCue).map(text),
-    ...(canLead && cueButtons.length > 0 ? [buttons(...cueButtons)] : []),
+    ...(canDismiss ? [buttons(...createDismissButtons(record, 'guide-dismiss'))] : []),
     ...notes.map(text),
     ...buildPointBlocks(record, guide),
+    ...(canLead ? [footnote(next.preview)] : []),
     footnote(formatInterviewTimeLeft(state, now)),
     buttons(
       ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
-      ...(facts.length > 0 ? [createPageButton(interviewId, 1, 'All facts')] : []),
+      ...(facts.length > 0 ? [createPageButton(interviewId, 1, 'Facts')] : []),
       createSheetButton({ interviewId }),
-      createPageButton(interviewId, 0, 'Current question'),
+      createPageButton(interviewId, 0, 'Back to the question'),
     ),
     ...(canLead
       ? [buildAgendaSelect(record, requireInterviewProblem(record), { isForInterviewer: true })]

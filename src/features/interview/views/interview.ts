@@ -20,6 +20,7 @@ import { getSectionId, getTopic, SECTIONS } from '../preparation/agenda.ts';
 import { isLastTopic } from '../running/checklist.ts';
 import { getTimeLeft } from '../running/clock.ts';
 import {
+  getDiscussion,
   getPosition,
   type InterviewState,
   isLedByQuorum,
@@ -53,15 +54,13 @@ export function buildInterviewStatusBlocks(
   ];
 }
 
-/** The agenda is behind More, except at the very start and when the candidate chooses a deep dive. */
+/** The agenda is behind More, except when the candidate chooses a deep dive. */
 function buildAgendaBlocks(record: InterviewRecord, problem: Problem, showsAll: boolean): MessageBlock[] {
   const position = getPosition(record.state);
-  if (showsAll) return [buildAgendaSelect(record, problem)];
+  if (showsAll) return [markChatOnly(buildAgendaSelect(record, problem))];
   if (position === 'hardest.topic-choice')
     return [buildAgendaSelect(record, problem, { isFirstChoice: true })];
-  return position === 'clarify' && record.state.messageCount === 0
-    ? [markChatOnly(buildAgendaSelect(record, problem))]
-    : [];
+  return [];
 }
 
 export function buildReadbackButtons({ id, state }: InterviewRecord): MessageBlock[] {
@@ -90,8 +89,7 @@ function buildStepChoices(
   }
   if (getPosition(state) === 'design' && isLedByQuorum(state) && hasDesignTask(problem) && !showsAll)
     return [buttons(createButtonFactory(interviewId)('brief', 'Design brief'))];
-  if (step.kind !== 'pushback') return [];
-  return [buttons(...createDismissButtons({ id: interviewId, state }, 'dismiss'))];
+  return [];
 }
 
 export const DISMISSALS: readonly { readonly reason: PushbackDismissal; readonly label: string }[] = [
@@ -247,7 +245,7 @@ const isAnswerExpected = ({ step, design }: InterviewState): boolean =>
 
 const isWaitingForDone = (state: InterviewState): boolean => isLedByQuorum(state) && isAnswerExpected(state);
 
-/** Builds a solo interview's row of buttons. Unless it `showsAll`, the rarer ones are behind More. */
+/** Builds a solo interview's row of buttons. Unless it `showsAll`, it has one way to answer, one to move on, and More. */
 export function buildInterviewControls(
   record: InterviewRecord,
   problem: Problem,
@@ -262,22 +260,32 @@ export function buildInterviewControls(
   const isPredicting = state.design.awaiting.kind === 'prediction';
   // Only the candidate knows whether they found the colleague's bug, so saying so is the way on.
   const needsTick = getPosition(state) === 'design-review.self-assessment';
-  // While a candidate who only talks answers a later question, the judge's button is behind More.
-  const showsDesign =
-    showsAll || !needsDone || getPosition(state) === 'design' || state.design.latest !== undefined;
+  // While a candidate only talks, the judge's button is behind More outside the design's own question.
+  const showsDesign = showsAll || getPosition(state) === 'design' || state.design.latest !== undefined;
+  const done = needsDone && createDoneButton(record);
+  // In the room, Done sends the answer, so a question that has none yet needs another way on.
+  const needsSkip =
+    record.channelRef.platform === 'page' &&
+    done &&
+    done.role === 'send' &&
+    state.step.kind === 'question' &&
+    getDiscussion(state).answer === '';
+  const showsNext = needsDone ? !isPredicting && (showsAll || needsSkip) : !needsTick;
+  const showsAnswer = isAnswering && (showsAll || !canEnterFigures(state, problem));
   const controls: (Button | false)[] =
     state.clock.status === 'paused'
       ? [{ ...create('resume', 'Resume'), style: 'primary' }, end]
       : [
-          needsDone && createDoneButton(record),
-          isAnswering && !isPredicting && create('hint', 'Hint'),
-          isAnswering && { ...createAnswerButton(record, problem), ...(!needsDone && { style: 'primary' }) },
-          needsDone && create('ask', 'Ask'),
-          !(needsDone && isPredicting) && !needsTick && createNextButton(record),
+          done,
+          showsAnswer && { ...createAnswerButton(record, problem), ...(!needsDone && { style: 'primary' }) },
+          showsNext && createNextButton(record),
           canRequestTest(state, problem) && create('test', 'Test my design'),
           canDesign && showsDesign && createDesignButton(record, problem),
           ...(showsAll
             ? [
+                isAnswering && !isPredicting && create('hint', 'Hint'),
+                needsDone && create('ask', 'Ask'),
+                ...(getPosition(state).endsWith('.pushback') ? createDismissButtons(record, 'dismiss') : []),
                 canDesign && create('brief', 'Design brief'),
                 create('whiteboard', 'Whiteboard'),
                 create('pause', 'Pause'),

@@ -23,8 +23,8 @@ export function buildReminder(record: InterviewRecord, now: number): MessageBloc
   if (getPosition(state).endsWith('.topic-choice')) return [text(formatPrompt(state, problem)), ...controls];
   if (!getPosition(state).endsWith('.self-assessment'))
     return [
-      markChatOnly(footnote('I’m listening. Press Done when you’ve finished, or Ask for a fact.')),
-      markChatOnly(footnote('To go to another topic, press More.')),
+      markChatOnly(footnote('I’m listening. Press Done when you’ve finished.')),
+      markChatOnly(footnote('For a hint, a fact or another topic, press More.')),
       ...controls,
     ];
   const sentences = [

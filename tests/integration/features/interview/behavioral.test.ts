@@ -66,6 +66,7 @@ async function requestRound(user: TestUser, line = START, interviewers: TestUser
 }
 
 async function endRound(user: TestUser): Promise<string> {
+  await user.press('More');
   await user.press('End round');
   return user.press('End now');
 }
@@ -115,7 +116,8 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await write(ana, 'done')).toContain('personally');
   expect(await answerAndFinish(ana, 'I wrote the cache.')).toContain('turned out to be wrong');
   expect(await ana.press('Skip')).toContain('from what to what');
-  expect(await answerAndFinish(ana, 'The p99 went from 3 s to 400 ms.')).toContain('differently');
+  expect(await answerAndFinish(ana, 'The p99 went from 3 s to 400 ms.')).toContain('outside your own team');
+  expect(await ana.press('Skip')).toContain('differently');
   expect(await ana.runCommand('/mock status')).toContain('differently');
   expect(await answerAndFinish(ana, 'Add an alarm first.')).toContain('all the time we have');
   expect(await ana.press('Next story')).toContain('Story 2 of 3');
@@ -306,6 +308,7 @@ describe('with a language model', () => {
     await connectModel(['Why three days?', { give_feedback: { notes: [GAP] } }]);
     expect(await startRound(START_AMAZON)).toMatch(inOrder('is sent to a model server', 'Story 1 of 2'));
     await ana.fill('Answer', { words: GOOD_STORY });
+    await ana.press('More');
     await ana.press('Next story');
     await ana.press('Skip');
     expect((await loadOwnInterview(ana)).state.interviewer.kind).toBe('model');
@@ -427,6 +430,7 @@ describe('an Amazon round', () => {
     expect(await answerAndFinish(ana)).toContain('all the time we have');
     await ana.press('Next story');
     await write(ana, TEAM_STORY);
+    await ana.press('More');
     const { action } = ana.button('Start the design');
     expect(await write(ana, 'next')).toMatch(inOrder('turn to the design', 'Senior', '30 minutes'));
     await expectSameReplyAfterRestart();
@@ -448,7 +452,8 @@ describe('an Amazon round', () => {
     expect(await startRound(START_AMAZON, [ben, cem])).toMatch(/Ben.*Cem.* are interviewing/);
     cem.thread = ana.thread;
     await ben.press('Next story');
-    expect(await cem.press('Start the design')).toMatch(inOrder('30 minutes', 'are interviewing'));
+    expect(await cem.press('Start the design')).toContain('Requirements (1 of');
+    expect(toPlainText(getLiveCard(cem)!.blocks)).toMatch(inOrder('30 minutes', 'are interviewing'));
     await ana.runCommand('/mock end');
     expect(await cem.press('Give feedback')).toContain('in the stories');
     await cem.fill('Give feedback', { hire: 'yes', change: 'Lead with the stakes.' });
@@ -523,9 +528,10 @@ it('takes over when the partner disappears', async () => {
   await startRound();
   await ben.press('Join as partner');
   await write(ana, TEAM_STORY);
-  await ben.press('More');
-  const { action } = ben.button('Continue alone');
-  await ben.press('Continue alone');
+  expect(await ben.press('More')).not.toContain('Continue alone');
+  await ana.press('More');
+  const { action } = ana.button('Continue alone');
+  await ben.sendEvent({ kind: 'press', action });
   expectRejection(ben.reply, 'candidate');
   await ana.sendEvent({ kind: 'press', action });
   expect(await write(ana, 'done')).toContain('back to the start');
@@ -626,7 +632,8 @@ it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tag
   expect((await waitFor('back to the start')).thread).toBe(opening.thread);
   await ada.mention('I profiled the service.', opening.thread);
   await ada.mention('done', opening.thread);
-  await ada.press(await waitFor('personally do'), 'End round');
+  await ada.press(await waitFor('personally do'), 'More');
+  await ada.press(await waitFor('round is in progress'), 'End round');
   await confirmEnd(ada, 'End this round?');
   await ada.press(await waitFor('end of the behavioral round'), 'Assess my stories');
   await waitFor('A strong example (fictional)');

@@ -60,6 +60,7 @@ it('runs an interview from the first question to a debrief and a transcript', as
   now += 3 * MINUTE_MS;
   expect(await writeInThread(ana, 'Hint?')).toMatch(/Hint:.*1 minute left in this section, 42 min overall/s);
   const { calculation, name, formula } = listEstimates(problem)[0]!;
+  await ana.press('More');
   await ana.fill('Answer', { words: 'I would like to go one number at a time.' });
   expect(ana.replyText).toMatch(/^> I would like to go one number at a time/);
   const figure0 = evaluateFormula(formula, problem.factSheet.figures).toFixed(0);
@@ -111,6 +112,7 @@ it('survives a long outage and refunds the time even if the candidate speaks fir
   await mock.onTick?.(getServices());
   now += 100 * MINUTE_MS;
   await writeInThread(ana, requirement.question);
+  await ana.press('More');
   await ana.press('Next topic');
   for (let i = 0; i < 3; i++) {
     await mock.onTick?.(getServices());
@@ -179,6 +181,7 @@ it('responds to invalid requests with helpful messages', async () => {
   await ana.runCommand('/mock end');
   expectRejection(ana.reply, 'in progress');
   await startMockInterview(ana, problem.id);
+  await ana.press('More');
   const hint = ana.button('Hint');
   ana.thread = undefined;
   expect(await ana.runCommand('/mock start payments')).toContain(`interview in progress: *${problem.title}*`);

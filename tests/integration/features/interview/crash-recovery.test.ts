@@ -111,9 +111,11 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
     await writeInThread(ana, VAGUE_ANSWER);
     await writeInThread(ana, 'Maybe 2 per second, or 230 per second.');
     await writeInThread(ana, 'done');
+    await ana.press('More');
     await ana.fill('Ask', { question: getRequirement('payments').question });
     await ana.fill('Answer', { words: VAGUE_ANSWER });
     await ana.press('Done');
+    await ana.press('More');
     await ana.press('Already covered');
     await ana.press('None of these');
   },
@@ -177,6 +179,7 @@ it('moves on by one section if the same Next topic button is pressed twice', asy
   const site = await openSite();
   const ana = new TestUser(() => site, 'Ana');
   await startMockInterview(ana, 'payments');
+  await ana.press('More');
   const press = { kind: 'press', action: ana.button('Next topic').action };
   await ana.sendEvent(press);
   expect(await ana.sendEvent(press)).toContain('already moved on');

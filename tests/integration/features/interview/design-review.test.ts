@@ -57,6 +57,7 @@ async function openDebrief(): Promise<string[]> {
 it('holds the trace until Done, stores no submission, and then changes a requirement', async () => {
   await startMockInterview(ana, problem.id);
   expect(await skipToTopic(ana, review.id)).toContain(review.question);
+  await ana.press('More');
   expect(await ana.press('Hint')).toContain(review.hint);
   expect(await writeInThread(ana, VAGUE_ANSWER)).not.toContain(TRACE);
   expect(await ana.press('Done')).toMatch(inOrder(TRACE, 'crashes', VAGUE_ANSWER, 'A strong answer'));

@@ -114,6 +114,7 @@ it('asks about a counterexample before it shows the trace, and answers a questio
   const { verdict } = (await site.store.designSubmissions.get(1, 1))!;
   expect(challenge).toContain(verdict.requirement);
   const { question, answer } = getRequirement(PROBLEM_ID);
+  await ana.press('More');
   expect(await ana.fill('Ask', { question })).toContain(answer);
   for (const shown of [
     challenge,

@@ -33,13 +33,16 @@ beforeEach(async () => {
   eva = new TeamMember(() => site, 'Eva');
   await startTeamInterview(ana, 'payments', ben, eva);
   await ben.press('Interviewer guide');
-  await ben.choose('Go to a topic', 'api');
+  await goToTopic(ben, 'api');
   await eva.press('Interviewer guide');
 });
 afterEach(async () => {
   await site.store.close();
   expect(site.errors).toEqual([]);
 });
+
+const goToTopic = (user: TestUser, topic: string) =>
+  user.press('Full guide').then(() => user.choose('Go to a topic', topic));
 
 const readThread = () => outbox.posts.map(({ reply, edits }) => toPlainText((edits.at(-1) ?? reply).blocks));
 
@@ -51,12 +54,13 @@ async function countCopies(text: string): Promise<number[]> {
 
 it('posts the question, the pushback, a hint and a fact once each, with the guide one press away', async () => {
   const fact = getRequirement('payments');
-  await ana.sendEvent({ kind: 'press', action: ben.button('Ask this pushback').action });
+  await ana.sendEvent({ kind: 'press', action: ben.button('Push back').action });
   expectRejection(ana.reply, 'interviewers');
-  await ben.press('Ask this pushback');
-  expect(await eva.press('Ask this pushback')).toContain('already in the thread');
-  await Promise.all([ben.press('Give this hint'), eva.press('Give this hint')]);
-  await ben.press('All facts');
+  await ben.press('Push back');
+  expect(await eva.press('Push back')).toContain('already in the thread');
+  await Promise.all([ben.press('Give hint'), eva.press('Give hint')]);
+  await ben.press('Full guide');
+  await ben.press('Facts');
   await ben.choose('Tell them a fact', fact.factId);
   await ana.sendEvent({ kind: 'press', action: 'mock:pause:1' });
 
@@ -79,9 +83,10 @@ it.each(['before', 'after'])('asks once if the connection is lost %s the post', 
   expect(await countCopies(getTopic(getProblem('payments'), 'design').question)).toEqual([1, 1]);
 });
 
-it.each(['Ask this pushback', 'Already covered', 'Next topic'])(
+it.each(['Push back', 'Already covered', 'Next topic'])(
   'only brings a guide that has fallen behind up to date when %s is pressed',
   async (label) => {
+    if (label === 'Already covered') await eva.press('Full guide');
     await ben.press('Next topic');
     const before = [readThread(), await loadOwnInterview(ana)];
     expect(await eva.press(label)).toMatch(inOrder('moved', 'Design'));
@@ -90,8 +95,8 @@ it.each(['Ask this pushback', 'Already covered', 'Next topic'])(
 );
 
 it('leaves a question behind with its topic, and lists the open topics beside Finish', async () => {
-  await ben.choose('Go to a topic', 'hardest');
-  expect(await ben.press('Next topic')).toContain('Ticking is optional');
+  await goToTopic(ben, 'hardest');
+  expect(await ben.press('Next topic')).toContain('The central question');
   expect(readThread().at(-2)).toContain('hardest');
   expect(readThread().at(-1)).not.toContain('hardest');
   while (!ben.replyText.includes('[Finish]')) await ben.press('Next topic');
@@ -100,45 +105,52 @@ it('leaves a question behind with its topic, and lists the open topics beside Fi
 
 it('saves a late tick for the topic that the guide showed, and says so', async () => {
   const tickFirstOpenPoint = () => eva.press(eva.buttons.find(({ label }) => label.startsWith('○'))!.label);
+  await eva.press('Full guide');
   await ben.press('Next topic');
   expect(await tickFirstOpenPoint()).toMatch(inOrder('saved', 'API', 'moved on', 'Design'));
   await eva.press('Finish those ticks');
   expect(await tickFirstOpenPoint()).toMatch(inOrder('has left this topic', '✓ 1.', '✓ 2.'));
-  expect(eva.replyText).not.toContain('Ask this');
+  expect(eva.replyText).not.toContain('[Next topic]');
   expect((await loadOwnInterview(ana)).state.peerTicks?.design).toBeUndefined();
 });
 
 it('does not ask a pushback that another interviewer has marked', async () => {
+  await ben.press('Full guide');
   expect(await ben.press('Doesn’t apply')).not.toContain(api.pushback);
-  expect(await eva.press('Ask this pushback')).toMatch(inOrder('posted nothing', 'not applying'));
+  expect(await eva.press('Push back')).toContain('posted nothing');
+  expect(await eva.press('Full guide')).toContain('not applying');
   expect(await countCopies(api.pushback!)).toEqual([0, 0]);
 });
 
 it('keeps the guide to each topic in one Discord message, which a press can edit', async () => {
   for (const topic of ['clarify', 'design', 'hardest', ...(await loadOwnInterview(ana)).state.deepDives]) {
-    await ben.choose('Go to a topic', topic);
-    expect(encodeDiscordReply(ben.reply!.blocks, { extras: 'first' }).parts, topic).toHaveLength(1);
+    await goToTopic(ben, topic);
+    for (const label of ['Full guide', 'Back to the question']) {
+      await ben.press(label);
+      expect(encodeDiscordReply(ben.reply!.blocks, { extras: 'first' }).parts, topic).toHaveLength(1);
+    }
   }
 });
 
 it('ticks a topic that hasn’t been asked without moving there, and repeats no question on going back', async () => {
   const before = (await loadOwnInterview(ana)).state;
+  await ben.press('Full guide');
   expect(await ben.choose('Tick any topic’s points', 'design-review')).not.toContain('[Missed the rest]');
   await ben.press('○ 1. The colleague’s bug');
   expect((await loadOwnInterview(ana)).state).toEqual({
     ...before,
     peerTicks: { 'design-review': { made: ['found-bug'], missed: [] } },
   });
-  for (const topic of ['design', 'api']) await eva.choose('Go to a topic', topic);
+  for (const topic of ['design', 'api']) await goToTopic(eva, topic);
   expect(await countCopies(api.question)).toEqual([1, 1]);
 });
 
 it('gives no answers to an interviewer who is being interviewed on the same problem', async () => {
   await startMockInterview(new TeamMember(() => site, 'Ben'), 'payments');
-  for (const action of ['kit:1', 'sheet:1:0', 'tick:1:api:on:0', 'cue:1:0:api.pushback'])
+  for (const action of ['kit:1', 'guide:1', 'sheet:1:0', 'tick:1:api:on:0', 'cue:1:0:api.pushback'])
     expect(await ben.sendEvent({ kind: 'press', action: `mock:${action}` })).toContain('being interviewed');
   expect(await countCopies(api.pushback!)).toEqual([0, 0]);
-  expect(await ben.sendEvent({ kind: 'press', action: 'mock:advance:1:api' })).not.toContain('strong answer');
+  expect(await ben.sendEvent({ kind: 'press', action: 'mock:advance:1:api' })).not.toContain('Listen for');
 });
 
 it('gives the prep sheet only to a seated partner, who has then seen the problem', async () => {
@@ -148,7 +160,7 @@ it('gives the prep sheet only to a seated partner, who has then seen the problem
   const join = { kind: 'press', action: cy.button('Join').action };
   for (const user of [cy, dee]) expect(await user.sendEvent(open)).not.toContain('The crux');
   await dee.sendEvent(join);
-  expect(await dee.sendEvent(open)).toMatch(inOrder('The crux', 'A strong answer', 'The bar for SDE II'));
+  expect(await dee.sendEvent(open)).toMatch(inOrder('The crux', 'A strong answer', 'The bar for Senior SDE'));
   for (const title of ['The facts', 'The questions', 'Common mistakes']) await dee.press(`Next: ${title}`);
   expect(dee.reply?.private).toBe(true);
   expect(await site.store.designSubmissions.listViewedProblems((await dee.learner()).id)).toEqual(['chat']);

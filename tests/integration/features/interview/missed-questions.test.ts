@@ -122,6 +122,7 @@ it('offers the nearest facts when the lookup misses, and tells one only when it 
 it('reads whatever comes through Ask as a question', async () => {
   await startMockInterview(ana, 'ad-clicks');
   await skipToTopic(ana, 'estimate');
+  await ana.press('More');
   await ana.fill('Ask', { question: 'If someone double clicks an ad do we charge twice.' });
   expect((await loadOwnInterview(ana)).state.askedFacts).toContain('duplicates');
 });

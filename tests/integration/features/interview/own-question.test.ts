@@ -95,6 +95,7 @@ it.each([
 ])('leads a candidate alone through %s', async (options, expected) => {
   await startMockInterview(ana, options);
   const shown = [ana.replyText];
+  await ana.press('More');
   expect(await ana.fill('Ask', { question: 'How many users?' })).toContain('State your assumption');
   const offers = (wanted: string) => ana.buttons.some(({ label }) => label === wanted);
   while (!offers('My debrief') && shown.length < 50) {

@@ -82,7 +82,7 @@ it("gives a pair's interviewer a guide that the candidate cannot see, while the 
   const guide = await ben.press('Interviewer guide');
   expect(ben.reply?.private).toBe(true);
   for (const line of [asked.point.text, missed.point.text, missed.answer]) expect(guide).toContain(line);
-  expect(await ben.press('All facts')).toContain(getProblem('ticket-sales').factSheet.facts[0]!.answer);
+  expect(await ben.press('Facts')).toContain(getProblem('ticket-sales').factSheet.facts[0]!.answer);
 
   await ben.press('Next topic');
   expect(toPlainText(getLiveCard(ben)!.blocks)).toMatch(/^\*\*Estimation\*\*.*18:04 UTC/s);
@@ -117,7 +117,8 @@ it('gives a partner each question in private, and shows their ticks only in the 
   await joinLate(ina, 'observer');
   await skipToTopic(ana, 'hardest');
   ben.reply = ana.reply;
-  const guide = await ben.press('Next topic');
+  await ben.press('Next topic');
+  const guide = await ben.press('Full guide');
   for (const part of [question, ...secrets]) expect(guide).toContain(part);
   expect(ben.reply?.private).toBe(true);
 

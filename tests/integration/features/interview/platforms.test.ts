@@ -205,12 +205,42 @@ describe.each([
     await startFromLobby(ada, 'Ada', bo);
     const card = await waitForMatch(bo, OPENING);
     await bo.press(card, 'Interviewer guide');
-    await bo.press(await waitForMatch(bo, /Tick what you hear/), 'Next topic');
+    await bo.press(await waitForMatch(bo, /Listen for/), 'Next topic');
     expect((await waitForMatch(bo, /Estimation \W*2 of/)).private).toBe(true);
     const inThread = { private: false, thread: card.thread };
     expect(await waitForMatch(ada, /Estimation/)).toMatchObject(inThread);
     await ada.command('/mock end');
     expect(await waitForMatch(bo, /waiting for feedback from \W*Bo/)).toMatchObject(inThread);
+  });
+
+  it('leaves the interviewer one guide, below what it posted, and no End now', async () => {
+    const platform = await start();
+    const [ada, bo] = [platform.person('Ada'), platform.person('Bo')];
+    await ada.command(START);
+    await startFromLobby(ada, 'Ada', bo);
+    const waitForOnlyGuide = async (title: string) => {
+      const seen = await bo.waitForMessages(
+        (all) =>
+          all.filter(({ buttons }) => buttons.includes('Full guide')).length === 1 &&
+          all.at(-1)!.text.includes(title),
+      );
+      return seen.at(-1)!;
+    };
+    const pressOnCard = async (label: string) => {
+      const isCard = (one: VisibleMessage) => !one.private && one.buttons.includes(label);
+      await bo.press((await bo.waitForMessages((all) => all.some(isCard))).findLast(isCard)!, label);
+    };
+    await pressOnCard('Interviewer guide');
+    await bo.press(await waitForOnlyGuide('(1 of'), 'Next topic');
+    const guide = await waitForOnlyGuide('(2 of');
+    // Slack can delete a private message only when one of its own controls is used.
+    await (platform.main.platform === 'slack' ? bo.press(guide, 'Next topic') : pressOnCard('Next topic'));
+    await bo.press(await waitForOnlyGuide('(3 of'), 'Push back');
+    await waitForOnlyGuide('✓');
+    await pressOnCard('End interview');
+    await bo.press(await waitForMatch(bo, /End the interview now/), 'End now');
+    await waitForMatch(bo, /How did they do/);
+    await bo.waitForMessages((all) => all.every(({ buttons }) => !buttons.includes('End now')));
   });
 
   it('shows an interview in a private thread or channel only to those who are in it now [AUTH-4]', {

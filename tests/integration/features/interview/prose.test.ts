@@ -66,6 +66,7 @@ it('acknowledges every form, and says where the rest of a long answer is', async
 it('skips a pushback that doesn’t apply, and offers the judge to someone who disputes the comparison', async () => {
   const { answer } = await startAt('online-auction', 'design');
   await answerAndFinish(ana);
+  await ana.press('More');
   expect(await ana.press('Doesn’t apply')).toContain(answer);
   const afterthought = 'Mine is a different architecture. Does the log approach work or not?';
   expect(await writeInThread(ana, afterthought)).toMatch(/can’t judge prose.*\[Write it down\]/s);
@@ -78,6 +79,7 @@ it('skips a pushback that doesn’t apply, and offers the judge to someone who d
 it('gives no fact for a statement in Requirements, unless it comes through Ask', async () => {
   await startAt('chat', 'clarify');
   expect(await writeInThread(ana, 'receipts too\nlow latency')).toMatch(/^I’m listening/);
+  await ana.press('More');
   await ana.fill('Ask', { question: 'low latency' });
   expect((await loadState()).askedFacts).toEqual(['latency']);
 });
@@ -87,7 +89,9 @@ it('gives facts in Requirements and through Ask, which adds nothing to the answe
   const question = "You didn't say how many hotels there are. And how far ahead can people book?";
   expect(await writeInThread(ana, question)).toMatch(/500,000 hotels.*365 days/s);
   await skipToTopic(ana, 'design');
+  await ana.press('More');
   expect(await ana.fill('Ask', { question })).toMatch(/500,000 hotels.*365 days/s);
+  await ana.press('More');
   expect(await ana.fill('Ask', { question: 'I like zebras.' })).toContain(UNKNOWN_FACT_REPLY);
   expect((await loadState()).discussions.design?.answer).toBe('');
 });
@@ -98,6 +102,7 @@ it.each(['Done', 'Next topic'])(
     const figures = '5 billion requests a day is about 580 requests per second. Suggestions are 15 GB.';
     await startAt('autocomplete', 'estimate');
     await writeInThread(ana, figures);
+    await ana.press('More');
     const shown = await ana.press(label);
     for (const part of [
       figures,

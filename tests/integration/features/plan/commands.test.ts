@@ -476,7 +476,7 @@ describe('following a plan', () => {
     await linkAccounts(other, user);
     expect(await other.run('/plan setup')).toContain('February 1, 2027 · 7.5 hours per week');
     await other.press('Change plan');
-    expect(other.form.fields.map(({ value }) => value)).toEqual(['2027-02-01', ['3'], '7.5', undefined]);
+    expect(other.form.fields.map(({ value }) => value)).toEqual(['2027-02-01', ['4'], '7.5', undefined]);
     await other.run('/privacy export');
     const file = other.reply!.blocks.find((block) => block.kind === 'file')!;
     for (const saved of ['hoursPerWeek', 'lesson_caching', 'problem_chat'])
