@@ -260,8 +260,9 @@ export function buildInterviewControls(
   const isPredicting = state.design.awaiting.kind === 'prediction';
   // Only the candidate knows whether they found the colleague's bug, so saying so is the way on.
   const needsTick = getPosition(state) === 'design-review.self-assessment';
-  // While a candidate only talks, the judge's button is behind More outside the design's own question.
-  const showsDesign = showsAll || getPosition(state) === 'design' || state.design.latest !== undefined;
+  // While a candidate who only talks answers a later question, the judge's button is behind More.
+  const showsDesign =
+    showsAll || !needsDone || getPosition(state) === 'design' || state.design.latest !== undefined;
   const done = needsDone && createDoneButton(record);
   // In the room, Done sends the answer, so a question that has none yet needs another way on.
   const needsSkip =

@@ -93,7 +93,7 @@ it.each([
     /confidential details.*no vetted answer.*important decision.*alternatives.*What failed.*results/s,
   ],
 ])('leads a candidate alone through %s', async (options, expected) => {
-  await startMockInterview(ana, options);
+  await startMockInterview(ana, `${options} level=3`);
   const shown = [ana.replyText];
   await ana.press('More');
   expect(await ana.fill('Ask', { question: 'How many users?' })).toContain('State your assumption');

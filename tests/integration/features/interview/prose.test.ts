@@ -45,7 +45,7 @@ it('keeps every message as part of the answer, and only now and then repeats Don
     'i guess they get it twice. could store sent ids in redis',
     'The row may be there already. Skip it. Done.',
   ];
-  const reminder = expect.stringMatching(/^I’m listening.*\[Done\] \[Hint\]/s);
+  const reminder = expect.stringMatching(/^I’m listening.*\[Done\] \[Answer\]/s);
   for (const expected of [pushback, answer]) {
     const replies: string[] = [];
     for (const message of messages) replies.push(await writeInThread(ana, message));

@@ -435,7 +435,9 @@ describe('following a plan', () => {
     const interview = await store.interviews.findActive(id);
     // This answers every question up to the central one.
     while ((await store.interviews.findActive(id))!.state.topic !== interview!.state.deepDives[1]) {
+      await user.press('More');
       await user.fill('Answer', { words: VAGUE_ANSWER });
+      await user.press('More');
       await user.press('Next topic');
     }
     await user.run('/mock end');

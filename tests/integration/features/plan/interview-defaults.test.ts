@@ -32,7 +32,7 @@ it('keeps the third unit’s Amazon round for a member who has seen its problem'
 it('links every third unit to an Amazon round in the browser', async () => {
   const ana = await join();
   for (const [index, { id }] of listUnits().slice(0, 6).entries()) {
-    const card = JSON.stringify(await ana.callEndpoint('plan/unit', { unitId: id }));
+    const card = JSON.stringify(await ana.callEndpoint('plan/card', { unitId: id }));
     expect(card.includes('/interviews?round=amazon&problem='), id).toBe(index % 3 === 2);
   }
 });
