@@ -25,8 +25,8 @@ export interface ChannelRef {
   readonly channel: string;
   /** The thread's id, if this refers to a thread within the channel. */
   readonly thread?: string;
-  /** True for a thread that the bot opened under a private message, which only the web app allows. */
-  readonly isPrivateThread?: true;
+  /** True for a thread that the bot opened under a private message, which only the web app allows, and false under a public one. */
+  readonly isPrivateThread?: boolean;
   readonly isDirect?: boolean;
   /** True if the bot is not a member here, so it can answer commands but cannot post on its own. */
   readonly isBotAbsent?: boolean;

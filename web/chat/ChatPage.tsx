@@ -11,7 +11,7 @@ import { sum } from 'es-toolkit/math';
 import { PanelLeft, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useLocation, useParams } from 'wouter';
-import type { ConversationRef } from '../../adapters/web/wire.ts';
+import type { ConversationRef, WebChatMessage } from '../../adapters/web/wire.ts';
 import { Dialog } from '../components/Dialog.tsx';
 import { useDocumentTitle } from '../components/Page.tsx';
 import { RoomLink } from '../interviews/RoomLink.tsx';
@@ -140,20 +140,23 @@ function ThreadPane({ channel, thread }: Required<ConversationRef>) {
   );
 }
 
+const hasButtons = ({ blocks }: WebChatMessage) => blocks.some(({ kind }) => kind === 'buttons');
+
 /** Opens a thread that the bot starts in reply to the user, such as an interview, unless another thread is open. */
 function useOpenOwnThreads({ channel, thread }: ConversationRef): void {
   const [, navigate] = useLocation();
   useEffect(() => {
     if (thread) return;
     return useChatStore.subscribe(({ messages }, before) => {
-      const root = [...messages.values()].find(
-        (message) =>
-          message.channel === channel &&
-          message.replies?.title &&
-          !before.messages.get(message.id)?.replies?.title &&
-          // A press can open a thread under a card that the bot posted by itself, or before a reload.
-          (isReplyToOwnEvent(message) || wasPressedLast(message)),
-      );
+      const root = [...messages.values()].find((message) => {
+        const earlier = before.messages.get(message.id);
+        if (message.channel !== channel || !message.replies?.title) return false;
+        // A card may have had its thread for days. It loses its buttons when the activity moves there.
+        const hasStarted = earlier && hasButtons(earlier) && !hasButtons(message);
+        return (
+          (hasStarted && wasPressedLast(message)) || (isReplyToOwnEvent(message) && !earlier?.replies?.title)
+        );
+      });
       if (root) navigate(getConversationPath({ channel, thread: root.id }));
     });
   }, [channel, thread, navigate]);

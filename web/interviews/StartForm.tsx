@@ -9,7 +9,7 @@ import {
   ROUNDS,
 } from '../../src/features/interview/browser.ts';
 import { sendEvent } from '../chat/outbox.ts';
-import { getConversationPath, isPrivateChannel, useChatStore } from '../chat/store.ts';
+import { getConversationPath, useChatStore } from '../chat/store.ts';
 import { useMessages } from '../chat/useMessages.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { RichText } from '../components/RichText.tsx';
@@ -212,7 +212,8 @@ function StartResult({ id, channel }: InterviewStartRequest) {
   });
   if (data?.roomId) return <Redirect href={`/interviews/${data.roomId}`} replace={false} />;
   if (!reply || hasThread) return null;
-  if (reply.to === undefined && !isPrivateChannel(channel))
+  // The receipt for a card has this role, and a refusal doesn't.
+  if (reply.blocks[0]?.role === 'chat-only')
     return <Redirect href={getConversationPath({ channel })} replace={false} />;
   return (
     <div className="callout warning prose" role="alert">

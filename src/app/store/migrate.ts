@@ -13,6 +13,7 @@ import { retry } from '../../lib/retry.ts';
 
 const ROW_CONVERSIONS: RowConversions = {
   2: async (tx) => (await import('./upgrade-attendance.ts')).storeAttendance(tx),
+  5: async (tx) => (await import('./upgrade-lobby-cards.ts')).moveCardsToLobbies(tx),
 };
 
 /** Brings a database's schema and rows up to date, after backing up an SQLite file. See `applyPendingMigrations`. */

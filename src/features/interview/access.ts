@@ -7,7 +7,7 @@ import type { ChannelRef } from '../../chat/index.ts';
 import { findInterviewProblem, type Problem } from '../../content/problems/index.ts';
 import type { InterviewIdArgs, MockInterviewActionArgs } from './actions.ts';
 import { getCardAudience } from './card/posts.ts';
-import { getCardPosts, isInterviewOver, isTeamInterview } from './running/interview.ts';
+import { isInterviewOver, isTeamInterview } from './running/interview.ts';
 import type { InterviewParticipant } from './running/participants.ts';
 import type { InterviewContext, InterviewServices } from './services.ts';
 import type { InterviewRecord } from './store/interviews.ts';
@@ -94,7 +94,7 @@ const createRolePolicy = (
       interview.learner === context.learner.id
         ? 'candidate'
         : (await findOwnParticipant(interview.id, context))?.role;
-    const audience = getCardAudience(interview.channelRef, getCardPosts(interview.state));
+    const audience = getCardAudience(interview.channelRef);
     const denialReason =
       ownRole || isRequestFromChannel(audience, context)
         ? getDenialReason(ownRole ?? 'onlooker', interview)

@@ -31,8 +31,8 @@ export {
   listToldStories,
   RETELLING_DAYS,
 } from './behavioral/round.ts';
-export { creditPartners } from './credit/conclude.ts';
 export { hasWholeStory, isDesignCompleted } from './credit/rules.ts';
+export { withdrawFromInterviews } from './lobby/erasure.ts';
 export { INTERVIEW_DURATION_MS, LEVEL_NAMES } from './preparation/agenda.ts';
 export { DEFAULT_LEVEL, getTargetLevel } from './preparation/level.ts';
 export { getElapsedMs, wasAbandoned } from './running/clock.ts';

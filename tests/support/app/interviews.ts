@@ -32,8 +32,7 @@ export const VAGUE_ANSWER = 'Well, I suppose that I would go about it in the mos
 /** Starts an interview and opens its thread, as a platform with threads would. */
 export async function startMockInterview(user: TestUser, args: string): Promise<void> {
   await user.runCommand(`/mock start ${args}`);
-  if (user.buttons.some(({ label }) => label === 'Start')) await user.press('Start');
-  await openThread(user);
+  await (user.reply?.thread ? openThread(user) : startRound(user, []));
 }
 
 /** Gathers people in a lobby and starts the interview. They all end up in its thread, looking at its first card. */
@@ -43,9 +42,17 @@ export async function startTeamInterview(
   ...interviewers: TestUser[]
 ): Promise<void> {
   await candidate.sendEvent({ kind: 'press', action: `mock:book:${problemId}` });
-  for (const user of interviewers) await Object.assign(user, { reply: candidate.reply }).press('Join');
-  await candidate.press('Start');
-  await openThread(candidate);
+  await startRound(candidate, interviewers);
+}
+
+/** Without a platform, the lobby's card and the opening are replies. With one, the bot posts them. */
+async function startRound(candidate: TestUser, interviewers: TestUser[]): Promise<void> {
+  const card = getLiveCard(candidate, /^lobby-/) ?? candidate.reply;
+  for (const user of interviewers) await Object.assign(user, { reply: card }).press('Join');
+  await Object.assign(candidate, { reply: card }).press('Start');
+  const opening = listPosts(candidate).at(-1);
+  if (candidate.reply?.thread || !opening) await openThread(candidate);
+  else Object.assign(candidate, { reply: opening.reply, thread: opening.channelRef.thread });
   for (const user of interviewers) Object.assign(user, { reply: candidate.reply, thread: candidate.thread });
 }
 
@@ -55,7 +62,7 @@ export async function startFromLobby(
   name: string,
   ...interviewers: TestChatUser[]
 ): Promise<void> {
-  // Only a longer list of interviewers shows that a join was handled, because older cards stay for a moment.
+  // Only a longer list of interviewers shows that a join was handled.
   const measureSeating = (text: string) => /.*will interview/.exec(text)?.[0].length ?? 0;
   const findLobby = async (user: TestChatUser, previous?: VisibleMessage) => {
     const isLobby = ({ text }: VisibleMessage) =>
@@ -89,10 +96,12 @@ async function openThread(user: TestUser): Promise<void> {
   user.reply = thread.firstMessage.length > 0 ? { blocks: thread.firstMessage } : getLiveCard(user);
 }
 
+const listPosts = ({ site, platform }: TestUser) =>
+  (site().services.outbox(platform) as FakePlatform | undefined)?.posts ?? [];
+
 /** Returns the latest card on the app's `FakePlatform`, as it looks now. */
-export function getLiveCard({ site, platform }: TestUser): Reply | undefined {
-  const { posts = [] } = site().services.outbox(platform) as FakePlatform;
-  const card = posts.findLast(({ reply }) => /^(card|round)-/.test(reply.dedupeKey ?? ''));
+export function getLiveCard(user: TestUser, dedupeKey = /^(card|round)-/): Reply | undefined {
+  const card = listPosts(user).findLast(({ reply }) => dedupeKey.test(reply.dedupeKey ?? ''));
   return card && (card.edits.at(-1) ?? card.reply);
 }
 

@@ -34,11 +34,9 @@ export function getRoundRole(
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';
   if (round.state.otherInterviewers?.includes(context.learner.id)) return 'partner';
-  // A round that has moved to a direct message still has an invitation in its first channel.
+  // A round that has moved to a direct message still has buttons in its first channel.
   if (round.channelRef.isDirect) return undefined;
-  return isRequestFromChannel(getCardAudience(round.channelRef, round.state.cardPosts), context)
-    ? 'onlooker'
-    : undefined;
+  return isRequestFromChannel(getCardAudience(round.channelRef), context) ? 'onlooker' : undefined;
 }
 
 /**

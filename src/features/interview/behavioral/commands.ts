@@ -20,7 +20,7 @@ import {
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
-import { buildInvitationReply, confirmJoin } from '../card/invitation.ts';
+import { confirmJoin, createCardThread } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import {
@@ -147,17 +147,18 @@ export async function startBehavioralRound(
     subject: formatThreadSubject(round.id),
     saveChannel: (opened: ChannelRef) => store.behavioralRounds.setChannel(round.id, opened),
   };
-  if (cardPosts) {
-    const invitation = await buildInvitationReply(createRoundCardSource(round.id, context), thread, context);
-    return { ...invitation, blocks: invitation.blocks.toSpliced(1, 0, ...notice) };
-  }
   return {
     ...reply(text(`**${formatRequesterName(context)}** started ${nameRound(state).withArticle}.`), ...notice),
-    thread: createInterviewThread(context, {
-      ...thread,
-      listeningLimit,
-      buildOpening: (limit) => [...buildOpeningBlocks(round, limit), ...buildPromptBlocks(round, context)],
-    }),
+    thread: cardPosts
+      ? await createCardThread(createRoundCardSource(round.id, context), thread, context)
+      : createInterviewThread(context, {
+          ...thread,
+          listeningLimit,
+          buildOpening: (limit) => [
+            ...buildOpeningBlocks(round, limit),
+            ...buildPromptBlocks(round, context),
+          ],
+        }),
   };
 }
 

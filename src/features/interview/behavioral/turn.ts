@@ -25,6 +25,7 @@ import {
 import { parseTypedControl } from '../conversation/typed-controls.ts';
 import { recordAction, recordAnswer } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { showEndOnCard } from '../lobby/tick.ts';
 import type { InterviewContext } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
@@ -90,13 +91,14 @@ async function saveMoveAndRespond(id: number, move: BehavioralRoundInput, contex
   );
 }
 
-/** Updates the card and the invitation, and returns what is left to say. With a partner, the card has the question. */
+/** Updates the cards, and returns what is left to say. With a partner, the card has the question. */
 async function presentMove(
   round: BehavioralRound,
   replyText: string,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
   const { id, state, partner } = round;
+  if (state.isEnded) await showEndOnCard(round, context);
   const isListening = replyText === LISTENING_TEXT;
   // The web app presses Done right after sending an answer, so the card must still have that button.
   const keepsCard = isListening && round.channelRef.platform === 'page';

@@ -1,4 +1,4 @@
-/** Derives the card and the invitation of a pair or panel interview from its state. */
+/** Derives the card of a pair or panel interview from its state. */
 
 import { formatCountWithNoun, joinWithAnd, MINUTE_MS } from '@quorum/util';
 import { compact, partition } from 'es-toolkit';
@@ -92,7 +92,6 @@ export const createInterviewCardSource = (id: number, services: StoreServices): 
     return {
       channelRef: record.channelRef,
       card: isTeamInterview(record.state) ? await build(team, services) : undefined,
-      invitation: buildInvitation(team),
       posts: getCardPosts(record.state),
     };
   },
@@ -145,20 +144,6 @@ export function listJoinButtons({ id, state, interviewers }: TeamInterview): But
     action: mockInterviewActions.join.id({ interviewId: id, role }),
     label: `Join as ${role}`,
   }));
-}
-
-function buildInvitation(team: TeamInterview): MessageBlock[] {
-  const { state, problem, candidate, interviewers } = team;
-  const joined = interviewers.length > 0 ? `${formatSubject(interviewers)} interviewing. ` : '';
-  const status = {
-    running: `${joined}It is in progress.`,
-    paused: `${joined}It is paused.`,
-    over: 'It has ended.',
-  }[state.clock.status];
-  return [
-    text(`${formatNames(candidate)} started a mock interview: *${problem.title}*.`),
-    text(isTeamInterview(state) ? status : 'They went on alone.'),
-  ];
 }
 
 const isTimeUp = ({ clock }: InterviewState): boolean => clock.announcedLimit !== 'none';

@@ -1,8 +1,9 @@
-/** Starts a card's thread under an invitation, and finds the people that they mention. */
+/** Opens a round's first card, and finds the people whom it invites and mentions. */
 
 import { listUserIds } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
+import type { ReplyThread } from '../../../chat/index.ts';
 import {
   type ChannelRef,
   EMPTY_REPLY,
@@ -19,68 +20,34 @@ import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { createInterviewNotFoundError } from '../access.ts';
 import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
-import { type CardSource, hashBlocks, listCardBlocks, syncCard } from './live-card.ts';
-import type { CardPosts } from './posts.ts';
-import {
-  formatHowToAnswer,
-  type InterviewThreadOptions,
-  isSameConversation,
-  NO_THREAD_LIMIT,
-  postInInterviewThread,
-} from './thread.ts';
+import { type CardSource, listCardBlocks, syncCard } from './live-card.ts';
+import { type InterviewThreadOptions, isSameConversation } from './thread.ts';
 
-/** Makes the message that a thread hangs from its invitation. On every platform, a thread has the id of that message. */
-const addInvitation = (
-  posts: CardPosts,
-  { thread, ...channelRef }: ChannelRef,
-  contentHash?: string,
-): CardPosts =>
-  thread === undefined || channelRef.isPrivateThread
-    ? posts
-    : { ...posts, invitation: { channelRef, messageId: thread, contentHash } };
-
-/** Builds the reply that starts an interview: the invitation, with a thread that gets the first card. */
-export async function buildInvitationReply(
+/** Builds the thread of a round that has a card. Opening it posts the first card. */
+export async function createCardThread(
   source: CardSource,
   { title, subject, saveChannel }: Pick<InterviewThreadOptions, 'title' | 'subject' | 'saveChannel'>,
   context: InterviewContext,
-): Promise<Reply> {
+): Promise<ReplyThread> {
   const { channelRef } = context;
   const snapshot = await source.load();
   if (!snapshot) throw createInterviewNotFoundError();
-  const { invitation, card, posts } = snapshot;
   const outbox = context.outbox(channelRef.platform);
   const canPost = outbox && !channelRef.isBotAbsent && !(await outbox.checkCanPost(channelRef));
-  const firstCard = [...(posts.opening ?? []), ...listCardBlocks(card)];
+  const firstCard = [...(snapshot.posts.opening ?? []), ...listCardBlocks(snapshot.card)];
   const thread = context.createThread(title, canPost ? [] : firstCard, subject);
-  const firstMessageWithoutThread = [text(formatHowToAnswer(NO_THREAD_LIMIT)), ...firstCard];
-  const opensThread = channelRef.thread === undefined && !channelRef.isDirect;
   return {
-    // Within a thread, the card follows at once and is the invitation.
-    blocks: opensThread ? invitation : invitation.slice(0, 1),
-    thread: {
-      ...thread,
-      firstMessageWithoutThread,
-      async onOpened(opened) {
-        await retryOnDatabaseOutage(() => saveChannel(opened));
-        await thread.onOpened?.(opened);
-        if (!canPost) return;
-        const amend = (old: CardPosts) =>
-          opensThread ? addInvitation(old, opened, hashBlocks(invitation)) : old;
-        const unposted = await retryOnDatabaseOutage(() => syncCard(source, context, amend));
-        // Discord can allow the bot to open a thread, but not to write there.
-        if (unposted.length > 0)
-          await postInInterviewThread(
-            context,
-            { blocks: firstMessageWithoutThread, dedupeKey: source.key },
-            context,
-          );
-      },
+    ...thread,
+    firstMessageWithoutThread: firstCard,
+    async onOpened(opened) {
+      await retryOnDatabaseOutage(() => saveChannel(opened));
+      await thread.onOpened?.(opened);
+      if (canPost) await retryOnDatabaseOutage(() => syncCard(source, context));
     },
   };
 }
 
-/** Updates the card after someone has joined. Whoever pressed the invitation can't see the card, and is told where it is. */
+/** Updates the card after someone has joined. Whoever pressed elsewhere can't see the card, and is told where it is. */
 export async function confirmJoin(
   source: CardSource,
   thread: ChannelRef,

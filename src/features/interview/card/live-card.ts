@@ -1,5 +1,5 @@
 /**
- * Keeps one live card in a thread, and the channel's invitation, in step with whatever they describe. It compares the
+ * Keeps one live card in a thread in step with the round that it describes. It compares the
  * card that should be shown with what was posted, so it can be called at any time, and again after a crash.
  */
 
@@ -15,11 +15,10 @@ interface CardSnapshot {
   readonly channelRef: ChannelRef;
   /** It is absent if no card should be live. */
   readonly card: Card | undefined;
-  readonly invitation: readonly MessageBlock[];
   readonly posts: CardPosts;
 }
 
-/** A lobby, an interview or a behavioral round. */
+/** An interview or a behavioral round. */
 export interface CardSource {
   /** Unique among sources, in at most 18 characters. */
   readonly key: string;
@@ -30,7 +29,7 @@ export interface CardSource {
 
 type CardServices = Pick<InterviewServices, 'outbox' | 'cluster'>;
 
-/** A card and its invitation have at most this many buttons between them. */
+/** A card has at most this many buttons. */
 const MAX_BUTTONS = 5;
 /** A message that can't be edited this many times in a row has probably been deleted. */
 const MAX_FAILED_EDITS = 3;
@@ -54,17 +53,12 @@ export const hashBlocks = (blocks: readonly MessageBlock[]): string =>
   hash('sha256', JSON.stringify(blocks)).slice(0, 12);
 
 /**
- * Posts or edits the card, retires the previous one and updates the invitation.
+ * Posts or edits the card, and retires the previous one.
  *
- * @param amend Adds messages that were posted some other way.
  * @returns The card's blocks if the bot can't post in the thread, so that a reply can carry them, and otherwise none.
  * @throws Error if a post fails for another reason. The next call finishes the work.
  */
-export const syncCard = (
-  source: CardSource,
-  services: CardServices,
-  amend = (posts: CardPosts) => posts,
-): Promise<MessageBlock[]> =>
+export const syncCard = (source: CardSource, services: CardServices): Promise<MessageBlock[]> =>
   runExclusively(source.key, services, async () => {
     const snapshot = await source.load();
     if (!snapshot) return [];
@@ -72,7 +66,7 @@ export const syncCard = (
     const outbox = services.outbox(channelRef.platform);
     if (!outbox || channelRef.isBotAbsent) return listCardBlocks(card);
     try {
-      await updateMessages(source, snapshot, amend(snapshot.posts), outbox);
+      await updateMessages(source, snapshot, snapshot.posts, outbox);
       return [];
     } catch (error) {
       if (await outbox.checkCanPost(channelRef)) return listCardBlocks(card);
@@ -82,7 +76,7 @@ export const syncCard = (
 
 async function updateMessages(
   source: CardSource,
-  { channelRef, card, invitation, posts: stored }: CardSnapshot,
+  { channelRef, card, posts: stored }: CardSnapshot,
   posts: CardPosts,
   outbox: Outbox,
 ): Promise<void> {
@@ -159,10 +153,7 @@ async function updateMessages(
     ),
   );
   retiring = retired.filter(({ failedEditCount }) => failedEditCount);
-  const updated = {
-    ...getPosts(),
-    invitation: posts.invitation && (await editMessage(posts.invitation, invitation, outbox)),
-  };
+  const updated = getPosts();
   if (JSON.stringify(updated) !== JSON.stringify(stored)) await source.save(updated);
 }
 

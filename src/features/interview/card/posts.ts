@@ -49,9 +49,8 @@ export interface CardPosts {
   readonly live?: PostedCard | undefined;
   /** The messages whose buttons have yet to be removed. */
   readonly retiring?: readonly (CardMessage & Pick<Card, 'summary'>)[];
-  readonly invitation?: CardMessage | undefined;
 }
 
-/** Returns the place whose readers can also read the card's thread. A thread under an invitation is never private. */
-export const getCardAudience = (channelRef: ChannelRef, posts: CardPosts | undefined): ChannelRef =>
-  posts?.invitation?.channelRef ?? channelRef;
+/** Returns the place whose readers can also read a round's thread. */
+export const getCardAudience = (channelRef: ChannelRef): ChannelRef =>
+  channelRef.isPrivateThread === false ? { ...channelRef, thread: undefined } : channelRef;

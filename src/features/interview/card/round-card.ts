@@ -1,17 +1,16 @@
-/** Derives the card and the invitation of a behavioral round from its state. */
+/** Derives the card of a behavioral round from its state. */
 
 import { joinWithAnd } from '@quorum/util';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../behavioral/actions.ts';
-import { canPartnerJoin, formatBehavioralRoomId, getCurrentStory, nameRound } from '../behavioral/round.ts';
+import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../behavioral/round.ts';
 import { DESIGN_TRANSITION_TEXT, formatCurrentPrompt } from '../behavioral/state-machine.ts';
 import {
   buildDesignReminder,
   buildEndBlocks,
   buildRoundButtons,
-  createJoinButton,
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
@@ -25,12 +24,6 @@ import type { Card } from './posts.ts';
 /** The event that started the round is the first one that it handled. */
 const isUntouched = ({ state }: BehavioralRound): boolean =>
   state.handledEvents.length === 1 && !state.isEnded;
-
-function describeProgress({ state, channelRef }: BehavioralRound): string {
-  if (channelRef.isDirect) return 'It moved to a direct message.';
-  if (state.amazon?.hasReachedDesign) return 'It went on to the design.';
-  return state.isEnded ? 'It has ended.' : 'It is in progress.';
-}
 
 export const createRoundCardSource = (
   id: number,
@@ -51,8 +44,6 @@ export const createRoundCardSource = (
     const roles = text(
       `${joinWithAnd(interviewers)} ${interviewers.length > 1 ? 'are' : 'is'} interviewing ${candidate}.`,
     );
-    const isOpen = !partner && !state.isEnded && canPartnerJoin(state);
-    const status = partner && !state.isEnded ? roles : text(describeProgress(round));
     const isFirstStory =
       partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
     const address = state.isEnded
@@ -61,10 +52,6 @@ export const createRoundCardSource = (
     return {
       channelRef,
       card: buildCard(round, address, context),
-      invitation: [
-        text(`${candidate} started ${nameRound(state).withArticle}.`),
-        isOpen ? buttons(createJoinButton(id)) : status,
-      ],
       posts: state.cardPosts ?? {},
     };
   },

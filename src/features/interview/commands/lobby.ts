@@ -1,63 +1,50 @@
-/** Handles the lobby's controls. Start turns the card into the message that the thread hangs from. */
+/** Handles the lobby's controls. */
 
-import { isRequestFromChannel } from '../../../bot/access.ts';
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import { offerConfirmation } from '../../../bot/confirmation.ts';
 import { parseTimezoneOrThrow, setLearnerTimezone } from '../../../bot/timezone-prompt.ts';
-import { buttons, formatTimeTag, privateReply, type Reply, text } from '../../../chat/index.ts';
-import { INTERVIEW_LEVELS, isGeneralProblem } from '../../../content/problems/index.ts';
-import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import type { MessageBlock } from '../../../chat/index.ts';
+import { buttons, formatTimeTag, privateReply, type Reply, reply, text } from '../../../chat/index.ts';
+import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import {
-  isSharedPlace,
   loadLobby,
   lobbyCandidatePolicy,
   lobbyJoinPolicy,
   lobbyMemberPolicy,
+  lobbyReaderPolicy,
 } from '../lobby/access.ts';
 import { lobbyActions } from '../lobby/actions.ts';
-import { beginRound } from '../lobby/begin.ts';
-import { countSeats } from '../lobby/card.ts';
-import {
-  changeLobby,
-  changeLobbySetup,
-  getPressedMessageId,
-  joinLobby,
-  lockOpenLobby,
-} from '../lobby/change.ts';
-import { drawProblem } from '../lobby/choose-problem.ts';
-import { cancelLobby, needsProblem, unseatInterviewers } from '../lobby/lifecycle.ts';
+import { buildLobbyCard, buildLobbySettings } from '../lobby/card.ts';
+import { changeLobby, changeLobbySetup, joinLobby, LEFT_TEXT, lockOpenLobby } from '../lobby/change.ts';
+import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../lobby/lifecycle.ts';
 import { findRoundKind } from '../lobby/rounds.ts';
+import { startFromLobby } from '../lobby/start.ts';
 import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/time.ts';
+import { findPartner, putFirst } from '../lobby/turns.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 
 type Press = ActionInteraction<{ readonly lobbyId: number }>;
 
-const startRound = (id: number, isAlone: boolean, context: InterviewContext): Promise<Reply> =>
-  lockOpenLobby(id, context, async (lobby) => {
-    const { setup, channelRef, cardPosts } = lobby;
-    if (needsProblem(lobby)) throw new UserError('Choose the problem first.');
-    if (isSharedPlace(channelRef) && !isRequestFromChannel(channelRef, context))
-      throw new UserError('Press *Start* on the newest card.');
-    const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
-    // The lobby is the idempotency key, so that if the update below fails, the next press gets the same round.
-    const response = await beginRound(setup, interviewers, { ...context, eventKey: `lobby ${id}` });
-    if (!response.thread) return response;
-    const pressedId = getPressedMessageId(context);
-    await context.store.lobbies.update(id, {
-      ...(isAlone && unseatInterviewers(lobby, lobby.interviewers, 'left')),
-      stage: 'started',
-      startEvent: context.eventKey,
-      activeAt: context.now(),
-      // The pressed message now belongs to the round. The next tick retires any other.
-      cardPosts: cardPosts && {
-        ...cardPosts,
-        live: cardPosts.live?.messageId === pressedId ? undefined : cardPosts.live,
-        retiring: cardPosts.retiring?.filter(({ messageId }) => messageId !== pressedId),
-      },
-    });
-    return response;
+/** A card that the bot can't edit by itself would fall behind a private menu, so it unfolds in place for its members. */
+const showSettings = ({ args }: Press, context: InterviewContext): Promise<Reply> =>
+  lockOpenLobby(args.lobbyId, context, async (lobby) => {
+    const { learner, now } = context;
+    const settings = buildLobbySettings(lobby, learner.id, now());
+    if (lobby.card || !listPeople(lobby).includes(learner.id)) return privateReply(...settings);
+    const controls = settings.filter(({ kind }) => kind === 'select' || kind === 'buttons');
+    return reply(...removeRepeatedButtons([...(await buildLobbyCard(lobby, context)), ...controls]));
   });
+
+/** Discord rejects a message in which two controls have the same ID. */
+function removeRepeatedButtons(blocks: readonly MessageBlock[]): MessageBlock[] {
+  const seen = new Set<string>();
+  return blocks.flatMap((block) => {
+    if (block.kind !== 'buttons') return block;
+    const fresh = block.buttons.filter(({ action }) => !seen.has(action) && seen.add(action));
+    return fresh.length > 0 ? buttons(...fresh) : [];
+  });
+}
 
 function changeRound({ args, selectedValues: [value] }: Press, context: InterviewContext): Promise<Reply> {
   const round = findRoundKind(value);
@@ -70,30 +57,32 @@ function changeLevel({ args, selectedValues: [value] }: Press, context: Intervie
   if (!level) throw new UserError('Choose a level from the list.');
   return changeLobbySetup(
     args.lobbyId,
-    async ({ learner, setup, channelRef, startsAt }) => {
+    async ({ learner }) => {
       await context.store.learners.updatePreferences(learner, { interviewLevel: level });
-      // The unit's problem stays, as does one that a partner may have prepared.
-      const isSettled =
-        setup.isProblemNamed || setup.isMutual || startsAt !== null || isGeneralProblem(setup.problem);
-      if (isSettled || level === setup.level) return { level };
-      const options = { scope: getWorkspaceScope(channelRef), skippedIds: setup.skippedProblems };
-      const { problem, seenAt } = await drawProblem(learner, level, context, options);
-      return { level, problem, seenAt };
+      return { level };
     },
     context,
   );
 }
 
-/** An interviewer frees a seat. A candidate closes the card, after confirming if it is booked. */
+/** An interviewer frees a seat, as does either member of a pair. Any other candidate cancels, after confirming a booking. */
 async function leaveLobby({ args }: Press, context: InterviewContext): Promise<Reply> {
-  const { learner, startsAt, stage } = await loadLobby(args.lobbyId, context);
-  if (learner !== context.learner.id)
+  const { id } = context.learner;
+  const before = await loadLobby(args.lobbyId, context);
+  const { learner, startsAt } = before;
+  if (learner !== id || findPartner(before) !== undefined)
     return changeLobby(
       args.lobbyId,
-      (lobby) => unseatInterviewers(lobby, [context.learner.id], 'left'),
+      (lobby) => {
+        const exchanged = lobby.learner === id ? putFirst(lobby, findPartner(lobby)) : {};
+        const rest = { ...lobby, ...exchanged };
+        // Their partner has just left too.
+        if (rest.learner === id) return cancelLobby(lobby, context.now(), id);
+        return { ...exchanged, ...unseatInterviewers(rest, [id], 'left') };
+      },
       context,
     );
-  if (startsAt === null || stage === 'started') return closeLobby(args.lobbyId, context);
+  if (startsAt === null || !isOpenStage(before)) return closeLobby(args.lobbyId, context);
   return privateReply(
     text(
       `Cancel the interview that is booked for ${formatTimeTag(startsAt)}? To move it instead, press *Propose a time* on its card.`,
@@ -108,20 +97,26 @@ async function leaveLobby({ args }: Press, context: InterviewContext): Promise<R
 }
 
 const closeLobby = (id: number, context: InterviewContext) =>
-  changeLobby(id, (lobby) => cancelLobby(lobby, context.now()), context);
+  changeLobby(id, (lobby) => cancelLobby(lobby, context.now(), context.learner.id), context);
 
 export const lobbyHandlers = {
+  'lobby-more': { policy: lobbyReaderPolicy, ackMode: 'update', run: showSettings },
   'lobby-round': { policy: lobbyCandidatePolicy, ackMode: 'update', run: changeRound },
   'lobby-level': { policy: lobbyCandidatePolicy, ackMode: 'update', run: changeLevel },
   'lobby-start': {
     policy: lobbyCandidatePolicy,
     ackMode: 'update',
-    run: ({ args }, context) => startRound(args.lobbyId, false, context),
+    run: ({ args }, context) => startFromLobby(args, false, context),
   },
   'lobby-alone': {
     policy: lobbyCandidatePolicy,
     ackMode: 'update',
-    run: ({ args }, context) => startRound(args.lobbyId, true, context),
+    run: ({ args }, context) => startFromLobby(args, true, context),
+  },
+  'lobby-keep': {
+    policy: lobbyMemberPolicy,
+    ackMode: 'update',
+    run: () => reply(text('I haven’t changed the booking.')),
   },
   'lobby-join': {
     policy: lobbyJoinPolicy,
@@ -134,9 +129,7 @@ export const lobbyHandlers = {
     ackMode: 'private',
     async run(press, context) {
       const response = await leaveLobby(press, context);
-      return response.private
-        ? response
-        : privateReply(text('You’ve left this interview, and I’ve told the others.'));
+      return response.private ? response : privateReply(text(LEFT_TEXT));
     },
   },
   'lobby-cancel': {

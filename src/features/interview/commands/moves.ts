@@ -35,6 +35,7 @@ import { receiveDrawing } from '../drawing/receive.ts';
 import { buildFeedbackPrompt } from '../feedback/form.ts';
 import { buildInterviewerGuide } from '../guide/guide.ts';
 import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
+import { showEndOnCard } from '../lobby/tick.ts';
 import { canReadAnswer } from '../preparation/sketch.ts';
 import {
   getPosition,
@@ -73,6 +74,7 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
   const { record, effects } = result;
   const { id, learner, state } = record;
   const problem = requireInterviewProblem(record);
+  if (isInterviewOver(state)) await showEndOnCard(record, context);
   // The design form opens from memory.
   if (await findRevealedTask(state, problem))
     await refreshFormDraft(learner, getInterviewDraftName(id), context);

@@ -8,12 +8,16 @@ import { loadInterview, requireInterviewProblem } from '../access.ts';
 import type { MockInterviewActionArgs } from '../actions.ts';
 import type { SheetPage } from '../api.ts';
 import { loadLobby } from '../lobby/access.ts';
+import { drawPartnersTurn, lockLobby } from '../lobby/change.ts';
+import { isOpenStage } from '../lobby/lifecycle.ts';
+import { findPartner, putFirst } from '../lobby/turns.ts';
 import { chooseDeepDives } from '../preparation/agenda.ts';
 import { buildStoriesPage, getSheetAction, listSheetPages, type SheetSource } from '../preparation/sheet.ts';
 import { revealModelAnswer } from '../preparation/sketch.ts';
 import { MAX_REMEMBERED_INTERVIEWS } from '../preparation/start.ts';
 import { createInterviewState } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import type { Lobby } from '../store/lobbies.ts';
 import { recordPress } from './activity.ts';
 
 /** @throws UserError if the reader is being interviewed on the same problem. */
@@ -24,10 +28,25 @@ export async function loadInterviewSheet(id: number, context: InterviewContext):
   return listSheetPages(record.state, problem);
 }
 
+/** Returns the lobby with the turn that the requester will lead in front, and notes that they have seen its changes. */
+const loadTurnToLead = (id: number, context: InterviewContext): Promise<Lobby> =>
+  lockLobby(id, context, async () => {
+    const { store, learner } = context;
+    await drawPartnersTurn(await loadLobby(id, context), context);
+    const stored = await loadLobby(id, context);
+    const exchanged = stored.learner === learner.id ? putFirst(stored, findPartner(stored)) : {};
+    const lobby = { ...stored, ...exchanged };
+    if (lobby.learner === learner.id)
+      throw new UserError('You are the candidate, so the prep sheet isn’t for you.');
+    const { isChangeAnnounced, ...setup } = lobby.setup;
+    if (isChangeAnnounced && isOpenStage(lobby)) await store.lobbies.update(id, { ...exchanged, setup });
+    return lobby;
+  });
+
 async function loadLobbySheet(id: number, context: InterviewContext): Promise<SheetPage[]> {
-  const { setup, learner, stage } = await loadLobby(id, context);
+  const { setup, learner, stage } = await loadTurnToLead(id, context);
   // An interviewer may lead the whole round from the sheet that they opened before it.
-  if (stage === 'started') {
+  if (stage === 'started' || stage === 'ended') {
     const interview = await context.store.interviews.findActive(learner);
     const [stories] = await context.store.behavioralRounds.listByLearner(learner, 1);
     await recordPress({ interviewId: interview?.id, roundId: stories?.id }, context);

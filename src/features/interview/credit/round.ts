@@ -64,3 +64,23 @@ export async function loadWholeRound(part: RoundPart, services: InterviewService
     endedAt: state.activeAt,
   };
 }
+
+/** Finds nothing if there is no key, or the round has been erased. */
+export async function loadRoundByKey(
+  key: string | null,
+  services: InterviewServices,
+): Promise<Round | undefined> {
+  if (key === null) return undefined;
+  const { interviews, behavioralRounds } = services.store;
+  const [designId, storiesId] = key.split(':');
+  const part = await (storiesId ? behavioralRounds.get(Number(storiesId)) : interviews.get(Number(designId)));
+  return part && loadWholeRound(part, services);
+}
+
+/** Returns the learner IDs of those who have an interviewer's seat. */
+export async function listInterviewers(part: RoundPart, { store }: InterviewServices): Promise<number[]> {
+  if (!isDesign(part))
+    return part.partner ? [part.partner.learner, ...(part.state.otherInterviewers ?? [])] : [];
+  const participants = await store.interviews.listParticipants(part.id);
+  return participants.filter(({ role }) => role === 'interviewer').map(({ learner }) => learner);
+}

@@ -4,17 +4,23 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby } from '../store/lobbies.ts';
-import { isLobbyOpen, listPeople } from './lifecycle.ts';
+import { isLobbyOpen, isOpenStage, listPeople } from './lifecycle.ts';
+import { findPartner } from './turns.ts';
 
-export const isSharedPlace = ({ platform, isDirect, isBotAbsent }: ChannelRef): boolean =>
-  !isDirect && !isBotAbsent && !PLATFORM_TRAITS[platform].isSingleUser;
+/** Whether the bot can post there by itself, as a booked card needs. */
+export const canBookIn = ({ platform, isBotAbsent }: ChannelRef): boolean =>
+  !isBotAbsent && !PLATFORM_TRAITS[platform].isSingleUser;
+
+export const isSharedPlace = (channelRef: ChannelRef): boolean =>
+  !channelRef.isDirect && canBookIn(channelRef);
 
 const createExpiredError = () => new UserError('This card has expired. Use `/mock start` to open a new one.');
 
 /** @throws UserError if the lobby is gone or has closed, but not if it has started. */
 export async function loadLobby(id: number, { store, now }: InterviewContext): Promise<Lobby> {
   const lobby = await store.lobbies.get(id);
-  if (!lobby || (lobby.stage !== 'started' && !isLobbyOpen(lobby, now()))) throw createExpiredError();
+  if (!lobby || lobby.stage === 'closed' || (isOpenStage(lobby) && !isLobbyOpen(lobby, now())))
+    throw createExpiredError();
   return lobby;
 }
 
@@ -35,18 +41,24 @@ const definePolicy = (
   },
 });
 
-/** Only the candidate may start, because a mention seats the others without asking them. */
+export const NOT_CANDIDATE_TEXT =
+  'Only the candidate can change or start this interview. If they aren’t here, press *Propose a time*, or use `/mock start` for your own.';
+
+/** Only a candidate may start, because a mention seats the others without asking them. In a pair, both are candidates. */
 export const lobbyCandidatePolicy = definePolicy(
   'the candidate',
-  (lobby, learner) => lobby.learner === learner,
-  'Only the candidate can change or start this interview. If they aren’t here, anyone who has joined can press *Propose a time*.',
+  (lobby, learner) => lobby.learner === learner || findPartner(lobby) === learner,
+  NOT_CANDIDATE_TEXT,
 );
 
 export const lobbyInterviewerPolicy = definePolicy(
   'the interviewers',
-  (lobby, learner) => lobby.interviewers.includes(learner),
+  (lobby, learner) =>
+    lobby.interviewers.includes(learner) || (lobby.learner === learner && findPartner(lobby) !== undefined),
   'This is only for interviewers. Anyone but the candidate can press *Join* to become one.',
 );
+
+export const lobbyReaderPolicy = definePolicy('people in its channel', () => true, '');
 
 export const lobbyMemberPolicy = definePolicy(
   'the candidate and the interviewers',

@@ -1,39 +1,31 @@
-/** The lobby's card. It is edited in place, and posted again when there is news, because an edit notifies nobody. */
+/** Words the one message that an interview has in its channel, from the invitation to the end, and what is behind More. */
 
 import { joinWithAnd } from '@quorum/util';
-import { compact } from 'es-toolkit/array';
+import { compact, sortBy } from 'es-toolkit';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import {
-  buttons,
-  type ChannelRef,
-  footnote,
-  formatTimeTag,
-  type MessageBlock,
-  text,
-} from '../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
+import type { Button, MessageBlock } from '../../../chat/index.ts';
+import { buttons, footnote, formatTimeTag, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
-import { buildMentionBlocks } from '../card/invitation.ts';
-import type { CardSource } from '../card/live-card.ts';
+import { listInterviewers, loadRoundByKey } from '../credit/round.ts';
 import { LEVEL_NAMES } from '../preparation/agenda.ts';
 import { createSheetButton } from '../preparation/sheet.ts';
 import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Lobby, LobbyNewsKind, RoundSetup } from '../store/lobbies.ts';
+import type { Lobby, RoundSetup } from '../store/lobbies.ts';
 import { getProblemTitle, loadDisplayNames } from '../views/display-names.ts';
-import { isSharedPlace } from './access.ts';
-import { lobbyActions } from './actions.ts';
-import { getClosingTime, isOpenStage, listPeople, needsProblem } from './lifecycle.ts';
-import { buildProblemChoiceBlocks } from './problem-blocks.ts';
-import { ROUND_OPTIONS, ROUNDS, type RoundKind } from './rounds.ts';
-
-export const LOBBY_SECTION = 'lobby';
+import { canBookIn, isSharedPlace } from './access.ts';
+import type { LobbyButtonName } from './actions.ts';
+import { createAcceptButton, createLobbyButton, lobbyActions } from './actions.ts';
+import { getClosingTime, isLongBeforeBooking, isOpenStage, listPeople, needsProblem } from './lifecycle.ts';
+import { buildProblemNotes, listProblemButtons } from './problem-blocks.ts';
+import type { RoundKind } from './rounds.ts';
+import { ROUND_OPTIONS, ROUNDS } from './rounds.ts';
+import { putFirst } from './turns.ts';
 
 export const countSeats = (round: RoundKind): number => (round === 'behavioral' ? 1 : MAX_INTERVIEWERS);
 
-/** Whether the bot can post there later, as a booked card needs. */
-export const canBookIn = ({ platform, isBotAbsent }: ChannelRef): boolean =>
-  !isBotAbsent && !PLATFORM_TRAITS[platform].isSingleUser;
+export const hasFreeSeat = ({ setup, interviewers }: Lobby): boolean =>
+  interviewers.length < (setup.isMutual ? 1 : countSeats(setup.round));
 
 /** Returns plain text, which may be the candidate's own. */
 export const formatLobbyTitle = (setup: RoundSetup): string =>
@@ -46,126 +38,127 @@ export const loadPeople = (lobby: Lobby, services: InterviewServices, learners =
     services,
   );
 
-export const createLobbyCardSource = (id: number, services: InterviewServices): CardSource => ({
-  key: `lobby-card-${id}`,
-  async load() {
-    const lobby = await services.store.lobbies.get(id);
-    if (!lobby?.cardPosts) return undefined;
-    const { channelRef, cardPosts: posts, news, stage } = lobby;
-    if (isOpenStage(lobby)) {
-      const status = await buildLobbyCard(lobby, services);
-      const card = { section: LOBBY_SECTION, alert: news?.count.toString(), summary: [], status };
-      return { channelRef, invitation: [], posts, card };
-    }
-    const summary = [
-      footnote(
-        stage === 'started'
-          ? 'This interview has started.'
-          : 'This card has closed. Use `/mock start` to open a new one.',
-      ),
-    ];
-    return {
-      channelRef,
-      invitation: [],
-      card: undefined,
-      posts: { ...posts, live: posts.live && { ...posts.live, summary } },
-    };
-  },
-  save: (cardPosts) => services.store.lobbies.update(id, { cardPosts }),
-});
+export const formatBoldName = ({ name }: { readonly name: string }): string =>
+  `**${escapeDisplayName(name)}**`;
 
-/** Lists everyone on the card except whoever made the latest news, where that is known. */
-function listNotified(lobby: Lobby): readonly number[] {
-  const { news, interviewers, proposedBy } = lobby;
-  if (!news) return lobby.stage === 'called' ? listPeople(lobby) : [];
-  if (news.kind === 'joined') return listPeople(lobby).slice(0, -1);
-  if (news.kind === 'left' || news.kind === 'called') return listPeople(lobby);
-  if (news.kind !== 'proposed' || proposedBy === 'candidate') return interviewers;
-  return interviewers.length > 1 ? listPeople(lobby) : [lobby.learner];
-}
+const formatTitle = (setup: RoundSetup): string => `*${escapeDisplayName(formatLobbyTitle(setup))}*`;
 
-/** @param notified The learners to mention. */
-export async function buildLobbyCard(
-  lobby: Lobby,
-  services: InterviewServices,
-  notified = listNotified(lobby),
-): Promise<MessageBlock[]> {
-  const { channelRef, setup, news, startsAt, proposedAt } = lobby;
-  const isShared = isSharedPlace(channelRef);
-  const people = await loadPeople(lobby, services);
-  const [candidate, ...interviewers] = people.map(({ name }) => `**${escapeDisplayName(name)}**`);
-  const headlines: Record<LobbyNewsKind, string | false> = {
-    joined: interviewers.length > 0 && `${interviewers.at(-1)} has joined.`,
-    left: 'An interviewer has left.',
-    proposed: proposedAt !== null && 'Does this time work?',
-    unseated: 'The round has changed, and only the first interviewer kept a seat.',
-    changed: 'The round or its problem has changed, so read the prep sheet again.',
-    called: lobby.stage === 'called' && 'It’s time to start.',
-  };
-  const seating = compact([
-    interviewers.length > 0
-      ? `${joinWithAnd(interviewers)} will interview ${candidate}.`
-      : `Press *Join* to interview ${candidate}.`,
-    setup.isMutual
-      ? 'Then you’ll swap roles.'
-      : interviewers.length === 0 && 'If nobody joins, I’ll be the interviewer.',
-    setup.round === 'behavioral' && 'This round has one seat.',
-  ]);
-  const lines = compact([
-    news && headlines[news.kind],
-    `${candidate} ${startsAt === null ? 'is setting up' : 'has scheduled'} a mock interview: *${escapeDisplayName(formatLobbyTitle(setup))}*.`,
-    isShared && seating.join(' '),
-    news?.kind === 'joined' &&
-      (startsAt ?? proposedAt) === null &&
-      'If now doesn’t suit everyone, press *Propose a time*.',
+const formatTurn = (setup: RoundSetup): string =>
+  `${formatTitle(setup)}, at the ${LEVEL_NAMES[setup.level]} level`;
+
+export async function buildLobbyCard(lobby: Lobby, services: InterviewServices): Promise<MessageBlock[]> {
+  if (lobby.stage === 'closed')
+    return [footnote('This card has closed. Use `/mock start` to open a new one.')];
+  if (!isOpenStage(lobby)) return [text(await describeRound(lobby, services))];
+  const { channelRef, setup, startsAt, proposedAt } = lobby;
+  const names = (await loadPeople(lobby, services)).map(formatBoldName);
+  const acceptor =
+    lobby.proposedBy === 'interviewer' ? names[0] : names.length === 2 ? names[1] : 'An interviewer';
+  const times = compact([
     startsAt !== null && `**Booked for** ${formatTimeTag(startsAt)}.`,
     proposedAt !== null &&
-      `**Proposed:** ${formatTimeTag(proposedAt)}. ${lobby.proposedBy === 'candidate' ? 'An interviewer' : candidate} can accept it or propose another time.`,
-    setup.suggestsAmazon &&
-      setup.round === 'design' &&
-      'For this unit, try the Amazon round, which adds two stories. Choose it under *Round*.',
-    isShared &&
+      `**Proposed:** ${formatTimeTag(proposedAt)}. ${acceptor} can accept it or propose another time.`,
+  ]);
+  const notes = compact([
+    `${ROUNDS[setup.round].label} round: ${ROUNDS[setup.round].description}.`,
+    isSharedPlace(channelRef) &&
       setup.round !== 'design' &&
       'Anyone in this channel can read the stories. For privacy, use `/mock start` in a direct message.',
+    `If unused, this card closes ${formatTimeTag(getClosingTime(lobby))}.`,
   ]);
-  const mentioned = people.filter(({ learner }) => isShared && notified.includes(learner));
   return [
-    ...(await buildMentionBlocks(mentioned, channelRef, services)),
-    ...lines.map((line) => text(line)),
-    ...buildProblemChoiceBlocks(lobby),
-    ...buildControls(lobby),
-    footnote(
-      `${ROUNDS[setup.round].description}, at the ${LEVEL_NAMES[setup.level]} level. It begins when the candidate presses Start. If unused, this card closes ${formatTimeTag(getClosingTime(lobby))}.`,
-    ),
+    text([...describeSeats(lobby, names), ...times].join('\n')),
+    ...(setup.nextTurn ? [] : buildProblemNotes(lobby)),
+    footnote(notes.join(' ')),
+    buttons(...listCardButtons(lobby, services.now()), createLobbyButton(lobby, 'more')),
   ];
 }
 
-function buildControls(lobby: Lobby): MessageBlock[] {
-  const { id: lobbyId, setup, channelRef, startsAt, proposedAt } = lobby;
-  const createButton = (name: 'start' | 'join' | 'time' | 'leave' | 'withdraw' | 'alone', label: string) => ({
-    action: lobbyActions[`lobby-${name}`].id({ lobbyId }),
-    label,
-  });
-  const isReady = !needsProblem(lobby);
-  const hasInterviewers = lobby.interviewers.length > 0;
-  const leaveButton = createButton(
-    startsAt === null ? 'leave' : 'withdraw',
-    hasInterviewers ? 'Leave' : 'Cancel',
+function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly string[]): string[] {
+  const { setup, startsAt, channelRef } = lobby;
+  if (setup.nextTurn && interviewers.length > 0) {
+    // The order is alphabetical, so that the card stays the same when the other member is put first.
+    const turns = sortBy(
+      [
+        { name: candidate, turn: setup },
+        { name: interviewers[0], turn: { ...setup.nextTurn, round: setup.round } },
+      ],
+      ['name'],
+    );
+    return [
+      `${turns.map(({ name }) => name).join(' and ')} will interview each other.`,
+      ...turns.map(({ name, turn }) => `${name} gets ${formatTurn(turn)}.`),
+      'Whoever presses *Start* is the first candidate.',
+    ];
+  }
+  const opening = setup.turnCount
+    ? 'has the next turn'
+    : `${startsAt === null ? 'is setting up' : 'has scheduled'} a mock interview`;
+  const seating =
+    interviewers.length > 0
+      ? `${joinWithAnd(interviewers)} will interview ${candidate}.`
+      : setup.isMutual
+        ? 'Press *Join* to interview each other.'
+        : `Press *Join* to interview ${candidate}, who can also start now with me as the interviewer.`;
+  return compact([`${candidate} ${opening}: ${formatTurn(setup)}.`, isSharedPlace(channelRef) && seating]);
+}
+
+async function describeRound(lobby: Lobby, services: InterviewServices): Promise<string> {
+  const { learner, setup, stage, roundKey } = lobby;
+  const round = await loadRoundByKey(roundKey, services);
+  const seated = round ? await listInterviewers(round.last, services) : [];
+  const [candidate, ...interviewers] = (await loadPeople(lobby, services, [learner, ...seated])).map(
+    formatBoldName,
   );
-  const primary = { style: 'primary' } as const;
-  const mainButtons = compact([
-    proposedAt !== null && {
-      action: lobbyActions['lobby-accept'].id({ lobbyId, at: proposedAt }),
-      label: 'Accept',
-      ...primary,
-    },
-    isReady && { ...createButton('start', 'Start'), ...(proposedAt === null && primary) },
-    isSharedPlace(channelRef) && createButton('join', 'Join'),
-    isReady && canBookIn(channelRef) && createButton('time', 'Propose a time'),
-    // A card that commits nobody can be left to close by itself.
-    (hasInterviewers || setup.isMutual || (startsAt ?? proposedAt) !== null) && leaveButton,
-  ]);
+  const company = interviewers.length > 0 ? ` with ${joinWithAnd(interviewers)}` : '';
+  const status = stage === 'ended' ? 'It has ended.' : 'It is in progress.';
+  return `${candidate} ${setup.turnCount ? 'took the next turn' : 'started a mock interview'}${company}: ${formatTitle(setup)}. ${status}`;
+}
+
+/** Lists at most four buttons for the current stage. The first is highlighted, unless there is nothing to do but wait. */
+function listCardButtons(lobby: Lobby, now: number): Button[] {
+  const { id: lobbyId, setup, channelRef, stage, proposedAt, interviewers } = lobby;
+  if (needsProblem(lobby)) return listProblemButtons(lobby).slice(0, 4);
+  const create = (name: LobbyButtonName) => createLobbyButton(lobby, name);
+  const start = create('start');
+  const join = isSharedPlace(channelRef) && hasFreeSeat(lobby) && create('join');
+  const time = canBookIn(channelRef) && create('time');
+  const sheet = createSheetButton({ lobbyId });
+
+  if (interviewers.length > 0 && proposedAt !== null)
+    return highlightFirst(createAcceptButton(lobbyId, proposedAt), time, sheet);
+  if (isLongBeforeBooking(lobby, now)) return compact([interviewers.length > 0 && sheet, join, time, start]);
+  if (interviewers.length > 0)
+    return highlightFirst(start, sheet, time, (stage !== 'called' && join) || create('alone'));
+  const problem = setup.round !== 'behavioral' && create('problem');
+  return highlightFirst(...(setup.isMutual ? [join, start] : [start, join]), time, problem);
+}
+
+export const highlightFirst = (...list: readonly (Button | false)[]): Button[] =>
+  compact(list).map((button, i) => (i === 0 ? { ...button, style: 'primary' } : button));
+
+/** Builds what More shows: the controls that a learner may use, and that the card has no room for. */
+export function buildLobbySettings(stored: Lobby, learner: number, now: number): MessageBlock[] {
+  const lobby = { ...stored, ...putFirst(stored, learner) };
+  const { id: lobbyId, setup, interviewers } = lobby;
+  const create = (name: LobbyButtonName) => createLobbyButton(lobby, name);
+  if (interviewers.includes(learner))
+    return [
+      text('You’re an interviewer. The candidate chooses the round and starts it.'),
+      buttons(create('leave')),
+    ];
+  if (lobby.learner !== learner)
+    return hasFreeSeat(lobby)
+      ? [text('This interview has a free seat.'), buttons(create('join'))]
+      : [text('This interview is full. You can watch once it starts, or use `/mock start` for your own.')];
+
+  const onCard = listCardButtons(lobby, now).map(({ action }) => action);
+  const starts = needsProblem(lobby)
+    ? []
+    : compact([create('start'), interviewers.length > 0 && create('alone')]);
   return [
+    text(`Your interview is ${formatTurn(setup)}.`),
+    ...buildProblemNotes(lobby),
     {
       kind: 'select',
       action: lobbyActions['lobby-round'].id({ lobbyId }),
@@ -178,9 +171,10 @@ function buildControls(lobby: Lobby): MessageBlock[] {
       placeholder: `Level: ${LEVEL_NAMES[setup.level]}`,
       options: INTERVIEW_LEVELS.map((level) => ({ value: String(level), label: LEVEL_NAMES[level] })),
     },
-    buttons(...mainButtons),
-    ...(isReady && hasInterviewers
-      ? [buttons(createSheetButton({ lobbyId }), createButton('alone', 'Start alone'))]
-      : []),
+    ...(setup.round === 'behavioral' ? [] : [buttons(...listProblemButtons(lobby))]),
+    buttons(...starts.filter(({ action }) => !onCard.includes(action)), {
+      ...create('leave'),
+      ...(!setup.nextTurn && { label: 'Cancel' }),
+    }),
   ];
 }

@@ -2,15 +2,18 @@
 
 import { UserError } from '../../../bot/command.ts';
 import { EMPTY_REPLY, type Reply, reply, text } from '../../../chat/index.ts';
-import { isGeneralProblem } from '../../../content/problems/index.ts';
-import { runExclusively, syncCard } from '../card/live-card.ts';
+import { findInterviewProblem, isGeneralProblem } from '../../../content/problems/index.ts';
+import { runExclusively } from '../card/live-card.ts';
 import { isSameConversation } from '../card/thread.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange, RoundSetup } from '../store/lobbies.ts';
-import { loadLobby } from './access.ts';
-import { buildLobbyCard, canBookIn, countSeats, createLobbyCardSource, LOBBY_SECTION } from './card.ts';
+import { canBookIn, loadLobby, NOT_CANDIDATE_TEXT } from './access.ts';
+import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from './card.ts';
 import { deliverNotices } from './deliver.ts';
-import { announce, seatInterviewer, unseatInterviewers } from './lifecycle.ts';
+import { announce, listPeople, seatInterviewer, unseatInterviewers } from './lifecycle.ts';
+import { retireOldPrompt } from './news.ts';
+import { syncLobbyCard } from './post.ts';
+import { drawNextTurn, findPartner, putFirst } from './turns.ts';
 
 export const lockLobby = <T>(id: number, services: InterviewServices, work: () => Promise<T>): Promise<T> =>
   runExclusively(`lobby-${id}`, services, work);
@@ -23,55 +26,100 @@ export const lockOpenLobby = <T>(
 ): Promise<T> =>
   lockLobby(id, context, async () => {
     const lobby = await loadLobby(id, context);
+    if (lobby.stage === 'ended')
+      throw new UserError('This interview has ended. Use `/mock start` for another.');
     if (lobby.stage === 'started' && lobby.startEvent !== context.eventKey)
-      throw new UserError('This interview has already started. You can follow it in its thread.');
-    return work(lobby);
+      throw new UserError('This interview has already started.');
+    await adoptPressedCard(lobby, context);
+    await drawPartnersTurn(lobby, context);
+    return work(await loadLobby(id, context));
   });
 
-export const getPressedMessageId = ({ chatEvent }: InterviewContext): string | undefined =>
+const getPressedMessageId = ({ chatEvent }: InterviewContext): string | undefined =>
   'message' in chatEvent && !chatEvent.private ? chatEvent.message : undefined;
 
+/** Whether the pressed message is one that the bot keeps up to date, which a reply must therefore not replace. */
+export const isPressOnCard = ({ card }: Lobby, context: InterviewContext): boolean =>
+  context.channelRef.isDirect
+    ? [card?.message, card?.prompt?.message].some(
+        (one) => one && one.messageId === getPressedMessageId(context),
+      )
+    : !context.chatEvent.private;
+
 /** A card that was sent as a reply has no known message until someone presses it. */
-export async function adoptPressedCard(
-  { id, channelRef, cardPosts }: Lobby,
-  context: InterviewContext,
-): Promise<void> {
+async function adoptPressedCard({ id, channelRef, card }: Lobby, context: InterviewContext): Promise<void> {
   const messageId = getPressedMessageId(context);
   const outbox = context.outbox(channelRef.platform);
-  if (cardPosts || !messageId || !outbox || !canBookIn(channelRef)) return;
+  if (card || !messageId || !outbox || !canBookIn(channelRef)) return;
   if (!isSameConversation(channelRef, context.channelRef) || (await outbox.checkCanPost(channelRef))) return;
-  const live = {
-    channelRef,
-    messageId,
-    section: LOBBY_SECTION,
-    summary: [],
-    hasOpening: false,
-    isReply: true,
-  };
-  await context.store.lobbies.update(id, { cardPosts: { live } });
+  await context.store.lobbies.update(id, { card: { message: { channelRef, messageId } } });
 }
 
-/** Saves a change, and updates the card. The reply carries the card only if the bot can't do that by itself. */
+/** Draws the second problem of a pair that has just formed, or whose problem has left the catalog. */
+export async function drawPartnersTurn(lobby: Lobby, services: InterviewServices): Promise<void> {
+  const { id, setup, channelRef } = lobby;
+  const partnerId = findPartner(lobby);
+  if (partnerId === undefined || (setup.nextTurn && findInterviewProblem(setup.nextTurn))) return;
+  const partner = await services.store.learners.get(partnerId);
+  const nextTurn = partner && (await drawNextTurn(partner, setup.problem, channelRef, services));
+  await services.store.lobbies.update(id, { setup: { ...setup, nextTurn } });
+}
+
+/**
+ * Puts the requester first if they are the second of a pair. Call it under the lock.
+ *
+ * @throws UserError if they have stopped being a candidate since their policy was checked.
+ */
+export async function takeCandidateSeat(lobby: Lobby, { store, learner }: InterviewContext): Promise<Lobby> {
+  if (lobby.learner === learner.id) return lobby;
+  const change = putFirst(lobby, learner.id);
+  if (change.learner === undefined) throw new UserError(NOT_CANDIDATE_TEXT);
+  await store.lobbies.update(lobby.id, change);
+  return { ...lobby, ...change };
+}
+
+/**
+ * Brings a lobby's messages up to date, and sends its notices. Call it under the lock.
+ *
+ * @throws Error if a step failed, which doesn't hold up the others.
+ */
+export async function syncLobby(id: number, services: InterviewServices): Promise<void> {
+  const failures: unknown[] = [];
+  for (const step of [drawPartnersTurn, syncLobbyCard, retireOldPrompt, deliverNotices]) {
+    const lobby = await services.store.lobbies.get(id);
+    if (lobby) await step(lobby, services).catch((error) => failures.push(error));
+  }
+  if (failures.length > 0) throw failures[0];
+}
+
+/** Like `syncLobby`, for a request whose change is already saved. The next tick repeats whatever fails, and logs it. */
+export const showLobbyChanges = (id: number, services: InterviewServices): Promise<void> =>
+  syncLobby(id, services).catch(() => undefined);
+
+/**
+ * Saves a change and shows it. The reply replaces the pressed message, so it is empty for the card, unless the bot can't
+ * edit that by itself. A private copy of the card is brought up to date.
+ */
 export const changeLobby = (
   id: number,
   decide: (lobby: Lobby) => Promise<LobbyChange> | LobbyChange,
   context: InterviewContext,
+  { showsSettings = false } = {},
 ): Promise<Reply> =>
   lockOpenLobby(id, context, async (before) => {
-    const { lobbies } = context.store;
-    await lobbies.update(id, { ...(await decide(before)), activeAt: context.now() });
-    await adoptPressedCard(before, context);
-    const unposted = await syncCard(createLobbyCardSource(id, context), context);
-    // The next tick sends whatever fails now.
-    await deliverNotices(id, context).catch(() => undefined);
-    const lobby = await lobbies.get(id);
-    if (!lobby || (lobby.cardPosts && unposted.length === 0)) return EMPTY_REPLY;
-    return lobby.stage === 'closed'
-      ? reply(text('This card has closed.'))
-      : reply(...(await buildLobbyCard(lobby, context)));
+    const { store, learner, now } = context;
+    await store.lobbies.update(id, { ...(await decide(before)), activeAt: now() });
+    await showLobbyChanges(id, context);
+    const lobby = await store.lobbies.get(id);
+    if (!lobby || (lobby.card && isPressOnCard(before, context))) return EMPTY_REPLY;
+    if (lobby.card && showsSettings) return reply(...buildLobbySettings(lobby, learner.id, now()));
+    if (lobby.card && !listPeople(lobby).includes(learner.id)) return reply(text(LEFT_TEXT));
+    return reply(...(await buildLobbyCard(lobby, context)));
   });
 
-/** Changes what the candidate has chosen, from the card or from a form. `undefined` clears a field. */
+export const LEFT_TEXT = 'You’ve left this interview, and I’ve told the others.';
+
+/** Changes what the requester has chosen for their turn. `undefined` clears a field. */
 export const changeLobbySetup = (
   id: number,
   decide: (lobby: Lobby) => Promise<Partial<RoundSetup>>,
@@ -79,18 +127,21 @@ export const changeLobbySetup = (
 ): Promise<Reply> =>
   changeLobby(
     id,
-    async (lobby) => {
-      const setup = { ...lobby.setup, ...(await decide(lobby)) };
-      const extra = lobby.interviewers.slice(countSeats(setup.round));
-      if (setup.round === 'behavioral' && extra.length > 0)
-        return { setup, ...unseatInterviewers(lobby, extra, 'unseated') };
-      const mayHavePrepared = lobby.startsAt !== null && lobby.interviewers.length > 0;
-      const isNew = (['round', 'problem', 'question'] as const).some(
-        (key) => setup[key] !== lobby.setup[key],
+    async (open) => {
+      const lobby = await takeCandidateSeat(open, context);
+      const chosen = { ...lobby.setup, ...(await decide(lobby)) };
+      const isNew = (['round', 'level', 'problem', 'question'] as const).some(
+        (key) => chosen[key] !== lobby.setup[key],
       );
-      return { setup, ...(mayHavePrepared && isNew && announce(lobby, 'changed')) };
+      // Someone who leafs through the problems notifies the interviewers only once.
+      const shouldTell = isNew && lobby.interviewers.length > 0 && !chosen.isChangeAnnounced;
+      const setup: RoundSetup = shouldTell ? { ...chosen, isChangeAnnounced: true } : chosen;
+      const extra = lobby.interviewers.slice(countSeats(setup.round));
+      const change = { ...(extra.length > 0 && unseatInterviewers(lobby, extra, 'unseated')), setup };
+      return shouldTell ? announce('changed', lobby.learner, change) : change;
     },
     context,
+    { showsSettings: true },
   );
 
 /** Whether a seat would show the requester the answers to their own running interview. */
@@ -102,21 +153,29 @@ export const isInterviewedOn = async (
   !isGeneralProblem(problem) &&
   (await store.interviews.findActive(learner.id))?.state.problem === problem;
 
-/** Joining twice changes nothing, but it is news when someone who was only named joins. */
-export const joinLobby = (id: number, context: InterviewContext): Promise<Reply> =>
+/**
+ * Joining twice changes nothing, but it is news when someone who was only named joins.
+ *
+ * @param wantsTurn Whether the requester came through Interview each other, which makes a pair of them and the candidate.
+ */
+export const joinLobby = (id: number, context: InterviewContext, wantsTurn = false): Promise<Reply> =>
   changeLobby(
     id,
     async (lobby) => {
       const { store, learner, now } = context;
       if (lobby.interviewers.includes(learner.id)) {
         if (await store.lobbies.hasJoined(id, learner.id)) return {};
-      } else if (lobby.interviewers.length >= countSeats(lobby.setup.round))
+      } else if (!hasFreeSeat(lobby))
         throw new UserError('This interview is full. You can watch in its thread once it starts.');
       if (await isInterviewedOn(lobby.setup, context))
         throw new UserError(
           'You are being interviewed on this problem. Finish that interview before you join.',
         );
-      return seatInterviewer(lobby, learner.id, now());
+      const isPair = wantsTurn && lobby.interviewers.length === 0;
+      return {
+        ...seatInterviewer(lobby, learner.id, now()),
+        ...(isPair && { setup: { ...lobby.setup, isMutual: true } }),
+      };
     },
     context,
   );

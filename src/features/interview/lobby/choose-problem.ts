@@ -12,6 +12,7 @@ import type { InterviewServices } from '../services.ts';
  *
  * @param options.preferredId It is taken if it is unseen and not skipped, even if the group has reserved it.
  * @param options.skippedIds The problems that they have turned down.
+ * @param options.excludedId The problem on which they lead their partner's interview.
  * @returns The problem's ID and, if they have seen it, when they last did, in epoch milliseconds.
  */
 export async function drawProblem(
@@ -22,7 +23,8 @@ export async function drawProblem(
     scope,
     preferredId,
     skippedIds = [],
-  }: { scope: string; preferredId?: string; skippedIds?: readonly string[] },
+    excludedId,
+  }: { scope: string; preferredId?: string; skippedIds?: readonly string[]; excludedId?: string },
 ): Promise<{ problem: string; seenAt?: number }> {
   const { store, now, random } = services;
   const who = { learner: await store.learners.get(candidate), scope };
@@ -39,6 +41,7 @@ export async function drawProblem(
       if (problems.some(isPreferred)) problems = problems.filter(isPreferred);
   };
   prefer(
+    ({ id }) => id !== excludedId,
     ({ id }) => id !== skippedIds.at(-1),
     ({ id }) => !seen.has(id),
     ({ id }) => id === preferredId && !seen.has(id) && !skippedIds.includes(id),

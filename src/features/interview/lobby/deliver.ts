@@ -6,20 +6,21 @@
 import { listUserIds } from '../../../bot/access.ts';
 import { sendDurably } from '../../../bot/durable-sender.ts';
 import type { Outbox } from '../../../chat/adapter.ts';
-import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { type ChannelRef, type ChatUser, mention, text } from '../../../chat/index.ts';
+import { type ChatUser, markChatOnly, mention } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyNotice } from '../store/lobbies.ts';
 import { loadPeople } from './card.ts';
-import { lacksChannel, listPeople } from './lifecycle.ts';
+import { lacksChannel } from './lifecycle.ts';
+import { isNews, postNews } from './news.ts';
 import { buildNotice } from './notices.ts';
+import { openLobbyThread } from './post.ts';
 
 /** These attempts span about four and a half hours. */
 const MAX_ATTEMPTS = 15;
 
 /** @throws Error if a notice could not be sent. It stays queued for a retry, and doesn't hold up the others. */
-export async function deliverNotices(id: number, services: InterviewServices): Promise<void> {
+export async function deliverNotices({ id }: Lobby, services: InterviewServices): Promise<void> {
   const { lobbies } = services.store;
   const failures: unknown[] = [];
   for (const notice of await lobbies.listNotices(id)) {
@@ -33,7 +34,10 @@ export async function deliverNotices(id: number, services: InterviewServices): P
       claim: async (leaseExpiresAt) =>
         (await lobbies.leaseNotice(notice, leaseExpiresAt)) ? { ...notice, leaseExpiresAt } : undefined,
       async send() {
-        await (notice.kind === 'opened' ? openThread : sendToPerson)(notice, lobby, outbox, services);
+        const { kind, learner: actor, attemptCount } = notice;
+        const attempt = { dedupeKey: `booking ${notice.id}`, isRetry: attemptCount > 0 };
+        if (isNews(kind)) await postNews({ kind, actor, ...attempt }, lobby, outbox, services);
+        else await sendToPerson({ ...notice, ...attempt }, lobby, outbox, services);
         await lobbies.deleteNotice(notice);
       },
       postpone: lobbies.leaseNotice,
@@ -42,8 +46,6 @@ export async function deliverNotices(id: number, services: InterviewServices): P
   }
   if (failures.length > 0) throw failures[0];
 }
-
-const getDedupeKey = ({ id }: LobbyNotice): string => `booking ${id}`;
 
 /** Returns a learner's account in the lobby's workspace. */
 export async function findAccount(
@@ -57,9 +59,9 @@ export async function findAccount(
   return id === undefined ? undefined : person && { platform, workspaceId, id, name: person.name };
 }
 
-/** Someone who blocks direct messages is mentioned beside the card instead, unless they have left it or missed it. */
+/** Someone who blocks direct messages is mentioned in the card's thread instead. */
 async function sendToPerson(
-  notice: LobbyNotice,
+  { dedupeKey, isRetry, ...notice }: LobbyNotice & { dedupeKey: string; isRetry: boolean },
   lobby: Lobby,
   outbox: Outbox,
   services: InterviewServices,
@@ -69,47 +71,13 @@ async function sendToPerson(
   const blocks = user ? await buildNotice(notice, lobby, user, services) : [];
   if (!user || blocks.length === 0) return;
   const { id, channelRef } = lobby;
-  const isRetry = notice.attemptCount > 0;
-  const dedupeKey = getDedupeKey(notice);
   const sent = await outbox.sendDirect(user, { blocks, dedupeKey }, isRetry);
   if (sent && lacksChannel(lobby))
     await services.store.lobbies.update(id, {
       channelRef: { ...sent.channelRef, isDirect: true },
-      cardPosts: {},
+      card: {},
     });
-  const hasLeft = !listPeople(lobby).includes(learner) && lobby.news?.kind !== 'unseated';
-  if (
-    sent ||
-    channelRef.isDirect ||
-    hasLeft ||
-    notice.kind === 'missed' ||
-    (await outbox.checkCanPost(channelRef))
-  )
-    return;
-  await postOnce(outbox, channelRef, { blocks: [mention(user), ...blocks], dedupeKey }, isRetry);
-}
-
-/** Moves the lobby to a new thread, where its card follows. If there can be none, the card is only posted again. */
-async function openThread(
-  notice: LobbyNotice,
-  lobby: Lobby,
-  outbox: Outbox,
-  services: InterviewServices,
-): Promise<void> {
-  const { id, channelRef, stage } = lobby;
-  if (stage !== 'called' || channelRef.isDirect || channelRef.thread !== undefined) return;
-  if (await outbox.checkCanPost(channelRef)) return;
-  const names = (await loadPeople(lobby, services)).slice(0, 2).map(({ name }) => name);
-  const thread = {
-    title: `Mock interview: ${names.join(' and ')}`,
-    firstMessage: [],
-    onOpened: (opened: ChannelRef) => services.store.lobbies.update(id, { channelRef: opened }),
-  };
-  const blocks = [text(`**${escapeDisplayName(names[0] ?? '')}** has a mock interview now.`)];
-  await postOnce(
-    outbox,
-    channelRef,
-    { blocks, thread, dedupeKey: getDedupeKey(notice) },
-    notice.attemptCount > 0,
-  );
+  if (sent || channelRef.isDirect || !lobby.card) return;
+  const place = await openLobbyThread(lobby, outbox, services);
+  await postOnce(outbox, place, { blocks: [mention(user), ...blocks].map(markChatOnly), dedupeKey }, isRetry);
 }

@@ -1,13 +1,8 @@
 /** How a lobby changes. This is pure and depends only on the current time, so one tick catches up on any that were missed. */
 
 import { DAY_MS, HOUR_MS } from '@quorum/util';
-import {
-  type Lobby,
-  type LobbyChange,
-  type LobbyNewsKind,
-  type LobbyNotice,
-  OPEN_STAGES,
-} from '../store/lobbies.ts';
+import type { NewsKind } from '../store/lobbies.ts';
+import { type Lobby, type LobbyChange, type LobbyNotice, OPEN_STAGES } from '../store/lobbies.ts';
 
 const REMINDER_LEAD_MS = HOUR_MS;
 const MAX_START_DELAY_MS = 2 * HOUR_MS;
@@ -33,9 +28,9 @@ export const needsProblem = ({ setup }: Lobby): boolean =>
 /** Version 3.0 didn't record where a solo slot was booked, so its first notice supplies the channel. */
 export const lacksChannel = ({ channelRef }: Lobby): boolean => channelRef.channel === '';
 
-export const announce = ({ news }: Lobby, kind: LobbyNewsKind): LobbyChange => ({
-  news: { count: (news?.count ?? 0) + 1, kind },
-});
+/** Starting this early is probably a slip, so it takes a confirmation. */
+export const isLongBeforeBooking = ({ startsAt }: Lobby, now: number): boolean =>
+  startsAt !== null && startsAt - now > REMINDER_LEAD_MS;
 
 const notify = (learners: readonly number[], kind: LobbyNotice['kind']) =>
   learners.map((learner) => ({ learner, kind }));
@@ -55,44 +50,79 @@ export const bookTime = (lobby: Lobby, startsAt: number, now: number): LobbyChan
   stage: startsAt - now > REMINDER_LEAD_MS ? 'waiting' : 'reminded',
 });
 
-export const seatInterviewer = (lobby: Lobby, learner: number, at: number): LobbyChange => ({
-  ...announce(lobby, 'joined'),
-  ...(!lobby.interviewers.includes(learner) && updateCalendars(lobby, [learner], 'agreed')),
-  joining: { learner, at },
+/** Adds news for the card's thread to a change. `actor` is whoever made it, and so needn't be told. */
+export const announce = (kind: NewsKind, actor: number | null, change: LobbyChange): LobbyChange => ({
+  ...change,
+  notices: [...(change.notices ?? []), { kind, learner: actor }],
 });
 
-export const unseatInterviewers = (
+export const seatInterviewer = (lobby: Lobby, learner: number, at: number): LobbyChange =>
+  announce('joined', learner, {
+    ...(!lobby.interviewers.includes(learner) && updateCalendars(lobby, [learner], 'agreed')),
+    joining: { learner, at },
+  });
+
+/** Those who were `unseated` didn't choose to leave, so they are told even if no time was booked. */
+export function unseatInterviewers(
   lobby: Lobby,
   leaving: readonly number[],
   reason: 'left' | 'unseated',
-): LobbyChange => ({
-  ...announce(lobby, reason),
-  ...updateCalendars(lobby, leaving, 'canceled'),
-  // The card no longer mentions those who lost their seats, so they are told even if there was no time.
-  ...(reason === 'unseated' && { notices: notify(leaving, 'canceled') }),
-  ...(lobby.proposedBy === 'interviewer' && leaving.length === lobby.interviewers.length && NO_PROPOSAL),
-  leaving,
-});
+): LobbyChange {
+  const { setup, interviewers, proposedBy } = lobby;
+  const change = {
+    ...updateCalendars(lobby, leaving, 'canceled'),
+    ...(proposedBy === 'interviewer' && leaving.length === interviewers.length && NO_PROPOSAL),
+    setup: leaving.some((learner) => learner === interviewers[0]) ? { ...setup, nextTurn: undefined } : setup,
+    leaving,
+  };
+  return reason === 'left'
+    ? announce('left', leaving[0] ?? null, change)
+    : { ...change, notices: notify(leaving, 'canceled') };
+}
 
-export const cancelLobby = (lobby: Lobby, now: number): LobbyChange => ({
+/** @param actor Whoever canceled. They are told only if their calendar needs it. */
+export const cancelLobby = (lobby: Lobby, now: number, actor?: number): LobbyChange => ({
   stage: 'closed',
   activeAt: now,
-  notices: notify(lobby.interviewers, 'canceled'),
+  notices: notify(
+    listPeople(lobby).filter((learner) => learner !== actor),
+    'canceled',
+  ),
   ...updateCalendars(lobby, listPeople(lobby), 'canceled'),
 });
+
+/** A partner keeps their own turn when the candidate starts alone, and any other interviewer loses their seat. */
+export function markStarted(lobby: Lobby, isAlone: boolean, now: number): LobbyChange {
+  const { learner, setup, interviewers } = lobby;
+  const change: LobbyChange = {
+    ...(isAlone && !setup.nextTurn && unseatInterviewers(lobby, interviewers, 'unseated')),
+    ...(isLongBeforeBooking(lobby, now) && updateCalendars(lobby, listPeople(lobby), 'canceled')),
+    ...NO_PROPOSAL,
+    stage: 'started',
+    activeAt: now,
+  };
+  return isAlone && setup.nextTurn ? announce('started-alone', learner, change) : change;
+}
 
 /** Returns the change that is due at `now`, if there is one. */
 export function getDueChange(lobby: Lobby, now: number): LobbyChange | undefined {
   const { stage, startsAt, proposedAt } = lobby;
   if (!isOpenStage(lobby)) return undefined;
   if (!isLobbyOpen(lobby, now)) {
-    const isRecent = startsAt !== null && now - startsAt <= DAY_MS;
-    return { stage: 'closed', activeAt: now, notices: isRecent ? notify(listPeople(lobby), 'missed') : [] };
+    // Nobody was waiting on a private card that had no time.
+    const wasAwaited = startsAt !== null || (lobby.card !== null && !lobby.channelRef.isDirect);
+    const isRecent = now - getClosingTime(lobby) <= DAY_MS;
+    return {
+      stage: 'closed',
+      activeAt: now,
+      notices: wasAwaited && isRecent ? notify(listPeople(lobby), 'missed') : [],
+    };
   }
+  // Nobody can be called where the bot can no longer post.
+  if (stage === 'called' && !lobby.card) return cancelLobby(lobby, now);
   if (proposedAt !== null && proposedAt <= now) return { ...NO_PROPOSAL, activeAt: proposedAt };
   if (startsAt === null || stage === 'called') return undefined;
-  if (now >= startsAt && !lacksChannel(lobby))
-    return { ...announce(lobby, 'called'), stage: 'called', notices: [{ kind: 'opened', learner: null }] };
+  if (now >= startsAt && !lacksChannel(lobby)) return announce('opened', null, { stage: 'called' });
   if (stage === 'waiting' && now >= startsAt - REMINDER_LEAD_MS)
     return { stage: 'reminded', notices: notify(listPeople(lobby), 'reminder') };
   return undefined;

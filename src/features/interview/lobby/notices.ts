@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import { compact } from 'es-toolkit/array';
+import { crossFeatureActions } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
@@ -12,13 +13,15 @@ import {
   type MessageBlock,
   text,
 } from '../../../chat/index.ts';
+import { isGeneralProblem } from '../../../content/problems/index.ts';
 import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyNotice } from '../store/lobbies.ts';
-import { lobbyActions } from './actions.ts';
+import { createLobbyButton } from './actions.ts';
 import { createCalendarFile } from './calendar.ts';
 import { loadPeople } from './card.ts';
 import { isOpenStage } from './lifecycle.ts';
+import { findPartner, putFirst } from './turns.ts';
 
 /** Returns no blocks if the notice is no longer true. */
 export async function buildNotice(
@@ -38,23 +41,23 @@ export async function buildNotice(
   const others = people
     .filter((one) => one.learner !== learner)
     .map(({ name }) => `**${escapeDisplayName(name)}**`);
-  const isAttending = stage !== 'closed' && others.length < people.length;
+  const isSeated = others.length < people.length;
+  const isAttending = isSeated && isOpenStage(lobby);
   const subject = compact([
     'mock interview',
     others.length > 0 && `with ${joinWithAnd(others)}`,
     !channelRef.isDirect && `in ${formatChannelTag(channelRef.channel)}`,
   ]).join(' ');
+  if (kind === 'missed') return buildMissedNotice(lobby, subject, learner);
   const cancellation =
-    stage === 'closed' ? `Your ${subject} is canceled.` : `You no longer have a seat in the ${subject}.`;
+    stage === 'closed'
+      ? `Your ${subject} is canceled.`
+      : isSeated
+        ? `Your ${subject} has started early.`
+        : `You no longer have a seat in the ${subject}.`;
   if (startsAt === null) return kind === 'canceled' && !isAttending ? [text(cancellation)] : [];
 
   const time = formatTimeTag(startsAt);
-  if (kind === 'missed')
-    return [
-      text(
-        `Your ${subject} was booked for ${time}, but it didn’t start. Use \`/mock start\` to arrange another.`,
-      ),
-    ];
   const buildFile = () =>
     createCalendarFile(
       lobby,
@@ -77,12 +80,34 @@ export async function buildNotice(
             'Open the file to remove the event from your calendar. If that doesn’t work, delete it manually.',
           ),
         ];
-  if (!isAttending || !isOpenStage(lobby)) return [];
-  const controls = buttons(...(learner === lobby.learner ? [] : [createSheetButton({ lobbyId })]), {
-    action: lobbyActions['lobby-withdraw'].id({ lobbyId }),
-    label: 'I can’t attend',
-  });
+  if (!isAttending) return [];
+  const hasSheet = learner !== lobby.learner || findPartner(lobby) !== undefined;
+  const controls = buttons(
+    ...(hasSheet ? [createSheetButton({ lobbyId })] : []),
+    createLobbyButton(lobby, 'withdraw'),
+  );
   return kind === 'reminder'
     ? [text(`Reminder: your ${subject} starts ${time}.`), controls]
     : [text(`Your ${subject} is booked for ${time}.`), buildFile(), controls];
+}
+
+/** Whoever lost a turn as the candidate is offered that turn with Quorum as the interviewer. */
+function buildMissedNotice(stored: Lobby, subject: string, recipient: number | null): MessageBlock[] {
+  const { learner, setup, startsAt, interviewers } = {
+    ...stored,
+    ...putFirst(stored, recipient ?? undefined),
+  };
+  const what = setup.turnCount ? `The next turn of your ${subject}` : `Your ${subject}`;
+  const outcome =
+    startsAt !== null
+      ? `${what} was booked for ${formatTimeTag(startsAt)}, but it didn’t start.`
+      : `${interviewers.length > 0 ? `${what} didn’t start` : `Nobody joined your ${subject}`}, so its card has closed.`;
+  if (learner !== recipient) return [text(`${outcome} Use \`/mock start\` to arrange another.`)];
+  const { round, level, problem } = setup;
+  const args = { problemId: isGeneralProblem(problem) ? '' : problem, level };
+  const action = crossFeatureActions.mock[round === 'design' ? 'solo' : round].id(args);
+  return [
+    text(`${outcome} I can interview you instead, whenever you like.`),
+    buttons({ action, label: 'Start a solo interview', style: 'primary' }),
+  ];
 }

@@ -1,32 +1,43 @@
 /** The ways into a lobby: `/mock start`, the buttons that stand for it, Interview each other and Swap roles. */
 
+import { joinWithAnd } from '@quorum/util';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { privateReply, type Reply, reply, text } from '../../../chat/index.ts';
+import {
+  EMPTY_REPLY,
+  footnote,
+  markChatOnly,
+  privateReply,
+  type Reply,
+  reply,
+  text,
+} from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
-import { loadExposure } from '../../season/index.ts';
 import { loadFinishedInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
-import { resolveNamedPeople } from '../card/invitation.ts';
-import { runExclusively, syncCard } from '../card/live-card.ts';
+import { buildMentionBlocks, resolveNamedPeople } from '../card/invitation.ts';
+import { runExclusively } from '../card/live-card.ts';
 import { assertThreadIsFree, isSameConversation } from '../card/thread.ts';
+import { getRoundKey, listInterviewers } from '../credit/round.ts';
 import { getTargetLevel } from '../preparation/level.ts';
 import { buildAlreadyRunningReply } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Lobby, RoundSetup } from '../store/lobbies.ts';
-import { isSharedPlace } from './access.ts';
+import { canBookIn, isSharedPlace, loadLobby } from './access.ts';
 import { beginRound } from './begin.ts';
-import { buildLobbyCard, countSeats, createLobbyCardSource } from './card.ts';
-import { isInterviewedOn, joinLobby, lockLobby } from './change.ts';
+import { buildLobbyCard, countSeats, formatBoldName, loadPeople } from './card.ts';
+import { isInterviewedOn, joinLobby, lockLobby, showLobbyChanges } from './change.ts';
 import { drawProblem } from './choose-problem.ts';
-import { isLobbyOpen, listPeople } from './lifecycle.ts';
+import { isLobbyOpen, listPeople, needsProblem } from './lifecycle.ts';
 import { parseStartOptions, type StartOptions } from './options.ts';
+import { syncLobbyCard } from './post.ts';
+import { finishTurnIfOver } from './tick.ts';
+import { drawNextTurn, reopenLobby } from './turns.ts';
 
+const TURN_TAKEN_TEXT = 'The next turn already has a candidate. Use its card to take part.';
 const UNITS_PER_AMAZON_ROUND = 3;
-
-type DrawOptions = Omit<Parameters<typeof drawProblem>[3], 'scope'>;
 
 /** Opens a lobby, unless there is nobody to wait for and no problem to choose. Then the round begins at once. */
 export async function requestRound(options: StartOptions, context: InterviewContext): Promise<Reply> {
@@ -52,18 +63,17 @@ async function completeSetup(
   choices: Partial<RoundSetup>,
   candidate: Learner,
   context: InterviewContext,
-  draw: DrawOptions = {},
+  preferredId?: string,
 ): Promise<RoundSetup> {
   const { round = 'design', level = getTargetLevel(candidate) } = choices;
-  if (choices.problem !== undefined)
-    return { ...choices, round, level, problem: choices.problem, isProblemNamed: true };
+  if (choices.problem !== undefined) return { ...choices, round, level, problem: choices.problem };
   const scope = getWorkspaceScope(context.channelRef);
-  const drawn = await drawProblem(candidate.id, level, context, { ...draw, scope });
-  return { ...choices, ...drawn, round, level, skippedProblems: draw.skippedIds };
+  const drawn = await drawProblem(candidate.id, level, context, { preferredId, scope });
+  return { ...choices, ...drawn, round, level };
 }
 
 /**
- * Opens a lobby, by default for the requester, and returns its card.
+ * Opens a lobby, by default for the requester, and posts its card. Where the bot can't post, the reply is the card.
  *
  * @throws UserError if the thread is in use, or another request has opened the lobby with this `dedupeKey`.
  */
@@ -74,18 +84,19 @@ export async function openLobby(
     candidate = context.learner,
     interviewers = [],
     dedupeKey = context.eventKey,
-    draw,
-  }: Partial<Pick<Lobby, 'interviewers' | 'dedupeKey'> & { candidate: Learner; draw: DrawOptions }> = {},
+    preferredId,
+  }: Partial<Pick<Lobby, 'interviewers' | 'dedupeKey'> & { candidate: Learner; preferredId: string }> = {},
 ): Promise<Reply> {
   const { store, learner, channelRef, eventKey, now } = context;
   await assertThreadIsFree(candidate.id, context);
   if (
     choices.round !== 'behavioral' &&
+    !choices.isMutual &&
     candidate.id === learner.id &&
     (await store.interviews.findActive(learner.id))
   )
     return buildAlreadyRunningReply(context);
-  const setup = await completeSetup(choices, candidate, context, draw);
+  const setup = await completeSetup(choices, candidate, context, preferredId);
   const lobby = await store.lobbies.open({
     learner: candidate.id,
     channelRef,
@@ -93,16 +104,31 @@ export async function openLobby(
     interviewers,
     dedupeKey,
     openEvent: eventKey,
+    card: canBookIn(channelRef) && context.outbox(channelRef.platform) ? {} : null,
     at: now(),
   });
-  if (lobby.openEvent !== eventKey)
-    throw new UserError('That interview already has a candidate. Use its card in this thread to take part.');
+  if (lobby.openEvent !== eventKey) throw new UserError(TURN_TAKEN_TEXT);
   const invited = listPeople(lobby).filter((id) => id !== learner.id);
-  return reply(...(await buildLobbyCard(lobby, context, invited)));
+  const { card } = await lockLobby(lobby.id, context, async () => {
+    await syncLobbyCard(await loadLobby(lobby.id, context), context, invited);
+    return loadLobby(lobby.id, context);
+  });
+  const people = await loadPeople(lobby, context, invited);
+  if (!card)
+    return reply(
+      ...(await buildMentionBlocks(people, channelRef, context)),
+      ...(await buildLobbyCard(lobby, context)),
+    );
+  if (channelRef.isDirect) return EMPTY_REPLY;
+  const receipt =
+    people.length > 0
+      ? `invited ${joinWithAnd(people.map(formatBoldName))}`
+      : 'I’ll tell you when someone joins';
+  return privateReply(markChatOnly(footnote(`I’ve posted your card, and ${receipt}.`)));
 }
 
 /**
- * Seats the requester with the member who has waited longest in this channel, or else opens a card.
+ * Pairs the requester with the member who has waited longest in this channel, or else opens a card.
  *
  * @param preferredId The unit's interview problem.
  */
@@ -112,102 +138,79 @@ export function interviewEachOther(
 ): Promise<Reply> {
   const { store, learner, channelRef, now } = context;
   const unitNumber = 1 + listUnits().findIndex(({ secondProblem }) => secondProblem === preferredId);
-  const suggestsAmazon = (unitNumber > 0 && unitNumber % UNITS_PER_AMAZON_ROUND === 0) || undefined;
-  if (!isSharedPlace(channelRef)) return openLobby({ suggestsAmazon }, context, { draw: { preferredId } });
-
+  const round = unitNumber > 0 && unitNumber % UNITS_PER_AMAZON_ROUND === 0 ? 'amazon' : 'design';
+  if (!isSharedPlace(channelRef)) return openLobby({ round }, context, { preferredId });
   return runExclusively(
     `pairing ${getWorkspaceScope(channelRef)} ${channelRef.channel}`,
     context,
     async () => {
+      // A card that the bot didn't post can't be edited, so nobody is sent to it.
       const cards = (await store.lobbies.listOpen()).filter(
-        // A card that the bot never posted can't be found again, so nobody is sent to it.
         (lobby) =>
-          lobby.setup.isMutual &&
-          lobby.cardPosts &&
-          isLobbyOpen(lobby, now()) &&
-          isSameConversation({ ...lobby.channelRef, thread: channelRef.thread }, channelRef),
+          lobby.card && isLobbyOpen(lobby, now()) && isSameConversation(lobby.channelRef, channelRef),
       );
-      if (cards.some((lobby) => listPeople(lobby).includes(learner.id)))
-        return privateReply(
-          text('You’re already on a card in this channel. Use it to start, propose a time or leave.'),
+      const own = cards.find((lobby) => lobby.setup.isMutual && listPeople(lobby).includes(learner.id));
+      if (own) return showCardPrivately('You already have a card in this channel.', own, context);
+      for (const lobby of cards.filter(isWaitingForPartner)) {
+        if (lobby.learner === learner.id || (await isInterviewedOn(lobby.setup, context))) continue;
+        await joinLobby(lobby.id, context, true);
+        return showCardPrivately(
+          'You have a partner, and I’ve told them.',
+          await loadLobby(lobby.id, context),
+          context,
         );
-      for (const { id, interviewers, setup, channelRef: place } of cards) {
-        if (
-          interviewers.length > 0 ||
-          place.thread !== channelRef.thread ||
-          (await isInterviewedOn(setup, context))
-        )
-          continue;
-        const response = await joinLobby(id, context);
-        return response.blocks.length > 0
-          ? response
-          : privateReply(
-              text('You have a partner, and I’ve told them. Agree on a time on your card in this channel.'),
-            );
       }
-      return postCard(
-        await completeSetup({ isMutual: true, suggestsAmazon }, learner, context, { preferredId }),
-        context,
-      );
+      return openLobby({ round, isMutual: true }, context, { preferredId });
     },
   );
 }
 
-/** The bot posts this card itself, because the next member is seated without pressing it. */
-async function postCard(setup: RoundSetup, context: InterviewContext): Promise<Reply> {
-  const { store, learner, channelRef, eventKey, now } = context;
-  const { id } = await store.lobbies.open({
-    learner: learner.id,
-    channelRef,
-    setup,
-    interviewers: [],
-    dedupeKey: eventKey,
-    openEvent: eventKey,
-    cardPosts: {},
-    at: now(),
-  });
-  return lockLobby(id, context, async () => {
-    const unposted = await syncCard(createLobbyCardSource(id, context), context);
-    if (unposted.length === 0)
-      return privateReply(
-        text('I’ve posted your card in this channel, and I’ll tell you when someone joins.'),
-      );
-    await store.lobbies.update(id, { cardPosts: null });
-    return reply(...unposted);
-  });
-}
+/** Someone who has booked a time by themselves isn't waiting for anyone. */
+const isWaitingForPartner = (lobby: Lobby): boolean =>
+  lobby.interviewers.length === 0 &&
+  !needsProblem(lobby) &&
+  (lobby.setup.isMutual ?? lobby.startsAt === null);
 
-/** The interviewer who asks becomes the candidate. If the candidate asks, the first interviewer does. */
+/** The card may be days up the channel, so a copy saves the search for it. */
+const showCardPrivately = async (headline: string, lobby: Lobby, context: InterviewContext): Promise<Reply> =>
+  privateReply(text(headline), ...(await buildLobbyCard(lobby, context)));
+
+/** The participant who asks becomes the candidate. If the candidate asks, the first interviewer does. */
 export async function swapRoles(
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const { store, learner } = context;
+  const { store, learner, channelRef, now } = context;
   const record = await loadFinishedInterview(args.interviewId, context);
-  if (!isSameConversation(record.channelRef, context.channelRef))
+  if (!isSameConversation(record.channelRef, channelRef))
     throw new UserError('Press *Swap roles* in the interview’s thread.');
-  const panel = (await store.interviews.listParticipants(record.id))
-    .filter(({ role }) => role !== 'observer')
-    .map((participant) => participant.learner);
+  const panel = await listInterviewers(record, context);
   const candidateId = learner.id === record.learner ? panel[0] : learner.id;
   const candidate = candidateId === undefined ? undefined : await store.learners.get(candidateId);
   if (!candidate)
     throw new UserError('There is nobody to swap with. Use `/mock start` for another interview.');
   const round = record.state.stories ? 'amazon' : 'design';
-  const { problem } = record.state;
-  const who = { learner: candidate, scope: getWorkspaceScope(context.channelRef) };
-  const { currentProblemIds } = await loadExposure(who, context, context.now());
-  const preferredId = listUnits().find(({ secondProblem }) =>
-    currentProblemIds.has(secondProblem),
-  )?.secondProblem;
-  // Partners on a unit's second problem have just studied its first, so that one is no test.
-  const studiedIds = listUnits().flatMap((unit) =>
-    [problem, preferredId].includes(unit.secondProblem) ? unit.problem : [],
+  const interviewers = [record.learner, ...panel.filter((id) => id !== candidate.id)].slice(
+    0,
+    countSeats(round),
   );
-  return openLobby({ round }, context, {
-    candidate,
-    interviewers: [record.learner, ...panel.filter((id) => id !== candidate.id)].slice(0, countSeats(round)),
-    draw: { preferredId, skippedIds: [...studiedIds, problem] },
-    dedupeKey: `swap ${record.id} ${record.at} ${candidate.id}`,
+  const turn = await drawNextTurn(candidate, record.state.problem, channelRef, context);
+
+  const { id } = (await store.lobbies.findByRound(getRoundKey(record))) ?? {};
+  // The interview's card has expired, or has gone on to another round.
+  if (id === undefined) {
+    const dedupeKey = `swap ${record.id} ${record.at} ${candidate.id}`;
+    return openLobby({ ...turn, round }, context, { candidate, interviewers, dedupeKey });
+  }
+  return lockLobby(id, context, async () => {
+    await finishTurnIfOver(id, context);
+    const before = await store.lobbies.get(id);
+    if (!before || before.stage === 'started') throw new UserError(TURN_TAKEN_TEXT);
+    if (!isLobbyOpen(before, now()))
+      await store.lobbies.update(id, { ...reopenLobby(before, candidate.id, turn, now()), interviewers });
+    await showLobbyChanges(id, context);
+    const lobby = await loadLobby(id, context);
+    if (!lobby.card) return reply(...(await buildLobbyCard(lobby, context)));
+    return before.card?.prompt ? showCardPrivately('The next turn is ready.', lobby, context) : EMPTY_REPLY;
   });
 }

@@ -1,54 +1,46 @@
 import { DAY_MS, formatCountWithNoun } from '@quorum/util';
-import { buttons, footnote, type MessageBlock, text } from '../../../chat/index.ts';
-import {
-  getProblemCatalog,
-  isGeneralProblem,
-  OWN_QUESTION_ID,
-  PAST_PROJECT_ID,
-} from '../../../content/problems/index.ts';
+import type { Button } from '../../../chat/index.ts';
+import { footnote, type MessageBlock, text } from '../../../chat/index.ts';
+import { getProblemCatalog, OWN_QUESTION_ID, PAST_PROJECT_ID } from '../../../content/problems/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
 import { buildGeneralNotices } from '../preparation/general-problems.ts';
 import type { Lobby } from '../store/lobbies.ts';
 import { getProblemTitle } from '../views/display-names.ts';
-import { lobbyActions } from './actions.ts';
+import { createLobbyButton, lobbyActions } from './actions.ts';
 
-/** Builds all that the card says and offers about its problem, besides the title. It has at most one row of buttons. */
-export function buildProblemChoiceBlocks({ id: lobbyId, setup, channelRef, at }: Lobby): MessageBlock[] {
+/** Builds what the card says about its problem, besides the title. */
+export function buildProblemNotes({ setup, channelRef, activeAt }: Lobby): MessageBlock[] {
   const { round, problem, question = '', isUndecided, seenAt } = setup;
   if (round === 'behavioral') return [];
-  const offer = (problemId: string, label: string) => ({
-    action: lobbyActions['lobby-pick'].id({ lobbyId, problemId }),
-    label,
-  });
-  const another = { action: lobbyActions['lobby-problem'].id({ lobbyId }), label: 'Another problem' };
-  const project = problem === PAST_PROJECT_ID ? [] : [offer(PAST_PROJECT_ID, 'My past project')];
-  if (isUndecided) {
-    const nearest = getProblemCatalog()
-      .listNearest(question)
-      .map(({ id, title }) => offer(id, title));
+  if (isUndecided)
     return [
       text(
-        `I have no problem by that name. Choose ${nearest.length > 0 ? 'a similar one' : 'another'}, or use your question, with general follow-ups and no vetted answer.`,
-      ),
-      buttons(
-        ...(nearest.length > 0 ? nearest : [another]),
-        offer(OWN_QUESTION_ID, 'Use my question'),
-        ...project,
+        'I have no problem by that name. Choose one of mine, or use your question, with general follow-ups and no vetted answer.',
       ),
     ];
-  }
-  // A new card stays short, so these appear once the candidate has shown that they want another problem.
-  const ownSubjects =
-    setup.skippedProblems?.length || isGeneralProblem(problem)
-      ? [{ action: lobbyActions['lobby-question'].id({ lobbyId }), label: 'Use my question' }, ...project]
-      : [];
   return [
     ...(question && question.replace(/\.$/, '') !== getProblemTitle(setup)
       ? [text(formatBlockquote(question))]
       : []),
     ...buildGeneralNotices(problem, channelRef),
-    ...(seenAt === undefined ? [] : [footnote(describeRepeat(at - seenAt))]),
-    buttons(another, ...ownSubjects),
+    ...(seenAt === undefined ? [] : [footnote(describeRepeat(activeAt - seenAt))]),
+  ];
+}
+
+/** Lists the ways to choose another problem, which fit in one row. */
+export function listProblemButtons(lobby: Lobby): Button[] {
+  const { problem, question = '', isUndecided } = lobby.setup;
+  const offer = (problemId: string, label: string) => ({
+    action: lobbyActions['lobby-pick'].id({ lobbyId: lobby.id, problemId }),
+    label,
+  });
+  const nearest = isUndecided ? getProblemCatalog().listNearest(question) : [];
+  return [
+    ...(nearest.length > 0
+      ? nearest.map(({ id, title }) => offer(id, title))
+      : [createLobbyButton(lobby, 'problem')]),
+    isUndecided ? offer(OWN_QUESTION_ID, 'Use my question') : createLobbyButton(lobby, 'question'),
+    ...(problem === PAST_PROJECT_ID ? [] : [offer(PAST_PROJECT_ID, 'My past project')]),
   ];
 }
 

@@ -1,4 +1,4 @@
-/** The part of the card on which the candidate chooses a problem, their own question or a past project. */
+/** Handles the controls with which the candidate chooses a problem, their own question or a past project. */
 
 import type { ActionHandlers } from '../../../bot/action-handlers.ts';
 import { type ActionHandler, UserError } from '../../../bot/command.ts';
@@ -48,7 +48,6 @@ const replaceProblem = (choice: ProblemChoice): Partial<RoundSetup> => ({
   question: undefined,
   isUndecided: undefined,
   seenAt: undefined,
-  isProblemNamed: true,
   ...choice,
 });
 
@@ -90,8 +89,9 @@ export const problemChoiceHandlers: ActionHandlers<
           const drawn = await drawProblem(learner, level, context, {
             scope: getWorkspaceScope(channelRef),
             skippedIds,
+            excludedId: setup.nextTurn?.problem,
           });
-          return { ...replaceProblem(drawn), skippedProblems: skippedIds, isProblemNamed: false };
+          return { ...replaceProblem(drawn), skippedProblems: skippedIds };
         },
         context,
       ),

@@ -2,20 +2,22 @@ import { DAY_MS, HOUR_MS } from '@quorum/util';
 import type { RemovedChannelPredicate } from '../../../bot/command.ts';
 import { findInterviewProblem } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
-import { syncCard } from '../card/live-card.ts';
+import type { RoundPart } from '../credit/round.ts';
+import { getRoundKey, loadRoundByKey } from '../credit/round.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../store/lobbies.ts';
-import { createLobbyCardSource } from './card.ts';
-import { lockLobby } from './change.ts';
+import { lockLobby, syncLobby } from './change.ts';
 import { drawProblem } from './choose-problem.ts';
-import { deliverNotices, findAccount } from './deliver.ts';
+import { findAccount } from './deliver.ts';
 import { cancelLobby, getDueChange, isOpenStage, listPeople, unseatInterviewers } from './lifecycle.ts';
+import { syncLobbyCard } from './post.ts';
+import { findPartner, reopenLobby } from './turns.ts';
 
 /** For this long after a lobby ends, a failed edit of its card is tried again. */
 const REPAIR_MS = HOUR_MS;
 const RETENTION_MS = 7 * DAY_MS;
 
-/** Runs once a minute to remind people, open threads, close unused cards, and finish what a crash interrupted. */
+/** Runs once a minute to remind people, follow each round to its end, close unused cards, and finish what a crash interrupted. */
 export async function advanceLobbies(services: InterviewServices): Promise<void> {
   const { store, now, outbox } = services;
   const failures: unknown[] = [];
@@ -40,18 +42,41 @@ async function advanceLobby(id: number, services: InterviewServices): Promise<vo
   await apply((lobby) => replaceMissingProblem(lobby, services));
   const due = await apply((lobby) => getDueChange(lobby, services.now()));
   if (due?.stage === 'reminded') await apply((lobby) => removeAbsentPeople(lobby, services));
-  await deliverNotices(id, services);
-  // The card waits for its thread, so that people are called only once.
-  if ((await lobbies.listNotices(id)).some(({ kind }) => kind === 'opened')) return;
-  const unposted = await syncCard(createLobbyCardSource(id, services), services);
-  if (unposted.length > 0) await apply((lobby) => cancelLobby(lobby, services.now()));
+  await finishTurnIfOver(id, services);
+  await syncLobby(id, services);
+}
+
+/** Once a lobby's round is over, this ends the lobby, or gives a pair their second turn. Call it under the lock. */
+export async function finishTurnIfOver(id: number, services: InterviewServices): Promise<void> {
+  const { store, now } = services;
+  const lobby = await store.lobbies.get(id);
+  if (lobby?.stage !== 'started' || (await loadRoundByKey(lobby.roundKey, services))?.isOver === false)
+    return;
+  const partner = findPartner(lobby);
+  const { nextTurn } = lobby.setup;
+  await store.lobbies.update(
+    id,
+    partner && nextTurn ? reopenLobby(lobby, partner, nextTurn, now()) : { stage: 'ended', activeAt: now() },
+  );
+}
+
+/** Shows a round's end on the channel's card at once. Any news waits for the tick, so that it follows the closing message. */
+export async function showEndOnCard(round: RoundPart, services: InterviewServices): Promise<void> {
+  const { lobbies } = services.store;
+  const { id, stage } = (await lobbies.findByRound(getRoundKey(round))) ?? {};
+  if (id === undefined || stage !== 'started') return;
+  await lockLobby(id, services, async () => {
+    await finishTurnIfOver(id, services);
+    const lobby = await lobbies.get(id);
+    if (lobby) await syncLobbyCard(lobby, services);
+  });
 }
 
 /** A booking from version 3.0 may have no problem yet, and a problem can leave the catalog. */
 async function replaceMissingProblem({ learner, setup, channelRef }: Lobby, services: InterviewServices) {
   if (findInterviewProblem(setup)) return undefined;
   const drawn = await drawProblem(learner, setup.level, services, { scope: getWorkspaceScope(channelRef) });
-  return { setup: { ...setup, ...drawn, isProblemNamed: false } };
+  return { setup: { ...setup, ...drawn } };
 }
 
 /** Finds out who can no longer read the channel. If the platform doesn't answer, the interview goes ahead. */
@@ -75,5 +100,5 @@ export async function closeLobbiesInRemovedChannels(
 ): Promise<void> {
   for (const { id, channelRef } of await store.lobbies.listOpen())
     if (isRemoved(channelRef))
-      await store.lobbies.update(id, { stage: 'closed', activeAt: now(), cardPosts: null });
+      await store.lobbies.update(id, { stage: 'closed', activeAt: now(), card: null });
 }

@@ -18,11 +18,11 @@ import {
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby, LobbySide } from '../store/lobbies.ts';
-import { loadLobby } from './access.ts';
+import { canBookIn, loadLobby } from './access.ts';
 import { lobbyActions } from './actions.ts';
-import { canBookIn } from './card.ts';
-import { adoptPressedCard, changeLobby, lockOpenLobby } from './change.ts';
+import { changeLobby, lockOpenLobby } from './change.ts';
 import { announce, bookTime, needsProblem } from './lifecycle.ts';
+import { findPartner } from './turns.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;
 
@@ -32,18 +32,14 @@ const SELECTABLE_DAYS = 25;
 const getSide = (lobby: Lobby, { learner }: InterviewContext): LobbySide =>
   lobby.learner === learner.id ? 'candidate' : 'interviewer';
 
-/** Checks that the bot can open and follow a thread, before anyone is promised one. */
+/** Checks that the bot can call people there, before anyone is promised that. */
 async function assertCanBook(lobby: Lobby, context: InterviewContext): Promise<void> {
-  const { channelRef } = lobby;
-  const outbox = context.outbox(channelRef.platform);
+  const { channelRef, card } = lobby;
   if (needsProblem(lobby)) throw new UserError('Choose the problem first.');
-  if (!canBookIn(channelRef))
-    throw new UserError('I can’t send reminders here. Press *Start* when you’re ready.');
-  const postingObstacle = await outbox?.checkCanPost(channelRef);
-  const limit =
-    postingObstacle || channelRef.isDirect ? undefined : await outbox?.checkCanListen?.(channelRef);
-  const obstacle = postingObstacle ?? (limit?.receivesMentions ? undefined : limit?.reason);
-  if (obstacle) throw new UserError(`I can’t hold an interview here. ${obstacle}`);
+  if (card) return;
+  const obstacle =
+    canBookIn(channelRef) && (await context.outbox(channelRef.platform)?.checkCanPost(channelRef));
+  throw new UserError(`I can’t send reminders here. ${obstacle || 'Press *Start* when you’re ready.'}`);
 }
 
 /** A form opens before anything can be looked up, so this private step puts the time zone in its button. */
@@ -54,7 +50,6 @@ export const showTimePrompt = (
 ): Promise<Reply> =>
   lockOpenLobby(lobbyId, context, async (lobby) => {
     await assertCanBook(lobby, context);
-    await adoptPressedCard(lobby, context);
     if (timezone === undefined)
       return privateReply(...buildTimezonePrompt(context.now(), lobbyActions['lobby-zone'].id({ lobbyId })));
     return privateReply(
@@ -115,13 +110,12 @@ export async function proposeTime(proposal: Proposal, context: InterviewContext)
     async (lobby) => {
       await assertCanBook(lobby, context);
       const side = getSide(lobby, context);
-      const cardPosts = lobby.cardPosts ?? {};
       const isAlone = lobby.interviewers.length === 0;
       if (at === lobby.startsAt) return { proposedAt: null, proposedBy: null };
       if (at === lobby.proposedAt && side === lobby.proposedBy) return {};
       if (at === lobby.proposedAt || (isAlone && !lobby.setup.isMutual))
-        return { cardPosts, ...bookTime(lobby, at, context.now()) };
-      return { cardPosts, proposedAt: at, proposedBy: side, ...(!isAlone && announce(lobby, 'proposed')) };
+        return bookTime(lobby, at, context.now());
+      return announce('proposed', context.learner.id, { proposedAt: at, proposedBy: side });
     },
     context,
   );
@@ -141,10 +135,10 @@ export const acceptTime = (lobbyId: number, at: number, context: InterviewContex
     (lobby) => {
       if (at === lobby.startsAt) return {};
       if (at !== lobby.proposedAt || at <= context.now())
-        throw new UserError('That time is no longer proposed. Use the newest card, or propose another time.');
+        throw new UserError('That time is no longer proposed. The card shows the current one.');
       if (getSide(lobby, context) === lobby.proposedBy)
         throw new UserError(
-          `${lobby.proposedBy === 'candidate' ? 'An interviewer' : 'The candidate'} has to accept this time.`,
+          `${findPartner(lobby) ? 'Your partner' : lobby.proposedBy === 'candidate' ? 'An interviewer' : 'The candidate'} has to accept this time.`,
         );
       return bookTime(lobby, at, context.now());
     },

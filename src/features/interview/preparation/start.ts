@@ -27,7 +27,7 @@ import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { requireInterviewProblem } from '../access.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
 import { buildTeamOpening, createInterviewCardSource } from '../card/interview-card.ts';
-import { buildInvitationReply } from '../card/invitation.ts';
+import { createCardThread } from '../card/invitation.ts';
 import {
   assertThreadIsFree,
   claimThread,
@@ -91,8 +91,6 @@ export async function startInterview(
     subject: String(record.id),
     saveChannel: (opened: ChannelRef) => store.interviews.setChannel(record.id, opened),
   };
-  if (isTeamInterview(record.state))
-    return buildInvitationReply(createInterviewCardSource(record.id, context), thread, context);
   const buildOpening = (openingLimit: ListeningLimit | undefined) => [
     ...buildOpeningBlocks(record, problem, openingLimit, context),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
@@ -103,7 +101,9 @@ export async function startInterview(
         `**${escapeDisplayName(disambiguateName(learner))}** started a mock interview: *${problem.title}*.`,
       ),
     ),
-    thread: createInterviewThread(context, { ...thread, listeningLimit, buildOpening }),
+    thread: isTeamInterview(record.state)
+      ? await createCardThread(createInterviewCardSource(record.id, context), thread, context)
+      : createInterviewThread(context, { ...thread, listeningLimit, buildOpening }),
   };
 }
 

@@ -57,9 +57,7 @@ async function tickInterview(
   if (isInterviewOver(record.state)) await store.threads.release(channelRef);
   const platformOutbox = outbox(channelRef.platform);
   if (isTeamInterview(record.state)) {
-    // Until its thread has opened, the card would be posted in the channel, and then again in the thread.
-    const mayLackThread = record.channelRef.thread === undefined && !record.channelRef.isDirect;
-    if (replyText === undefined && (mayLackThread || record.state.clock.status !== 'running')) return;
+    if (replyText === undefined && record.state.clock.status !== 'running') return;
     // This also repairs a card after a failed post.
     const unposted = await syncCard(createInterviewCardSource(id, services), services);
     if (unposted.length === 0 || replyText === undefined || isInterviewOver(record.state)) return;

@@ -1,6 +1,7 @@
 /** Storage for lobbies. They are kept apart from interviews, so that one that never starts blocks nobody and is in no history. */
 
 import { and, eq, gte, inArray, lt, ne, not, or, type SQL, sql } from 'drizzle-orm';
+import type { PostedMessage } from '../../../chat/adapter.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import type { InterviewLevel } from '../../../content/problems/index.ts';
 import { defineLearnerForeignKey } from '../../../infra/db/repositories/learners.ts';
@@ -16,17 +17,13 @@ import {
   lockRows,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
-import type { CardPosts } from '../card/posts.ts';
 import type { RoundKind } from '../lobby/rounds.ts';
 
-/** What the candidate has chosen. It is stored as JSON. */
-export interface RoundSetup {
-  readonly round: RoundKind;
+/** What one candidate has chosen. */
+export interface Turn {
   readonly level: InterviewLevel;
   /** A behavioral round has one too, in case the candidate changes the kind of round. */
   readonly problem: string;
-  /** A problem that was asked for by name stays when the level changes. */
-  readonly isProblemNamed?: boolean;
   /** The problems that the candidate has turned down. */
   readonly skippedProblems?: readonly string[];
   /** The name of a Leadership Principle. */
@@ -37,17 +34,52 @@ export interface RoundSetup {
   readonly isUndecided?: true;
   /** When the candidate last saw the drawn problem, in epoch milliseconds. */
   readonly seenAt?: number;
-  /** The card came from Interview each other, so two rounds are planned. */
+  /** The interviewers have been told of a change, and haven't opened the prep sheet since. */
+  readonly isChangeAnnounced?: true;
+}
+
+/** A lobby's round and its candidate's turn. It is stored as JSON. */
+export interface RoundSetup extends Turn {
+  readonly round: RoundKind;
+  /** The card came from Interview each other, so the first interviewer gets a turn too. */
   readonly isMutual?: true;
-  readonly suggestsAmazon?: true;
+  /** That turn, which is drawn when the pair forms. */
+  readonly nextTurn?: Turn;
+  /** How often the card has been reopened for another turn. */
+  readonly turnCount?: number;
+}
+
+/** What a lobby has posted. It is stored as JSON, and names nobody. */
+export interface LobbyCard {
+  readonly message?: PostedMessage;
+  /** A hash of the blocks that the message has. */
+  readonly contentHash?: string;
+  readonly failedEditCount?: number;
+  /** The number of confirmed posts. It exceeds one only if a card was deleted. */
+  readonly postCount?: number;
+  /** A post has begun and isn't confirmed, so it must be looked for before it is sent again. */
+  readonly isPosting?: true;
+  readonly thread?: ChannelRef;
+  /** The one piece of news that still has buttons. */
+  readonly prompt?: { readonly message: PostedMessage; readonly words: string; readonly kind: NewsKind };
 }
 
 /** A booked lobby is `reminded` an hour ahead, and `called` at its time. */
 export const OPEN_STAGES = ['waiting', 'reminded', 'called'] as const;
 
 export type LobbySide = 'candidate' | 'interviewer';
-export type LobbyNewsKind = 'joined' | 'left' | 'proposed' | 'unseated' | 'changed' | 'called';
-type NoticeKind = 'agreed' | 'reminder' | 'opened' | 'canceled' | 'missed' | 'matching-ended';
+/** These notices go to the card's thread. `opened` calls everyone at the booked time. */
+export const NEWS_KINDS = [
+  'joined',
+  'left',
+  'changed',
+  'proposed',
+  'opened',
+  'started-alone',
+  'next-turn',
+] as const;
+export type NewsKind = (typeof NEWS_KINDS)[number];
+type NoticeKind = NewsKind | 'agreed' | 'reminder' | 'canceled' | 'missed' | 'matching-ended';
 
 export const lobbyTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, flag, primaryKey, index } = schema;
@@ -66,7 +98,11 @@ export const lobbyTables = defineTables((schema) => {
       /** The keys of the events that opened the lobby and started its round. */
       openEvent: text().notNull(),
       startEvent: text(),
-      stage: text().$type<(typeof OPEN_STAGES)[number] | 'started' | 'closed'>().notNull().default('waiting'),
+      /** A lobby has `ended` once its round is over, and is `closed` if it was canceled or never used. */
+      stage: text()
+        .$type<(typeof OPEN_STAGES)[number] | 'started' | 'ended' | 'closed'>()
+        .notNull()
+        .default('waiting'),
       /** When the lobby last changed. */
       activeAt: integer().notNull().default(0),
       /** The agreed time. It stands until another is accepted. */
@@ -78,10 +114,10 @@ export const lobbyTables = defineTables((schema) => {
       revision: integer().notNull().default(0),
       /** The calendar entry's UID, if version 3.0 issued it. */
       calendarId: text(),
-      /** The latest change that people must hear about. Each one posts the card again. */
-      news: json<{ readonly count: number; readonly kind: LobbyNewsKind }>(),
-      /** This is null while the card is a reply that nobody has pressed, whose message is unknown. */
-      cardPosts: json<CardPosts>(),
+      /** This is null where the bot can't post, so that the card is a reply, whose message is unknown. */
+      card: json<LobbyCard>(),
+      /** The latest round that it started. See `getRoundKey`. */
+      roundKey: text(),
       at: integer().notNull(),
     },
     (t) => [
@@ -113,7 +149,7 @@ export const lobbyTables = defineTables((schema) => {
       lobby: integer()
         .notNull()
         .references(() => lobbies.id, { onDelete: 'cascade' }),
-      /** The recipient, or null if the notice is for the channel. */
+      /** The recipient or, for news, whoever made it. */
       learner: defineLearnerForeignKey(schema),
       kind: text().$type<NoticeKind>().notNull(),
       attemptCount: integer().notNull().default(0),
@@ -140,7 +176,7 @@ type NewLobby = Pick<
   Partial<LobbyRow>;
 
 /** A change to a lobby, which is applied atomically. */
-export interface LobbyChange extends Partial<Omit<LobbyRow, 'id' | 'learner'>> {
+export interface LobbyChange extends Partial<Omit<Lobby, 'id'>> {
   readonly joining?: { readonly learner: number; readonly at: number };
   readonly leaving?: readonly number[];
   readonly notices?: readonly Pick<LobbyNotice, 'kind' | 'learner'>[];
@@ -163,6 +199,7 @@ export function createLobbyRepository(database: Database) {
   });
 
   const isOpen = inArray(lobbies.stage, OPEN_STAGES);
+  const isUnfinished = or(isOpen, eq(lobbies.stage, 'started'));
   const hasNotices = sql`${lobbies.id} in (select lobby from ${lobbyNotices})`;
   const isOnCard = (learner: number) =>
     or(
@@ -217,22 +254,38 @@ export function createLobbyRepository(database: Database) {
     /** Lists the lobbies that have neither started nor closed, oldest first. With a learner, it lists those that they are on. */
     listOpen: (learner?: number) =>
       listLobbies(and(isOpen, learner === undefined ? undefined : isOnCard(learner))),
-    /** Lists the lobbies that are open, have unsent notices, or have changed since a time in epoch milliseconds. */
-    listUnsettled: (since: number) => listLobbies(or(isOpen, hasNotices, gte(lobbies.activeAt, since))),
-    update: (id: number, { joining, leaving = [], notices = [], ...columns }: LobbyChange): Promise<void> =>
+    /** Lists the open or running lobbies that a learner is on. */
+    listUnfinished: (learner: number) => listLobbies(and(isUnfinished, isOnCard(learner))),
+    /** Lists the lobbies that are open or running, have unsent notices, or have changed since a time in epoch milliseconds. */
+    listUnsettled: (since: number) => listLobbies(or(isUnfinished, hasNotices, gte(lobbies.activeAt, since))),
+    findByRound: (roundKey: string): Promise<Lobby | undefined> =>
+      fetchFirstRow(listLobbies(eq(lobbies.roundKey, roundKey))),
+    /** `interviewers` replaces every seat, before anyone joins or leaves. */
+    update: (
+      id: number,
+      { interviewers, joining, leaving = [], notices = [], ...columns }: LobbyChange,
+    ): Promise<void> =>
       database.transaction(async (tx) => {
         await lockRows(tx, lobbies.id, [id]);
         if (Object.keys(columns).length > 0) await tx.update(lobbies).set(columns).where(eq(lobbies.id, id));
+        if (interviewers) await tx.delete(seats).where(eq(seats.lobby, id));
+        // A seat's time only orders it, so its position will do.
+        for (const [at, learner] of (interviewers ?? []).entries())
+          await tx.insert(seats).values({ lobby: id, learner, at, hasJoined: true });
         for (const learner of joining ? [...leaving, joining.learner] : leaving)
           await tx.delete(seats).where(and(eq(seats.lobby, id), eq(seats.learner, learner)));
         if (joining) await tx.insert(seats).values({ lobby: id, ...joining, hasJoined: true });
         for (const notice of notices)
           await tx.insert(lobbyNotices).values({ ...notice, lobby: id, leaseExpiresAt: 0 });
       }),
-    /** Deletes the lobbies that started or closed before this time, once their notices are out. */
+    /** Deletes the lobbies that ended or closed before this time, once their notices are out. */
     async deleteEndedBefore(before: number): Promise<void> {
       await database.write((db) =>
-        db.delete(lobbies).where(and(not(isOpen), not(hasNotices), lt(lobbies.activeAt, before))),
+        db
+          .delete(lobbies)
+          .where(
+            and(inArray(lobbies.stage, ['ended', 'closed']), not(hasNotices), lt(lobbies.activeAt, before)),
+          ),
       );
     },
     listNotices: (id: number): Promise<LobbyNotice[]> =>

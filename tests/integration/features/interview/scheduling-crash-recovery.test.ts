@@ -46,7 +46,7 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
     setup: { round: 'design', level: 4, problem: 'chat' },
     dedupeKey: 'a',
     openEvent: 'a',
-    cardPosts: {},
+    card: {},
     at: now,
   });
   await store.lobbies.update(lobby.id, bookTime(lobby, MEETING_TIME, now));

@@ -20,7 +20,7 @@ import {
   reply,
   text,
 } from '../../../../chat/index.ts';
-import { creditPartners, type InterviewServices } from '../../../interview/index.ts';
+import { type InterviewServices, withdrawFromInterviews } from '../../../interview/index.ts';
 import { formatAnkiExport } from '../../../practice/index.ts';
 import { privacyActions } from '../../actions.ts';
 import type { AccountContext, AccountServices } from '../../services.ts';
@@ -212,7 +212,7 @@ async function erasePersonalData(context: AccountContext & InterviewServices): P
   await context.cancelOtherRequests(await store.learners.listUnansweredEventKeys(learner.id));
   const identities = await store.learners.listIdentities(learner.id);
   const webUserIds = await listWebUserIds(context);
-  await creditPartners(learner.id, context);
+  await withdrawFromInterviews(learner.id, context);
   // The web app's data is erased first. If the process stops between the two steps, the learner still exists
   // and can ask again.
   for (const id of webUserIds) await store.webChat.deleteUserData(id);

@@ -1,0 +1,125 @@
+/** News goes into the card's thread as a short mention, because an edit notifies nobody. */
+
+import { compact, partition } from 'es-toolkit';
+import type { Outbox } from '../../../chat/adapter.ts';
+import type { Button } from '../../../chat/index.ts';
+import { buttons, formatTimeTag, markChatOnly, text } from '../../../chat/index.ts';
+import { postOnce } from '../../../chat/post-once.ts';
+import { buildMentionBlocks } from '../card/invitation.ts';
+import { createSheetButton } from '../preparation/sheet.ts';
+import type { InterviewServices } from '../services.ts';
+import type { Lobby, LobbyCard, LobbyNotice, NewsKind } from '../store/lobbies.ts';
+import { NEWS_KINDS } from '../store/lobbies.ts';
+import { createAcceptButton, createLobbyButton } from './actions.ts';
+import { formatBoldName, highlightFirst, loadPeople } from './card.ts';
+import { isOpenStage, listPeople } from './lifecycle.ts';
+import { openLobbyThread } from './post.ts';
+
+export const isNews = (kind: LobbyNotice['kind']): kind is NewsKind => NEWS_KINDS.some((one) => one === kind);
+
+/**
+ * Returns nothing if the news is no longer true. News with controls is stored until they are removed, so it names nobody.
+ *
+ * @param actor The name of whoever made the news.
+ */
+function wordNews(
+  kind: NewsKind,
+  lobby: Lobby,
+  actor = 'Someone',
+): { words: string; controls?: Button[] } | undefined {
+  const { id: lobbyId, setup, stage, startsAt, proposedAt, interviewers } = lobby;
+  if (kind === 'started-alone')
+    return stage === 'started'
+      ? { words: `${actor} is taking their turn alone. Yours comes next.` }
+      : undefined;
+  if (!isOpenStage(lobby)) return undefined;
+  const time = createLobbyButton(lobby, 'time');
+  const withOthers =
+    interviewers.length > 0 ? [createSheetButton({ lobbyId }), createLobbyButton(lobby, 'alone')] : [];
+  const controls = highlightFirst(createLobbyButton(lobby, 'start'), ...withOthers, time);
+  switch (kind) {
+    case 'joined': {
+      const next =
+        (startsAt ?? proposedAt) === null ? ' Press *Start* on the card, or *Propose a time*.' : '';
+      return {
+        words: `${actor} has joined${setup.isMutual ? ', and you’ll interview each other' : ''}.${next}`,
+      };
+    }
+    case 'left':
+      return { words: `${actor} has left, so their seat is free.` };
+    case 'changed':
+      return { words: `${actor} changed the round, its level or its problem. The prep sheet is up to date.` };
+    case 'proposed':
+      if (proposedAt === null) return undefined;
+      return {
+        words: `Does ${formatTimeTag(proposedAt)} work?`,
+        controls: highlightFirst(createAcceptButton(lobbyId, proposedAt), time),
+      };
+    case 'opened':
+      return stage === 'called' ? { words: 'It’s time to start.', controls } : undefined;
+    case 'next-turn':
+      return { words: 'It’s your turn as the candidate. Start when you’re both ready.', controls };
+  }
+}
+
+/** Tells everyone on the card but the actor, whose learner ID is null if the news is nobody's doing. */
+export async function postNews(
+  {
+    kind,
+    actor,
+    dedupeKey,
+    isRetry,
+  }: { kind: NewsKind; actor: number | null; dedupeKey: string; isRetry: boolean },
+  lobby: Lobby,
+  outbox: Outbox,
+  services: InterviewServices,
+): Promise<void> {
+  const { lobbies } = services.store;
+  const { id, channelRef, card } = lobby;
+  const told =
+    kind === 'next-turn' ? [lobby.learner] : listPeople(lobby).filter((learner) => learner !== actor);
+  const people = await loadPeople(lobby, services, compact([...told, actor]));
+  const [actors, others] = partition(people, ({ learner }) => learner === actor);
+  const news = wordNews(kind, lobby, actors.map(formatBoldName)[0]);
+  if (!news || !card || others.length === 0) return;
+
+  const { words, controls } = news;
+  const blocks = [
+    ...(channelRef.isDirect ? [] : await buildMentionBlocks(others, channelRef, services)),
+    markChatOnly(text(words)),
+    ...(controls ? [markChatOnly(buttons(...controls))] : []),
+  ];
+  try {
+    const place = channelRef.isDirect ? channelRef : await openLobbyThread(lobby, outbox, services);
+    const message = await postOnce(outbox, place, { blocks, dedupeKey }, isRetry);
+    if (!controls || message.messageId === card.prompt?.message.messageId) return;
+    await replacePrompt(id, { message, words, kind }, services);
+  } catch (error) {
+    if (!(await outbox.checkCanPost(channelRef))) throw error;
+    await lobbies.update(id, { card: null });
+  }
+}
+
+/** Removes the buttons from news that has been acted on or overtaken. */
+export async function retireOldPrompt(lobby: Lobby, services: InterviewServices): Promise<void> {
+  const prompt = lobby.card?.prompt;
+  if (prompt && wordNews(prompt.kind, lobby)?.words !== prompt.words)
+    await replacePrompt(lobby.id, undefined, services);
+}
+
+async function replacePrompt(
+  id: number,
+  prompt: LobbyCard['prompt'],
+  { store, outbox }: InterviewServices,
+): Promise<void> {
+  const card = (await store.lobbies.get(id))?.card;
+  if (!card) return;
+  if (card.prompt) {
+    const { message, words } = card.prompt;
+    // If this fails, the buttons still say what became of the interview.
+    await outbox(message.channelRef.platform)
+      ?.edit(message, { blocks: [markChatOnly(text(words))], dedupeKey: '' })
+      .catch(() => undefined);
+  }
+  await store.lobbies.update(id, { card: { ...card, prompt } });
+}

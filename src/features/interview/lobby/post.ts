@@ -1,0 +1,99 @@
+/** Posts and edits a lobby's card, and opens its thread. Call these under the lobby's lock. They are safe to repeat after a crash. */
+
+import { joinWithAnd } from '@quorum/util';
+import type { Outbox } from '../../../chat/adapter.ts';
+import type { ChannelRef } from '../../../chat/index.ts';
+import { buildMentionBlocks } from '../card/invitation.ts';
+import { hashBlocks } from '../card/live-card.ts';
+import type { InterviewServices } from '../services.ts';
+import type { Lobby, LobbyCard } from '../store/lobbies.ts';
+import { buildLobbyCard, formatLobbyTitle, loadPeople } from './card.ts';
+import { isOpenStage } from './lifecycle.ts';
+
+/** A card that can't be edited this many times in a row has probably been deleted. */
+const MAX_FAILED_EDITS = 3;
+
+/**
+ * Brings the card up to date. If the bot may not post it, the lobby's `card` becomes null, and replies must carry it.
+ *
+ * @param invited The learners whom the card notifies when it is posted. By default, they are the interviewers.
+ * @throws Error if a post fails for another reason. The next call finishes the work.
+ */
+export async function syncLobbyCard(
+  lobby: Lobby,
+  services: InterviewServices,
+  invited = lobby.interviewers,
+): Promise<void> {
+  const { id, channelRef } = lobby;
+  const outbox = services.outbox(channelRef.platform);
+  if (!outbox || !lobby.card) return;
+  let { card } = lobby;
+  const save = (next: LobbyCard) => {
+    card = next;
+    return services.store.lobbies.update(id, { card });
+  };
+  const postCount = (card.postCount ?? 0) + 1;
+  const dedupeKey = `lobby-${id}-${postCount}`;
+  const found = card.isPosting && (await outbox.findByDedupeKey(channelRef, dedupeKey));
+  if (found) await save({ prompt: card.prompt, postCount, message: found });
+
+  const blocks = await buildLobbyCard(lobby, services);
+  const contentHash = hashBlocks(blocks);
+  if (card.message) {
+    if (card.contentHash === contentHash) return;
+    const isEdited = await outbox.edit(card.message, { blocks, dedupeKey: '' }).then(
+      () => true,
+      () => false,
+    );
+    const failedEditCount = isEdited ? 0 : (card.failedEditCount ?? 0) + 1;
+    await save({ ...card, failedEditCount, ...(isEdited && { contentHash }) });
+    if (failedEditCount < MAX_FAILED_EDITS) return;
+  }
+  // Only a card with controls is worth replacing.
+  if (!isOpenStage(lobby)) return save({ ...card, contentHash, isPosting: undefined });
+
+  const mentions = await buildMentionBlocks(
+    await loadPeople(lobby, services, [...invited]),
+    channelRef,
+    services,
+  );
+  await save({ ...card, isPosting: true });
+  try {
+    const message = await outbox.post(channelRef, { blocks: [...mentions, ...blocks], dedupeKey });
+    await save({ prompt: card.prompt, postCount, message, contentHash });
+  } catch (error) {
+    if (!(await outbox.checkCanPost(channelRef))) throw error;
+    await services.store.lobbies.update(id, { card: null });
+  }
+}
+
+/** Returns the card's thread, which is opened on first use. If the bot can't have one or write in it, this is the card's channel. */
+export async function openLobbyThread(
+  lobby: Lobby,
+  outbox: Outbox,
+  services: InterviewServices,
+): Promise<ChannelRef> {
+  const { id, card, channelRef, setup } = lobby;
+  if (!card?.message) return channelRef;
+  let { thread } = card;
+  if (!thread) {
+    const names = (await loadPeople(lobby, services)).slice(0, 2).map(({ name }) => name);
+    const blocks = await buildLobbyCard(lobby, services);
+    await outbox.edit(card.message, {
+      blocks,
+      dedupeKey: '',
+      thread: {
+        title: names.length > 1 ? `Mock interview: ${joinWithAnd(names)}` : formatLobbyTitle(setup),
+        firstMessage: [],
+        async onOpened(opened) {
+          // Whoever can read a message can read the thread under it.
+          thread = opened.thread === channelRef.thread ? opened : { isPrivateThread: false, ...opened };
+          await services.store.lobbies.update(id, {
+            card: { ...card, thread, contentHash: hashBlocks(blocks) },
+          });
+        },
+      },
+    });
+  }
+  return thread && !(await outbox.checkCanPost(thread)) ? thread : channelRef;
+}

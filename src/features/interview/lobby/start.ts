@@ -1,0 +1,108 @@
+/** Starts a lobby's round in the card's thread. */
+
+import { requireDefined } from '@quorum/util';
+import { compact } from 'es-toolkit';
+import { isRequestFromChannel } from '../../../bot/access.ts';
+import { UserError } from '../../../bot/command.ts';
+import type { ChannelRef, MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
+import { buttons, EMPTY_REPLY, formatTimeTag, privateReply, reply, text } from '../../../chat/index.ts';
+import { postOnce } from '../../../chat/post-once.ts';
+import { createInterviewCardSource } from '../card/interview-card.ts';
+import { syncCard } from '../card/live-card.ts';
+import { createRoundCardSource } from '../card/round-card.ts';
+import type { RoundPart } from '../credit/round.ts';
+import { getRoundKey, isDesign } from '../credit/round.ts';
+import { isTeamInterview } from '../running/interview.ts';
+import type { InterviewContext } from '../services.ts';
+import { isSharedPlace } from './access.ts';
+import { lobbyActions } from './actions.ts';
+import { beginRound } from './begin.ts';
+import { countSeats } from './card.ts';
+import { isPressOnCard, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
+import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
+import { openLobbyThread } from './post.ts';
+
+/**
+ * Handles Start and Start alone. In a pair, whoever presses is the candidate.
+ *
+ * @param args.confirmedAt The booked time that the candidate has agreed to give up.
+ */
+export const startFromLobby = (
+  { lobbyId, confirmedAt }: { readonly lobbyId: number; readonly confirmedAt?: number },
+  isAlone: boolean,
+  context: InterviewContext,
+): Promise<Reply> =>
+  lockOpenLobby(lobbyId, context, async (open) => {
+    const { store, eventKey, now } = context;
+    const lobby = await takeCandidateSeat(open, context);
+    const { setup, channelRef, startsAt, stage } = lobby;
+    if (needsProblem(lobby)) throw new UserError('Choose the problem first.');
+    if (isSharedPlace(channelRef) && !isRequestFromChannel(channelRef, context))
+      throw new UserError('Press *Start* on the interview’s card.');
+    if (startsAt !== null && startsAt !== confirmedAt && isLongBeforeBooking(lobby, now()))
+      return askBeforeStarting(lobbyId, startsAt, isAlone);
+
+    const outbox = lobby.card ? context.outbox(channelRef.platform) : undefined;
+    const place = outbox ? await openLobbyThread(lobby, outbox, context) : context.channelRef;
+    // The turn is the idempotency key, so that if a later step fails, the next press gets the same round.
+    const turnKey = compact(['lobby', lobbyId, setup.turnCount]).join(' ');
+    const pressedAt = now();
+    const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
+    const response = await beginRound(setup, interviewers, {
+      ...context,
+      channelRef: place,
+      eventKey: turnKey,
+    });
+    if (!response.thread) return response;
+
+    const rounds = setup.round === 'design' ? store.interviews : store.behavioralRounds;
+    const round = requireDefined((await rounds.listByLearner(lobby.learner, 1))[0], 'the new round');
+    if (outbox) {
+      const blocks = await openRound(round, response.thread, place, context);
+      const isRetry = round.at < pressedAt || Boolean(context.chatEvent.crashedAttemptCount);
+      if (blocks.length > 0) await postOnce(outbox, place, { blocks, dedupeKey: turnKey }, isRetry);
+    }
+    if (stage !== 'started')
+      await store.lobbies.update(lobbyId, {
+        ...markStarted(lobby, isAlone, now()),
+        startEvent: eventKey,
+        roundKey: getRoundKey(round),
+      });
+    await showLobbyChanges(lobbyId, context);
+    if (!outbox) return response;
+    // The card says what the first block does.
+    const notes = response.blocks.slice(1);
+    if (isPressOnCard(lobby, context)) return notes.length > 0 ? privateReply(...notes) : EMPTY_REPLY;
+    return reply(text(`The interview has started${place.thread ? ' in the card’s thread' : ''}.`), ...notes);
+  });
+
+const askBeforeStarting = (lobbyId: number, confirmedAt: number, isAlone: boolean): Reply =>
+  privateReply(
+    text(
+      `This interview is booked for ${formatTimeTag(confirmedAt)}. Start it now instead? That cancels the booking and its calendar entries.`,
+    ),
+    buttons(
+      { action: lobbyActions['lobby-keep'].id({ lobbyId }), label: 'Keep the booking', style: 'primary' },
+      {
+        action: lobbyActions[isAlone ? 'lobby-alone' : 'lobby-start'].id({ lobbyId, confirmedAt }),
+        label: 'Start now',
+      },
+    ),
+  );
+
+/** Does what an adapter does with a reply's thread, and returns the opening if that is still to be posted. */
+async function openRound(
+  round: RoundPart,
+  { onOpened, firstMessage, firstMessageWithoutThread = firstMessage }: ReplyThread,
+  place: ChannelRef,
+  context: InterviewContext,
+): Promise<readonly MessageBlock[]> {
+  if (place.thread !== undefined || place.isDirect) {
+    await onOpened?.(place);
+    return firstMessage;
+  }
+  if (!isDesign(round)) return syncCard(createRoundCardSource(round.id, context), context);
+  return isTeamInterview(round.state)
+    ? syncCard(createInterviewCardSource(round.id, context), context)
+    : firstMessageWithoutThread;
+}

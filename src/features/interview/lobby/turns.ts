@@ -1,0 +1,80 @@
+/** Two members who interview each other share one lobby. Its candidate has `setup`, and their partner has `setup.nextTurn`. */
+
+import type { ChannelRef } from '../../../chat/index.ts';
+import { listUnits } from '../../../content/syllabus.ts';
+import type { Learner } from '../../../infra/db/index.ts';
+import { getWorkspaceScope } from '../../../infra/db/index.ts';
+import { loadExposure } from '../../season/index.ts';
+import { getTargetLevel } from '../preparation/level.ts';
+import type { InterviewServices } from '../services.ts';
+import type { Lobby, LobbyChange, Turn } from '../store/lobbies.ts';
+import { drawProblem } from './choose-problem.ts';
+import { listPeople } from './lifecycle.ts';
+
+/** Returns the learner ID of the interviewer who has the next turn, if there is one. */
+export const findPartner = ({ setup, interviewers }: Lobby): number | undefined =>
+  setup.isMutual && interviewers[0];
+
+/** Returns the columns that make an interviewer the candidate, with a turn of their own. */
+function exchangeSeats(lobby: Lobby, candidate: number, turn: Turn) {
+  const { round, turnCount } = lobby.setup;
+  const interviewers = listPeople(lobby).filter((learner) => learner !== candidate);
+  return { learner: candidate, interviewers, setup: { ...turn, round, turnCount } };
+}
+
+/**
+ * Until Start, a pair's order means nothing, so either member can act as the candidate. This returns the columns that put
+ * a learner first, or none if they aren't the partner.
+ */
+export function putFirst(lobby: Lobby, learner: number | undefined): Partial<Lobby> {
+  const { round, turnCount, isMutual, nextTurn, ...turn } = lobby.setup;
+  if (!nextTurn || learner === undefined || learner !== findPartner(lobby)) return {};
+  const exchanged = exchangeSeats(lobby, learner, nextTurn);
+  return {
+    ...exchanged,
+    setup: { ...exchanged.setup, isMutual, nextTurn: turn },
+    proposedBy: lobby.proposedBy && (lobby.proposedBy === 'candidate' ? 'interviewer' : 'candidate'),
+  };
+}
+
+/** Opens a lobby again after its round, with a new candidate and no booking. */
+export function reopenLobby(lobby: Lobby, candidate: number, turn: Turn, now: number): LobbyChange {
+  const exchanged = exchangeSeats(lobby, candidate, turn);
+  const turnCount = (lobby.setup.turnCount ?? 0) + 1;
+  return {
+    ...exchanged,
+    setup: { ...exchanged.setup, turnCount },
+    stage: 'waiting',
+    activeAt: now,
+    startEvent: null,
+    startsAt: null,
+    // A later booking must not move the first turn's calendar entry.
+    calendarId: `quorum-lobby-${now.toString(36)}-${lobby.id}-${turnCount}`,
+    notices: [{ kind: 'next-turn', learner: null }],
+  };
+}
+
+/** Draws the turn of someone who leads, or has led, an interview on `ledProblem`. */
+export async function drawNextTurn(
+  candidate: Learner,
+  ledProblem: string,
+  channelRef: ChannelRef,
+  services: InterviewServices,
+): Promise<Turn> {
+  const scope = getWorkspaceScope(channelRef);
+  const { currentProblemIds } = await loadExposure({ learner: candidate, scope }, services, services.now());
+  const preferredId = listUnits().find(({ secondProblem }) =>
+    currentProblemIds.has(secondProblem),
+  )?.secondProblem;
+  // Partners on a unit's second problem have just studied its first, so that one is no test.
+  const skippedIds = listUnits().flatMap((unit) =>
+    [ledProblem, preferredId].includes(unit.secondProblem) ? unit.problem : [],
+  );
+  const level = getTargetLevel(candidate);
+  const options = { scope, preferredId, skippedIds, excludedId: ledProblem };
+  return {
+    level,
+    ...(await drawProblem(candidate.id, level, services, options)),
+    skippedProblems: skippedIds,
+  };
+}
