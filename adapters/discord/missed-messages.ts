@@ -14,7 +14,8 @@ export async function fetchMissedMessages(
   isMember: (channelRef: WorkspaceRef) => boolean | undefined,
 ): Promise<readonly GatewayMessageCreateDispatchData[]> {
   const found: GatewayMessageCreateDispatchData[] = [];
-  for (const channelRef of (await inbox.listFollowedThreads('discord')).filter(isMember)) {
+  for (const { channelRef, since } of await inbox.listFollowedThreads('discord')) {
+    if (!isMember(channelRef)) continue;
     const recent = await api
       .listRecentMessages(channelRef.thread ?? channelRef.channel)
       .catch((error: unknown) => {
@@ -24,7 +25,7 @@ export async function fetchMissedMessages(
         );
         return [];
       });
-    for (const message of recent.toReversed()) {
+    for (const message of recent.filter(({ timestamp }) => Date.parse(timestamp) >= since).toReversed()) {
       const isEmpty = message.content === '' && !hasAttachment(message);
       if (message.author.bot || isEmpty || (await inbox.hasEvent({ id: message.id, channelRef }))) continue;
       found.push({ ...message, ...(!channelRef.isDirect && { guild_id: channelRef.workspaceId }) });

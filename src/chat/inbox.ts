@@ -34,9 +34,15 @@ export interface Inbox {
    * Lists the threads that the bot has followed in the last few days. This is for platforms that do not
    * replay the messages sent while the bot was disconnected. It never rejects.
    */
-  listFollowedThreads(platform: Platform): Promise<readonly ChannelRef[]>;
+  listFollowedThreads(platform: Platform): Promise<readonly FollowedThread[]>;
   /** Checks whether an event has been answered or is being answered. */
   hasEvent(event: Pick<ChatEvent, 'id' | 'channelRef'>): Promise<boolean>;
+}
+
+export interface FollowedThread {
+  readonly channelRef: ChannelRef;
+  /** When the bot began to listen, in epoch milliseconds. What was said earlier wasn't meant for it. */
+  readonly since: number;
 }
 
 export interface OverloadRejection {

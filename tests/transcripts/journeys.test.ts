@@ -83,6 +83,22 @@ it('plays a pair’s interview on a call', async () => {
   await finishJourney('pair-on-a-call', [ana, INTERVIEWED], [ben, INTERVIEWED]);
 });
 
+it('plays a pair of whom one doesn’t turn up', async () => {
+  const group = await openGroup('slack');
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  for (const member of [ana, ben]) await play(member, '/season', 'Interview in this channel');
+  await ana.press('Propose a time');
+  await ana.fill('Choose a time', { day: '2027-03-02', time: '10:00' });
+  await ben.press('Accept');
+  await group.advance({ hours: 26, minutes: 10 });
+  await ben.say('Are you there, Ana?');
+  await ben.press('Start alone');
+  await ben.run('/mock end');
+  await group.advance({ days: 4 });
+  const nothing = { points: 0, interviewCount: 0 };
+  await finishJourney('no-show', [ana, nothing], [ben, nothing]);
+});
+
 it('plays a booked pair', async () => {
   const group = await openGroup('slack');
   const [ana, ben] = [group.join('Ana'), group.join('Ben')];

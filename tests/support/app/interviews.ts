@@ -32,7 +32,7 @@ export const VAGUE_ANSWER = 'Well, I suppose that I would go about it in the mos
 /** Starts an interview and opens its thread, as a platform with threads would. */
 export async function startMockInterview(user: TestUser, args: string): Promise<void> {
   await user.runCommand(`/mock start ${args}`);
-  await (user.reply?.thread ? openThread(user) : startRound(user, []));
+  await (user.reply?.thread ? openThread(user) : joinAndStart(user, []));
 }
 
 /** Gathers people in a lobby and starts the interview. They all end up in its thread, looking at its first card. */
@@ -42,11 +42,11 @@ export async function startTeamInterview(
   ...interviewers: TestUser[]
 ): Promise<void> {
   await candidate.sendEvent({ kind: 'press', action: `mock:book:${problemId}` });
-  await startRound(candidate, interviewers);
+  await joinAndStart(candidate, interviewers);
 }
 
 /** Without a platform, the lobby's card and the opening are replies. With one, the bot posts them. */
-async function startRound(candidate: TestUser, interviewers: TestUser[]): Promise<void> {
+export async function joinAndStart(candidate: TestUser, interviewers: TestUser[]): Promise<void> {
   const card = getLiveCard(candidate, /^lobby-/) ?? candidate.reply;
   for (const user of interviewers) await Object.assign(user, { reply: card }).press('Join');
   await Object.assign(candidate, { reply: card }).press('Start');

@@ -13,6 +13,9 @@ import { isOpenStage } from './lifecycle.ts';
 /** A card that can't be edited this many times in a row has probably been deleted. */
 const MAX_FAILED_EDITS = 3;
 
+/** A confirmed post needs its key no more. On Slack, clearing a reply's would also erase the nonce that a retry looks for. */
+const getKeyForEdit = ({ postCount }: LobbyCard) => (postCount ? '' : undefined);
+
 /**
  * Brings the card up to date. If the bot may not post it, the lobby's `card` becomes null, and replies must carry it.
  *
@@ -41,7 +44,7 @@ export async function syncLobbyCard(
   const contentHash = hashBlocks(blocks);
   if (card.message) {
     if (card.contentHash === contentHash) return;
-    const isEdited = await outbox.edit(card.message, { blocks, dedupeKey: '' }).then(
+    const isEdited = await outbox.edit(card.message, { blocks, dedupeKey: getKeyForEdit(card) }).then(
       () => true,
       () => false,
     );
@@ -81,7 +84,7 @@ export async function openLobbyThread(
     const blocks = await buildLobbyCard(lobby, services);
     await outbox.edit(card.message, {
       blocks,
-      dedupeKey: '',
+      dedupeKey: getKeyForEdit(card),
       thread: {
         title: names.length > 1 ? `Mock interview: ${joinWithAnd(names)}` : formatLobbyTitle(setup),
         firstMessage: [],

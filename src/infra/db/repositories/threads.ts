@@ -1,4 +1,5 @@
 import { and, eq, getTableColumns, gte, like } from 'drizzle-orm';
+import type { FollowedThread } from '../../../chat/inbox.ts';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { type Database, defineTables, equalsPlaceholder, fetchFirstRow, prepareQuery } from '../sql/index.ts';
 import { defineLearnerForeignKey } from './learners.ts';
@@ -59,15 +60,18 @@ export function createThreadBindingRepository(database: Database) {
     getOwner: (thread: ChannelRef): Promise<ThreadCommandBinding | undefined> =>
       database.read((db) => fetchFirstRow(selectOwner(db, { threadKey: toThreadKey(thread) }))),
     /** Lists the platform's threads that were assigned at or after this time. */
-    async listAssignedSince(platform: ChannelRef['platform'], at: number): Promise<readonly ChannelRef[]> {
+    async listAssignedSince(
+      platform: ChannelRef['platform'],
+      at: number,
+    ): Promise<readonly FollowedThread[]> {
       const rows = await database.read((db) =>
         db
-          .select({ key: threads.threadKey })
+          .select({ key: threads.threadKey, since: threads.at })
           .from(threads)
           .where(and(like(threads.threadKey, `${platform} %`), gte(threads.at, at)))
           .orderBy(threads.at, threads.threadKey),
       );
-      return rows.map(({ key }) => parseThreadKey(platform, key));
+      return rows.map(({ key, since }) => ({ channelRef: parseThreadKey(platform, key), since }));
     },
     /** Stops any command from listening in the thread. */
     async release(thread: ChannelRef): Promise<void> {

@@ -61,8 +61,10 @@ afterEach(async () => {
 /** Runs `/mock start`, and presses Start if that opens a lobby, once the interviewers have joined. */
 async function requestRound(user: TestUser, line = START, interviewers: TestUser[] = []): Promise<string> {
   await user.runCommand(line);
-  for (const one of interviewers) await one.sendEvent({ kind: 'press', action: user.button('Join').action });
-  return user.reply?.thread ? user.replyText : user.press('Start');
+  if (user.reply?.thread) return user.replyText;
+  const reply = getLiveCard(user, /^lobby-/);
+  for (const one of interviewers) await Object.assign(one, { reply }).press('Join');
+  return Object.assign(user, { reply }).press('Start');
 }
 
 async function endRound(user: TestUser): Promise<string> {
@@ -73,8 +75,8 @@ async function endRound(user: TestUser): Promise<string> {
 /** Starts Ana's round, moves both users into its thread and returns the opening message. */
 async function startRound(line = START, interviewers: TestUser[] = []): Promise<string> {
   await requestRound(ana, line, interviewers);
-  const { onOpened, firstMessage } = ana.reply!.thread!;
-  const { channelRef } = ana.lastEvent!;
+  const { onOpened, firstMessage = [] } = ana.reply!.thread ?? {};
+  const { channelRef } = onOpened ? ana.lastEvent! : platform.posts.at(-1)!;
   const thread =
     channelRef.thread ?? (await platform.post(channelRef, { blocks: ana.reply!.blocks })).messageId;
   await onOpened?.({ ...channelRef, thread });
@@ -555,7 +557,7 @@ it('never lets an abandoned round get in the way', async () => {
   expectRejection(ben.reply, 'in progress');
   expect(await requestRound(ana)).toContain('The previous one has ended');
   now += 2 * HOUR_MS;
-  expect(await requestRound(ben)).toContain('started a behavioral round');
+  expect(await requestRound(ben)).toContain('Story 1');
   now += 25 * HOUR_MS;
   expect(await write(ben, TEAM_STORY)).toContain('after a day without activity');
   await ana.runCommand('/mock status');

@@ -279,8 +279,9 @@ it('opens the room of a Discord interview for a linked account, and exports and 
   await onDiscord.runCommand('/mock status');
   await saveDraft(ana, 'my unfinished draft');
   expect(onDiscord.form('Write it down').fields[0]?.value).toBe('my unfinished draft');
+  const { length } = listPosts();
   expect((await call(ana, 'mock/submit-design', { ...ROOM, text: DESIGN })).message).toContain('thread');
-  expect(listPosts()).toHaveLength(1);
+  expect(listPosts()).toHaveLength(length + 1);
   await ana.runCommand('/privacy export');
   expect(ana.file('.json')).toContain('my unfinished draft');
   await ana.runCommand('/privacy erase');
@@ -304,6 +305,7 @@ it('opens no room for an interview in a thread under a private message [AUTH-4]'
   const page = await startTestWebApp({ bot: site.bot, store: site.store.webChat });
   onTestFinished(page.close);
   outbox.post = page.post;
+  outbox.edit = page.edit;
   const author = await joinWebAppOverHttp(new URL(page.url).origin, 'Ana', 'general');
   await author.sendOnce('/mock history');
   const root = await vi.waitUntil(async () => (await author.messages()).find(({ from }) => from.bot), 30_000);

@@ -145,7 +145,7 @@ it('gives the prep sheet only to a seated partner, who has then seen the problem
   const [cy, dee] = [new TeamMember(() => site, 'Cy'), new TeamMember(() => site, 'Dee')];
   const open = { kind: 'press', action: 'mock:lobby-sheet:2:0' };
   await cy.sendEvent({ kind: 'press', action: 'mock:book:chat' });
-  const join = { kind: 'press', action: cy.button('Join').action };
+  const join = { kind: 'press', action: 'mock:lobby-join:2' };
   for (const user of [cy, dee]) expect(await user.sendEvent(open)).not.toContain('The crux');
   await dee.sendEvent(join);
   expect(await dee.sendEvent(open)).toMatch(inOrder('The crux', 'A strong answer', 'The bar for SDE II'));

@@ -75,35 +75,31 @@ it('posts the card again when time is up, and edits it for any other change', as
   expect(platform.posts).toHaveLength(length + 1);
 });
 
-it('retires a lobby that was a reply without erasing the metadata by which a retry finds it', async () => {
+it('edits a lobby that was a reply without erasing the metadata by which a retry finds it', async () => {
   const { platform, ana, ben } = await openApp();
   const edit = vi.spyOn(platform, 'edit').mockResolvedValue();
+  platform.blockedChannels.set('general', 'I may not post here.');
   await ana.runCommand('/mock start');
+  platform.blockedChannels.clear();
   await ben.sendEvent({ kind: 'press', action: ana.button('Join').action, message: 'reply' });
   const edits = edit.mock.calls.filter(([{ messageId }]) => messageId === 'reply');
-  expect(edits.map(([, { dedupeKey }]) => dedupeKey)).toEqual([undefined]);
+  expect(edits.map(([, { dedupeKey }]) => dedupeKey)).toEqual([undefined, undefined]);
 });
 
-it('posts no card in the channel while the thread is being opened', async () => {
-  const { site, platform, ana, passMinutes } = await startPair();
-  const { id, channelRef } = await loadOwnInterview(ana);
-  await site.store.interviews.setChannel(id, { ...channelRef, thread: undefined });
-  const { length } = platform.posts;
-  await passMinutes(1);
-  expect(platform.posts).toHaveLength(length);
-});
-
-it('opens the thread when Start is pressed again after the disk filled up halfway', async () => {
-  const { site, ana } = await openApp();
+it('opens one interview when Start is pressed again after the disk filled up halfway', async () => {
+  const { site, platform, ana, ben, passMinutes } = await openApp();
   await ana.runCommand('/mock start');
-  const start = { kind: 'press', action: ana.button('Start').action };
+  await ben.sendEvent({ kind: 'press', action: 'mock:lobby-join:1' });
+  const start = { kind: 'press', action: 'mock:lobby-alone:1' };
   const diskFull = Object.assign(new Error('The disk is full'), { code: 'SQLITE_FULL' });
   vi.spyOn(site.store.lobbies, 'update').mockRejectedValueOnce(diskFull);
   expect(await ana.sendEvent(start)).toContain('try again');
   site.errors.length = 0;
   const { id } = await loadOwnInterview(ana);
-  expect(await ana.sendEvent(start)).toContain('started a mock interview');
-  expect((await loadOwnInterview(ana)).id).toBe(id);
+  await passMinutes(1);
+  await ana.sendEvent(start);
+  expect(await site.store.lobbies.get(1)).toMatchObject({ stage: 'started', roundKey: String(id) });
+  expect(platform.posts.filter(({ blocks }) => blocks[0]?.kind === 'heading')).toHaveLength(1);
 });
 
 it('gives the figures to a candidate who starts with the design', async () => {

@@ -40,9 +40,9 @@ it.each([
   ['U0BEN0001', '**U0BEN0001** will'],
   ['<@1> <@2> <@3>', '**3** will'],
   ['@Ben Ali', '**Ben Ali** will'],
-  ['@Ben chat', '(WhatsApp)*.\n**Ben** will'],
-  ['problem=chat level=4 @Ben', '(WhatsApp)*.\n**Ben** will'],
-  ['behavioral ownership @Ben', '*Ownership*.\n**Ben** will'],
+  ['@Ben chat', '(WhatsApp)*, at the Senior SDE level.\n**Ben** will'],
+  ['problem=chat level=4 @Ben', '(WhatsApp)*, at the Senior SDE level.\n**Ben** will'],
+  ['behavioral ownership @Ben', '*Ownership*, at the Senior SDE level.\n**Ben** will'],
 ])('invites whoever is mentioned in /mock start %s', async (options, expected) => {
   for (const id of ['U0BEN0001', '1', '2', '3', 'Ben Ali']) group.join(id);
   const card = await ana.run(`/mock start ${options}`);
@@ -56,19 +56,19 @@ it.each(['format=panel', 'panel chat'])('says what replaces /mock start %s', asy
 it('offers common problems at the candidate’s level, and lets only the candidate choose', async () => {
   await ana.run('/plan');
   await ana.fill('Set up study plan', { interview: 'in 4 weeks', level: 'Senior SDE' });
-  expect(await ana.run('/mock start @Ben @Cho')).toContain('Level: Senior');
+  expect(await play(ana, '/mock start @Ben @Cho', 'More')).toContain('Level: Senior');
   await ana.choose(/^Level/, '3');
   const offered = new Set<string>();
   for (let i = 0; i < 4; i++) {
+    await ana.press('Another problem');
     const { id, frequency } = getProblem((await loadSetup()).problem);
     expect(scoreFrequency(frequency, 3)).toBeGreaterThanOrEqual(FREQUENCY_SCORES.often);
     offered.add(id);
-    await ana.press('Another problem');
   }
   expect(offered.size).toBe(4);
   for (const label of ['Another problem', 'Start'])
-    await expect(ben.press(label)).rejects.toThrow('candidate');
-  expect(await cho.press('Leave')).not.toContain('Cho');
+    await expect(ben.press(ana.findControl(label))).rejects.toThrow('candidate');
+  expect(await play(cho, 'More', 'Leave')).toContain('\n**Ben** will interview');
   await ana.press('Start alone');
   expect(await loadState()).toMatchObject({
     problem: (await loadSetup()).problem,
@@ -79,19 +79,15 @@ it('offers common problems at the candidate’s level, and lets only the candida
 
 it('refuses Join once the lobby is full', async () => {
   await ana.run('/mock start round=behavioral');
+  const join = cho.findControl('Join');
   await ben.press('Join');
-  await expect(cho.press('Join')).rejects.toThrow('full');
-});
-
-it('keeps a named problem when the level changes', async () => {
-  await ana.run('/mock start stock-exchange');
-  await ana.choose(/^Level/, '4');
-  expect(await loadSetup()).toMatchObject({ problem: 'stock-exchange', level: 4 });
+  await expect(cho.press(join)).rejects.toThrow('full');
 });
 
 it('starts no timer from a button, and leaves nothing behind if it never starts', async () => {
   for (const action of ['mock:book:chat', 'mock:solo', 'mock:again:chat', 'mock:behavioral:4'])
-    expect(await ana.forgePress(action)).toContain('[Start] [Join]');
+    await ana.forgePress(action);
+  expect(ana.read().filter((card) => card.includes('[Start] [Join]'))).toHaveLength(4);
   expect(await ana.run('/mock history')).toContain('haven’t taken');
   expect((await group.store.learners.exportData(await ana.getLearnerId())).lobbies).toHaveLength(4);
   const start = ana.findControl('Start');
@@ -121,7 +117,7 @@ it('swaps roles once, on a problem whose guide and answer the new candidate hasn
   }
   const swap = ben.findControl('Swap roles');
   expect(await ana.press('Swap roles')).toContain('**Ana** will interview **Ben**');
-  await expect(ben.press(swap)).rejects.toThrow('already');
+  expect(await ben.press(swap)).toContain('next turn is ready');
   expect(await ben.press('Start')).toContain(getProblem(unseen).title);
 });
 
@@ -141,7 +137,7 @@ it('offers another Amazon round when roles are swapped after one', async () => {
     await ben.press(/^Next story|design/);
   }
   await ana.run('/mock end');
-  expect(await ben.press('Swap roles')).toContain('Round: Amazon');
+  expect(await ben.press('Swap roles')).toContain('Amazon round');
 });
 
 it.each(Object.keys(platformStarters))(
@@ -159,16 +155,8 @@ it.each(Object.keys(platformStarters))(
     };
     await chat.person('Ana').command('/mock start');
     const names = ['Ben', 'Cho', 'Dev'];
-    if (name === 'the web app') {
-      // The web app refuses a press on a card that has been replaced, so each member there uses the newest one.
-      for (const [i, person] of names.entries())
-        await chat
-          .person(person)
-          .press(await see(person, new RegExp(i ? `${names[i - 1]} has joined` : 'is setting up')), 'Join');
-    } else {
-      const cards = await Promise.all(names.map((person) => see(person, /is setting up/)));
-      await Promise.all(names.map((person, i) => chat.person(person).press(cards[i]!, 'Join')));
-    }
+    const cards = await Promise.all(names.map((person) => see(person, /is setting up/)));
+    await Promise.all(names.map((person, i) => chat.person(person).press(cards[i]!, 'Join')));
     await see('Ana', /((Ben|Cho|Dev).*){3}will interview/);
     await startFromLobby(chat.person('Ana'), 'Ana');
     expect((await see('Ana', /are interviewing.*This is question/s)).thread).toBeDefined();

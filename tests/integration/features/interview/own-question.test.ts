@@ -61,11 +61,12 @@ it('offers the nearest problems as buttons, and takes a question from a form', a
   ana.direct = true;
   expect(await ana.runCommand('/mock start tiket sales')).not.toContain('[Start]');
   expect(await ana.press('Ticket sales (Ticketmaster)')).toContain('[Start]');
-  await ana.press('Another problem');
+  await ana.press('More');
   expect(await ana.fill('Use my question', { question: 'Design [this](https://example.com)' })).toContain(
     NO_VETTED_ANSWER_TEXT,
   );
   expect(ana.replyText).not.toContain('https://');
+  await ana.press('More');
   expect(await ana.press('My past project')).toContain('confidential details');
   expect((await site.store.lobbies.get(1))?.setup.question).toBeUndefined();
 });

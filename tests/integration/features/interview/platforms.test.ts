@@ -412,7 +412,7 @@ it('ignores a press that opened a form, if Slack delivers it again after the for
   expect(all.filter(({ text }) => text.includes('Your feedback is in'))).toHaveLength(1);
 });
 
-it('says what works on Discord where it cannot hear, and books no time there', async () => {
+it('says what works on Discord where it cannot hear, and can still book a time there', async () => {
   const platform = await startOnDiscord(false);
   const { server } = platform;
   const voice = server.world.channel('voice', server.world.home, ChannelType.GuildVoice);
@@ -431,7 +431,7 @@ it('says what works on Discord where it cannot hear, and books no time there', a
   await waitForMatch(bo, ANSWERED);
   await bo.command('/mock start behavioral', { at: voice });
   await bo.press(await waitForMatch(bo, /is setting up.*Leadership/), 'Propose a time');
-  await waitForMatch(bo, /I can’t hold an interview here.*has no threads/);
+  await waitForMatch(bo, /time zone/);
 
   // A private reply cannot have a thread, so the interview starts under a public message.
   const cy = server.person('Cy');
@@ -463,7 +463,7 @@ it('asks for an invitation to a Slack channel that it has not joined, where its 
   expect((await waitForMatch(ada, /5 out of 5/)).private).toBe(true);
   await ada.command('/mock start behavioral', elsewhere);
   await ada.press(await waitForMatch(ada, /is setting up.*Leadership/), 'Propose a time');
-  await waitForMatch(ada, /I can’t hold an interview here.*\/invite @quorum/);
+  await waitForMatch(ada, /time zone/);
 });
 
 it('asks for mentions on Slack if the app may not read messages', async () => {

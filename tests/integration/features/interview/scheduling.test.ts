@@ -45,12 +45,11 @@ it('makes two pairs and one waiting card of five members, and tells whoever was 
     1, 1, 0,
   ]);
   expect(readPosts().filter((post) => /^@\w\n.*has joined/.test(post))).toHaveLength(2);
-  expect(readPosts().filter((post) => post.includes('[Join]'))).toHaveLength(3);
+  expect(readPosts().filter((post) => post.includes('[Join]'))).toHaveLength(1);
 });
 
 it('gives the unit’s problem only to a candidate who hasn’t seen it', async () => {
   await pairUp(ana, ben);
-  await expect(ben.press('Start')).rejects.toThrow('Propose a time');
   await ana.press('Start');
   await ben.say('Let’s begin.');
   await pairUp(ben);
@@ -60,11 +59,11 @@ it('gives the unit’s problem only to a candidate who hasn’t seen it', async 
   await expect(ana.press('Join')).rejects.toThrow('being interviewed');
 });
 
-it.each([2, 3])('suggests the Amazon round in every third unit: %i', async (number) => {
+it.each([2, 3])('defaults to the Amazon round in every third unit: %i', async (number) => {
   await ana.run('/season');
   await ana.choose('Go to a unit', listUnits()[number - 1]!.id);
   await ana.press('Interview in this channel');
-  expect(readPosts()[0]!.includes('try the Amazon round')).toBe(number === 3);
+  expect(readPosts()[0]!.includes('Amazon round')).toBe(number === 3);
 });
 
 it('books, reminds and calls two members, one without direct messages, and closes if nobody starts', async () => {
@@ -75,12 +74,12 @@ it('books, reminds and calls two members, one without direct messages, and close
   ]);
   await group.advance({ hours: 23 });
   expect(readPosts().at(-1)).toMatch(inOrder('@Ben', 'Reminder', 'Prep sheet'));
-  expect(readPosts('@Ana').at(-1)).not.toContain('Prep sheet');
+  expect(readPosts('@Ana').at(-1)).toContain('Reminder');
   await group.advance({ minutes: 60 });
   expect(readPosts().at(-1)).toMatch(inOrder('@Ana', '@Ben', 'time to start'));
   expect(group.chat.posts.at(-1)!.channelRef.thread).toBeDefined();
   await group.advance({ minutes: 120 });
-  expect(readPosts().at(-1)).toContain('has closed');
+  expect(readPosts()[0]).toContain('has closed');
   expect(readPosts('@Ana').at(-1)).toContain('didn’t start');
   await group.advance({ days: 8 });
   expect(await loadLobby()).toBeUndefined();
@@ -93,7 +92,7 @@ it('keeps an agreed time until the other side accepts the latest proposal', asyn
   const acceptEarlier = ben.findControl('Accept');
   await propose(ana, '12:00');
   await expect(ben.press(acceptEarlier)).rejects.toThrow('no longer');
-  await expect(ana.press('Accept')).rejects.toThrow('An interviewer');
+  await expect(ana.press('Accept')).rejects.toThrow('Your partner');
   expect((await loadLobby()).startsAt).toBe(TOMORROW);
   await ben.press('Accept');
   const [first, second] = readCalendars('Ben');
@@ -114,7 +113,8 @@ it('refuses a skipped hour, and books at once for a candidate who is alone', asy
 it('keeps the card when an interviewer leaves, and cancels it when the bot can’t post', async () => {
   await book();
   await ben.openDirectMessages().press('I can’t attend');
-  expect(readPosts().at(-1)).toMatch(inOrder('@Ana', 'has left', 'has scheduled', 'Booked for'));
+  expect(readPosts().at(-1)).toMatch(inOrder('@Ana', 'has left'));
+  expect(readPosts()[0]).toMatch(inOrder('has scheduled', 'Booked for'));
   group.chat.blockedChannels.set('general', 'The channel is archived.');
   for (const minutes of [24 * 60, 1]) await group.advance({ minutes });
   for (const name of ['Ana', 'Ben']) expect(readCalendars(name).at(-1)).toContain('METHOD:CANCEL');
@@ -123,13 +123,14 @@ it('keeps the card when an interviewer leaves, and cancels it when the bot can�
 it('tells whoever loses a seat, remembers the level, and expires without a tick', async () => {
   await ana.run('/mock start');
   for (const member of [ben, cho]) await member.press('Join');
-  await ana.choose(/^Level/, '4');
-  expect(await ana.choose(/^Round/, 'behavioral')).toContain('one seat');
+  await ana.press('More');
+  await ana.choose(/^Level/, '3');
+  expect(await ana.choose(/^Round/, 'behavioral')).not.toContain('Cho');
   expect(readPosts('@Cho').join()).toContain('no longer have a seat');
-  await expect(cho.press('Join')).rejects.toThrow('full');
+  expect(await cho.press('More')).toContain('full');
   group.now += 30 * 86_400_000;
   await expect(ana.press('Start')).rejects.toThrow('expired');
-  expect(await ana.run('/mock start')).toContain('Level: Senior');
+  expect(await ana.run('/mock start')).toContain('SDE II level');
 });
 
 it('swaps roles again after the first card for it was canceled', async () => {
@@ -138,9 +139,9 @@ it('swaps roles again after the first card for it was canceled', async () => {
   const button = ben.findControl('Swap roles');
   const swap = () => ben.press(button);
   await swap();
-  await expect(swap()).rejects.toThrow('already has a candidate');
-  await ben.press('Leave');
-  expect(await swap()).toContain('is setting up');
+  await ben.press('More', 'has the next turn');
+  expect(await ben.press('Cancel')).toContain('has closed');
+  expect(await swap()).toContain('has the next turn');
 });
 
 it('never gives an erased interview’s ID to another', async () => {

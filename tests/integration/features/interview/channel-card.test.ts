@@ -1,0 +1,205 @@
+import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { toPlainText } from '../../../../src/chat/index.ts';
+import { getProblem } from '../../../support/app/interviews.ts';
+import { inOrder } from '../../../support/app/replies.ts';
+import { type ChatMessage, listControls } from '../../../support/group/chat.ts';
+import { TestGroup } from '../../../support/group/index.ts';
+import type { Member } from '../../../support/group/member.ts';
+import { play, startInterview } from '../../../support/group/steps.ts';
+
+let group: TestGroup;
+let ana: Member;
+let ben: Member;
+
+const listPublic = () =>
+  group.chat.messages.filter(({ onlyFor, channelRef }) => !onlyFor && !channelRef.isDirect);
+const listCards = () => listPublic().filter(({ channelRef }) => !channelRef.thread);
+const read = (messages: ChatMessage[]) => messages.map(({ blocks }) => toPlainText(blocks));
+const readCard = () => read(listCards()).join('\n');
+const readDirect = (member: Member) => member.openDirectMessages().read();
+const readMentions = ({ user }: Member) =>
+  read(listPublic().filter(({ notified }) => notified.includes(user.id)));
+const erase = (member: Member) => play(member, '/privacy erase', 'Erase everything');
+
+beforeEach(async () => {
+  group = await TestGroup.open({ platform: 'slack' });
+  [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  group.afterStep = async () => {
+    for (const card of listCards()) expect(listControls(card).length).toBeLessThanOrEqual(5);
+  };
+});
+
+async function pairUp(...members: Member[]) {
+  for (const member of members) await play(member, '/season', 'Interview in this channel');
+}
+
+/** Books a time that is 26 hours away. */
+async function book() {
+  await ben.press('Propose a time');
+  await ben.fill('Choose a time', { day: '2027-03-02', time: '10:00' });
+  expect(readCard()).not.toContain('[Start]');
+  await ana.press('Accept');
+}
+
+it('keeps one message from the invitation to the end, and leaves earlier talk out of the interview', async () => {
+  await ana.run('/mock start chat @Ben');
+  expect(readMentions(ben)).toHaveLength(1);
+  await book();
+  await ana.say('See you tomorrow!');
+  await group.advance({ hours: 26 });
+  await ana.press('Start');
+  expect(readCard()).toMatch(/with \*\*Ben.*in progress\.$/);
+  await ana.say('How large is a group?');
+  await ana.run('/mock end');
+  expect(read(listCards())).toEqual([expect.stringMatching(/has ended\.$/)]);
+  expect(read(listPublic()).join()).not.toMatch(/\[(Start|Accept)\]/);
+  const transcript = JSON.stringify(await group.store.interviews.getTranscript(1));
+  expect([transcript.includes('How large'), transcript.includes('See you')]).toEqual([true, false]);
+});
+
+it('leaves one message for each of six pairs', async () => {
+  await pairUp(...Array.from({ length: 12 }, (_, i) => group.join(`Member${i}`)));
+  expect(listCards()).toHaveLength(6);
+});
+
+it('pairs a member with someone who is waiting after /mock start', async () => {
+  await ana.run('/mock start');
+  await pairUp(ben);
+  expect(read(listCards())).toEqual([
+    expect.stringContaining('**Ana** and **Ben** will interview each other'),
+  ]);
+  expect(readMentions(ana)).toEqual([expect.stringContaining('each other')]);
+});
+
+describe('a pair', () => {
+  beforeEach(() => pairUp(ana, ben));
+
+  it.each(['design', 'behavioral', 'amazon'])(
+    'takes both %s turns in one thread, in either order',
+    async (round) => {
+      await ben.press('More');
+      await ben.choose(/^Round/, round);
+      for (const member of [ben, ana]) {
+        await member.press('Start');
+        expect(readCard()).toMatch(new RegExp(`^\\*\\*${member.user.name}.* with .*in progress`));
+        await member.run('/mock end');
+        await group.advance({ minutes: 1 });
+      }
+      expect(readMentions(ana).filter((news) => news.includes('your turn'))).toHaveLength(1);
+      expect(read(listCards())).toEqual([expect.stringContaining('has ended')]);
+      expect(new Set(listPublic().map(({ channelRef }) => channelRef.thread)).size).toBe(2);
+    },
+  );
+
+  it('gives each the sheet of the other’s problem, which stays for the second turn', async () => {
+    const { setup } = (await group.store.lobbies.get(1))!;
+    const [anas, bens] = [setup, setup.nextTurn!].map(({ problem }) => getProblem(problem));
+    expect(anas).not.toBe(bens);
+    const sheet = ana.findControl('Prep sheet');
+    expect(await ben.press('Prep sheet')).toContain(anas!.prompt);
+    expect(await ana.press(sheet)).toContain(bens!.prompt);
+    expect(await ben.press('Start')).toContain(bens!.prompt);
+    await ben.run('/mock end');
+    await expect(ana.press(sheet)).rejects.toThrow('only for interviewers');
+    expect(await play(ana, 'Swap roles', 'Start')).toContain(anas!.prompt);
+  });
+
+  it('lets each take their own turn if they turn up alone', async () => {
+    await book();
+    await group.advance({ hours: 26 });
+    await ben.press('Start alone');
+    expect(readMentions(ana).at(-1)).toContain('Yours comes next');
+    await ben.run('/mock end');
+    await group.advance({ hours: 5 });
+    await ana.press('Start alone');
+    expect(read(listCards())).toEqual([expect.stringMatching(/Ana\*\* took the next turn: .*in progress/)]);
+  });
+
+  it('keeps the card for whoever stays', async () => {
+    await play(ana, 'More', 'Leave');
+    expect(readMentions(ben)).toEqual([expect.stringContaining('**Ana** has left')]);
+    await pairUp(group.join('Cho'));
+    expect(readCard()).toContain('**Ben** and **Cho** will');
+  });
+});
+
+it('asks before starting long before the booked time, and then clears the calendars', async () => {
+  await ana.run('/mock start chat @Ben');
+  await book();
+  await play(ana, 'Start', 'Keep the booking');
+  expect(readCard()).toContain('Booked for');
+  expect(await play(ana, 'Start', 'Start now')).toContain(getProblem('chat').prompt);
+  await group.advance({ hours: 30 });
+  expect(readDirect(ben).slice(1)).toEqual([expect.stringMatching(inOrder('started early', 'cancellation'))]);
+});
+
+it('keeps a drawn problem when the level changes, and tells the interviewer once for each reading', async () => {
+  await ana.run('/mock start');
+  await play(ben, 'Join', 'Prep sheet');
+  const before = readCard();
+  await ana.press('More');
+  await ana.choose(/^Level/, 'SDE II');
+  expect(readCard()).toBe(before.replace('Senior SDE', 'SDE II'));
+  await ana.press('Another problem');
+  expect(readMentions(ben)).toHaveLength(1);
+  await ben.press('Prep sheet');
+  await ana.press('Another problem');
+  expect(readMentions(ben)).toHaveLength(2);
+});
+
+it.each(['chat', 'amazon', 'behavioral', 'question=Design chess'])(
+  'closes a card that nobody joined, and offers a solo interview once: %s',
+  async (options) => {
+    await ana.run(`/mock start ${options}`);
+    await group.advance({ days: 5 });
+    expect(listPublic().flatMap(listControls)).toEqual([]);
+    expect(readDirect(ana)).toEqual([expect.stringContaining('Nobody joined')]);
+    expect(await ana.press('Start a solo interview')).toMatch(/started|\[Start\]/);
+  },
+);
+
+it('survives a failed edit, and replaces a card that was deleted', async () => {
+  await ana.run('/mock start chat');
+  vi.spyOn(group.chat, 'edit').mockRejectedValueOnce(new Error('Timed out'));
+  await ben.press('Join');
+  await ana.press('More');
+  expect(read(listCards())).toEqual([expect.stringContaining('**Ben** will')]);
+  group.chat.delete(listCards()[0]!);
+  await ana.choose(/^Level/, 'SDE II');
+  for (let i = 0; i < 3; i++) await group.advance({ minutes: 1 });
+  expect(read(listCards())).toEqual([expect.stringMatching(inOrder('SDE II', 'Start'))]);
+});
+
+describe('erasure', () => {
+  it('cancels a candidate’s booking', async () => {
+    await ana.run('/mock start question=Design my secret with @Ben');
+    await book();
+    await erase(ana);
+    expect(readCard()).toContain('has closed');
+    expect(JSON.stringify(await group.store.lobbies.get(1))).not.toMatch(/Ana|secret/);
+    await group.advance({ days: 2 });
+    expect(readDirect(ben).slice(1)).toEqual([
+      expect.stringMatching(/^Your mock interview in .* is canceled/),
+    ]);
+  });
+
+  it.each(['chat', 'amazon'])('closes a candidate’s running interview: %s', async (options) => {
+    await startInterview(ana, options, ben);
+    await erase(ana);
+    expect(readMentions(ben).at(-1)).toContain('has closed');
+    expect(readCard()).toContain('has closed');
+    expect(listPublic().flatMap(listControls)).toEqual([]);
+  });
+
+  it.each([false, true])(
+    'tells a candidate that their interviewer has gone (started: %s)',
+    async (hasStarted) => {
+      await ana.run('/mock start chat @Ben');
+      if (hasStarted) await ana.press('Start');
+      await erase(ben);
+      expect(readMentions(ana).at(-1)).toMatch(/^@Ana\n(Someone|An interviewer) has left/);
+      await group.advance({ minutes: 1 });
+      expect(readCard()).not.toContain('Ben');
+    },
+  );
+});
