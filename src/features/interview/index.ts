@@ -1,23 +1,20 @@
 /**
  * Mock system design interviews (`/mock`), led by Quorum, a language model or people.
  *
- * Reading order:
- * 1. `agenda.ts` is what every interviewer asks, and `interview.ts` is the state of an interview, with `clock.ts`.
- * 2. `state-machine.ts` applies a person's move, and `transitions.ts` goes along the agenda. Both are pure, and return
- *    the effects in `effects.ts`. `turn.ts` saves them, and `timekeeper.ts` calls time.
- * 3. There are three kinds of interviewer. `conversation/` is Quorum's own turn, for which `reading/` finds clarifying
- *    questions. `interviewer/` is a model's. `sheet.ts` prepares a person, `guide.ts` guides them, and `ticks.ts` joins
- *    everyone's assessments.
- * 4. `design/` takes a written design to the judge, and turns a counterexample into a question.
- * 5. `debrief/` is the private result. `feedback/` collects what the interviewers add to it.
- * 6. `lobby/` gathers people and books a time, `card/` shows a team its interview, and
- *    `access.ts` says who may do what.
- * 7. `commands/` is the chat interface, and `store/` holds interviews and lobbies. `commands/endpoints/` serves
- *    MCP and the web app, as declared in `api.ts`.
- * 8. `behavioral/` is the Leadership Principles round, which has its own state machine. Start with `round.ts`.
- *    `amazon/` joins one to an interview.
- * 9. `sketch.ts` is how a problem is studied without an interview: a sketch, and then the model answer.
- * 10. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
+ * The folders follow an interview's life:
+ * 1. `lobby/` gathers people, books a time, and keeps the interview's one card in its channel.
+ * 2. `preparation/` has the agenda, the prep sheet and the start. Its `sketch.ts` studies a problem without an interview.
+ * 3. `running/` has the state, in `interview.ts`. `state-machine.ts` applies a move and is pure, `turn.ts` saves it, and
+ *    `timekeeper.ts` calls time.
+ *    - People lead it from the private `guide/`, and `card/` shows it in their thread.
+ *    - Otherwise, Quorum leads from `conversation/` and `reading/`, or a model from `interviewer/`. `views/` shows those.
+ *    - `drawing/` takes a picture, and `design/` takes a written design to the judge.
+ * 4. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
+ * 5. `feedback/` collects the interviewers' verdicts for the private `debrief/`.
+ *
+ * `behavioral/` is the Leadership Principles round, which has its own state machine, and `amazon/` joins one to a design.
+ * `commands/` is the chat interface, and its `endpoints/` serve MCP and the web app, as `api.ts` declares. `access.ts`
+ * says who may do what, and `store/` has the tables.
  */
 
 export { EXPECTED_SCOPE } from './behavioral/follow-ups.ts';
