@@ -24,6 +24,7 @@ import {
 } from './limits.ts';
 import type { WebServices } from './options.ts';
 import { createBroadcastTopic } from './topic.ts';
+import type { ConversationRef } from './wire.ts';
 
 export const BOT_SENDER = { id: 'quorum', name: 'Quorum', bot: true } as const;
 
@@ -189,9 +190,39 @@ export function createAccessTokenChecker(token: string, { now, cluster }: WebSer
   };
 }
 
-/** Signs a form to prove that it was issued to this user for this message, without storing any state. */
-export const createFormSignature = (secret: string, userId: string, message: string, action: string) =>
-  createHmac('sha256', secret).update(`form\n${userId}\n${message}\n${action}`).digest('base64url');
+interface IssuedForm {
+  /** The id of the message whose button opened it. */
+  readonly message: string;
+  readonly action: string;
+}
+
+/**
+ * Signs a form to prove that it was issued to this user for this message, without storing any state.
+ *
+ * @param origin Where the message is. The seal carries it, so that the form can be sent after the message is deleted.
+ */
+export function createFormSeal(
+  secret: string,
+  userId: string,
+  { message, action }: IssuedForm,
+  origin?: ConversationRef,
+): string {
+  const place = origin ? [origin.channel, origin.thread ?? ''] : [];
+  const signed = ['form', userId, message, action, ...place].join('\n');
+  return [createHmac('sha256', secret).update(signed).digest('base64url'), ...place].join(' ');
+}
+
+/** Checks a submitted form's seal, and returns the origin in a valid one. */
+export function readFormSeal(
+  secret: string,
+  userId: string,
+  form: IssuedForm & { readonly seal: string },
+): { readonly isValid: boolean; readonly origin?: ConversationRef } {
+  const [, channel, thread] = form.seal.split(' ');
+  const origin = channel ? { channel, thread: thread || undefined } : undefined;
+  const isValid = isSignatureValid(createFormSeal(secret, userId, form, origin), form.seal);
+  return isValid ? { isValid, origin } : { isValid };
+}
 
 export const isSignatureValid = (expected: string, candidate: string) =>
   timingSafeEqual(sha256(expected), sha256(candidate));

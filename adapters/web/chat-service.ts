@@ -16,7 +16,7 @@ import {
   type StoredWebEventPayload,
   type WebReplyServices,
 } from './answer.ts';
-import { canUserSeeMessage, createFormSignature, isSignatureValid } from './auth.ts';
+import { canUserSeeMessage, createFormSeal, readFormSeal } from './auth.ts';
 import { decodeClientEvent, HttpRequestError, type WebEventContext } from './decode.ts';
 import { encodeUserText } from './encode.ts';
 import { deserializeAttachments, serializeAttachments } from './files.ts';
@@ -170,17 +170,16 @@ async function loadEventContext(
     return { channelRef, root, isOnlyUser, isBotListening: root && (await bot.isListening(channelRef)) };
   }
   const message = await store.get(event.message);
-  if (!message || !canUserSeeMessage(userId, message))
+  const { isValid, origin } = event.kind === 'submit' ? readFormSeal(secret, userId, event) : {};
+  const place = message ?? origin;
+  if (!place || !canUserSeeMessage(userId, place))
     throw new HttpRequestError(404, 'That message is no longer available. Please run the command again.');
   return {
-    channelRef: createWebChannelRef(message.channel, message.thread),
+    channelRef: createWebChannelRef(place.channel, place.thread),
     message,
     ...(event.kind === 'submit' && {
-      hasValidFormSignature: isSignatureValid(
-        createFormSignature(secret, userId, event.message, event.action),
-        event.seal,
-      ),
-      recentUsers: await listOtherRecentPosters(store, message.channel, userId),
+      hasValidFormSignature: isValid,
+      recentUsers: await listOtherRecentPosters(store, place.channel, userId),
     }),
   };
 }
@@ -213,6 +212,8 @@ async function prepareForm(
   context: WebEventContext,
 ): Promise<SignedForm> {
   const { id } = context.user;
+  // The bot may delete a shared card while someone is still filling in its form.
+  const isShared = context.message?.to === undefined && !context.channelRef.isDirect;
   return {
     form: {
       ...form,
@@ -225,7 +226,12 @@ async function prepareForm(
     },
     ...(form.about !== undefined && { about: parseMarkdownToRichText(form.about) }),
     message,
-    seal: createFormSignature(secret, id, message, form.action),
+    seal: createFormSeal(
+      secret,
+      id,
+      { message, action: form.action },
+      isShared ? context.channelRef : undefined,
+    ),
   };
 }
 

@@ -28,7 +28,7 @@ export const clientEventSchema: z.ZodType<ClientEvent> = z.discriminatedUnion('k
     id,
     message: id,
     action,
-    seal: z.string().max(64),
+    seal: z.string().max(200),
     fields: z
       .record(z.string().max(100), z.union([value, z.array(value).max(MAX_SELECT_VALUES)]))
       .refine((fields) => Object.keys(fields).length <= MAX_FORM_FIELDS, `at most ${MAX_FORM_FIELDS} fields`),
@@ -147,7 +147,7 @@ export function decodeClientEvent(event: ClientEvent, context: WebEventContext):
       return { ...base, kind: 'choose', action: event.action, values, message: event.message };
     }
     case 'submit': {
-      if (!message || !context.hasValidFormSignature) throw createExpiredError('form');
+      if (!context.hasValidFormSignature) throw createExpiredError('form');
       return { ...base, ...decodeSubmission(event, context) };
     }
   }

@@ -80,6 +80,17 @@ export function cacheFormText(
   setCached(getKey(toPlatformIdentity(user), name), { text }, cluster);
 }
 
+/** Works like `cacheFormText`, for every account of a learner who need not be the requester. */
+export async function cacheLearnerFormText(
+  learner: number,
+  name: string,
+  text: string,
+  { store, cluster }: FormDraftContext,
+): Promise<void> {
+  for (const identity of await store.learners.listIdentities(learner))
+    setCached(getKey(identity, name), { text }, cluster);
+}
+
 /** Lets a form open with the newest text of one of a learner's drafts, on every platform that they have linked. */
 export async function refreshFormDraft(
   learner: number,

@@ -275,7 +275,7 @@ export type BlockRole =
   | 'reassessment'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
-  /** It says that the interview is over. Chat repeats it with every piece of news, and the room shows it once. */
+  /** It says that the interview is over. A thread from version 4.0 can repeat it, and the room shows it once. */
   | 'closing'
   /** This menu stays a dropdown, however few its options are. */
   | 'compact-menu';

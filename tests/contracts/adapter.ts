@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
-import { reply, text } from '../../src/chat/index.ts';
+import { buttons, reply, text } from '../../src/chat/index.ts';
 import { createEchoBot, PIXEL_PNG } from './echo.ts';
 
 export { createEchoBot };
@@ -263,11 +263,27 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       expect(await adapter.checkCanPost(channel)).toBeUndefined();
       expect(await adapter.checkCanPost({ ...channel, channel: '999999999999999999' })).toBeTruthy();
 
-      const mistake = await adapter.post(channel, { blocks: [text('good grief')], dedupeKey: 'mistake' });
+      const mistake = await adapter.post(channel, {
+        blocks: [text('good grief'), buttons({ action: 'echo:form', label: 'Write' })],
+        dedupeKey: 'mistake',
+      });
+      const ana = chat.person('Ana');
+      // An assistant keeps whatever it has read, so there the message is deleted unread.
+      if (!subject.singleUserReason) {
+        await ana.press(
+          findOnly(await ana.waitForMessages(containsText('good grief')), 'good grief'),
+          'Write',
+        );
+        await ana.getOpenForm();
+      }
       await adapter.delete(mistake);
       await adapter.delete(mistake);
+      if (!subject.singleUserReason) {
+        await ana.submit({ words: 'after the deletion' });
+        await ana.waitForMessages(containsText('wrote after the deletion'));
+      }
       await adapter.post(channel, reply(text('good night')));
-      const remaining = await chat.person('Ana').waitForMessages(containsText('good night'));
+      const remaining = await ana.waitForMessages(containsText('good night'));
       expect(containsText('good grief')(remaining)).toBe(false);
       expect(await adapter.findByDedupeKey(channel, 'mistake')).toBeUndefined();
     });

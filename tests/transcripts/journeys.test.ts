@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest';
 import type { ProgressOverview } from '../../src/features/plan/api.ts';
 import { type Member, TestGroup } from '../support/group/index.ts';
-import { answerPost, answerQuestion, giveFeedback, play } from '../support/group/steps.ts';
+import { answerPost, answerQuestion, giveFeedback, play, startInterview } from '../support/group/steps.ts';
 import { IS_FULL_SWEEP } from '../support/runner/sweep.ts';
 
 /** The full sweep proves that the minutes which the clock otherwise skips change nothing. */
@@ -99,6 +99,43 @@ it('plays a booked pair', async () => {
   // Ben never gives his feedback.
   await group.advance({ days: 2 });
   await finishJourney('booked-pair', [ana, INTERVIEWED], [ben, INTERVIEWED]);
+});
+
+it('plays a panel that one interviewer leaves', async () => {
+  const group = await openGroup('slack');
+  const [ana, ben, eva] = [group.join('Ana'), group.join('Ben'), group.join('Eva')];
+  await startInterview(ana, 'payments', ben, eva);
+  await ana.say('Can a reader be charged twice?');
+  await eva.say('Never.');
+  await group.advance({ minutes: 6 });
+  await ben.press('Next topic');
+  await group.advance({ minutes: 6 });
+  await play(eva, 'More', 'Leave');
+  await play(ana, 'Next topic', 'More', 'End interview', 'End now');
+  await giveFeedback(ben, 'Your estimates were quick.');
+  await group.advance({ hours: 4 });
+  await eva.run('/mock history');
+  await giveFeedback(eva, 'You asked about double charges first.');
+  await ana.press('My debrief');
+  await finishJourney('panel', [ana, INTERVIEWED], [ben, INTERVIEWED], [eva, INTERVIEWED]);
+});
+
+it('plays a pair’s Amazon round', async () => {
+  const group = await openGroup('discord');
+  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
+  await startInterview(ana, 'round=amazon problem=chat', ben);
+  await ana.say('A customer asked for faster exports, but what they needed was an alert.');
+  await ben.press(/ guide$/);
+  await ben.choose('Ask a follow-up', 'situation');
+  await group.advance({ minutes: 12 });
+  await ben.press('Next story');
+  await group.advance({ minutes: 14 });
+  await ben.press('Start the design');
+  await group.advance({ minutes: 5 });
+  await play(ana, 'Next topic', 'More', 'End interview', 'End now');
+  await giveFeedback(ben, 'Your own part in each story was clear.');
+  await ana.press('My debrief');
+  await finishJourney('amazon-pair', [ana, INTERVIEWED], [ben, INTERVIEWED]);
 });
 
 it('plays a simulation and the leaderboard', async () => {

@@ -10,7 +10,7 @@ import { getCardAudience } from './card/posts.ts';
 import { getCardPosts, isInterviewOver, isTeamInterview } from './running/interview.ts';
 import type { InterviewParticipant } from './running/participants.ts';
 import type { InterviewContext, InterviewServices } from './services.ts';
-import type { InterviewRecord } from './store/interviews.ts';
+import type { InterviewRecord, SeatFilter } from './store/interviews.ts';
 
 export const createInterviewNotFoundError = () =>
   new UserError('That interview no longer exists. Use `/mock start` to start a new one.');
@@ -50,8 +50,11 @@ export function requireInterviewProblem({ state }: InterviewRecord): Problem {
 export const findOwnParticipant = async (
   id: number,
   { store, learner }: InterviewContext,
+  filter?: SeatFilter,
 ): Promise<InterviewParticipant | undefined> =>
-  (await store.interviews.listParticipants(id)).find((participant) => participant.learner === learner.id);
+  (await store.interviews.listParticipants(id, filter)).find(
+    (participant) => participant.learner === learner.id,
+  );
 
 /** Every member of the web app can read all of it, except for direct messages and private threads. A guest can't. */
 export const isOpenWebChannel = (
@@ -81,11 +84,12 @@ const NOT_PARTICIPANT_MESSAGE =
  *
  * @param isMove Whether the action changes the interview. A candidate who has left the channel keeps their own
  *   results, but cannot make moves in an interview with other people.
+ * @param includesFormer Whether an interviewer who has left still counts as one.
  */
 const createRolePolicy = (
   description: string,
   getDenialReason: (role: ViewerRole, interview: InterviewRecord) => string | false,
-  { isMove = false } = {},
+  { isMove = false, includesFormer = false } = {},
 ): AuthorizationPolicy<InterviewServices, Pick<ActionInteraction<InterviewIdArgs>, 'args'>> => ({
   audienceDescription: description,
   async check(interaction, context) {
@@ -93,7 +97,7 @@ const createRolePolicy = (
     const ownRole =
       interview.learner === context.learner.id
         ? 'candidate'
-        : (await findOwnParticipant(interview.id, context))?.role;
+        : (await findOwnParticipant(interview.id, context, { includesFormer }))?.role;
     const audience = getCardAudience(interview.channelRef, getCardPosts(interview.state));
     const denialReason =
       ownRole || isRequestFromChannel(audience, context)
@@ -183,10 +187,21 @@ export const referenceAnswerPolicy = createRolePolicy(
   (role, interview) => !isInterviewOver(interview.state) && denyNonParticipant(role),
 );
 
-export const feedbackPolicy = createRolePolicy('the interviewers', (role, { state }) => {
-  if (role !== 'interviewer') return 'Only the interviewers give feedback.';
-  return !isInterviewOver(state) && 'Feedback opens when the interview ends.';
-});
+const feedbackAuthorPolicy = createRolePolicy(
+  'the interviewers',
+  (role) => role !== 'interviewer' && 'Only the interviewers give feedback.',
+  { includesFormer: true },
+);
+
+export const feedbackPolicy: typeof feedbackAuthorPolicy = {
+  ...feedbackAuthorPolicy,
+  async check(interaction, context) {
+    await feedbackAuthorPolicy.check(interaction, context);
+    const { id, state } = await loadInterview(interaction.args.interviewId, context);
+    if (!isInterviewOver(state) && (await findOwnParticipant(id, context)))
+      throw new UserError('Feedback opens when the interview ends, or when you leave it.');
+  },
+};
 
 export const leaveInterviewPolicy = createRolePolicy(
   interviewerKitPolicy.audienceDescription,

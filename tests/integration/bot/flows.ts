@@ -118,7 +118,7 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await play(ben, 'Join as partner', 'Partner guide');
     await ana.fill('Answer', writtenAnswer);
     await ana.run('/mock end');
-    await ben.fill('Leave feedback', { feedback: PRIVATE_MARKER });
+    await ben.fill('Give feedback', { feedback: PRIVATE_MARKER });
     await ana.press('Assess my stories');
     await ana.choose('Choose all that your story shows', /./);
     await ana.run('/mock history');

@@ -69,9 +69,5 @@ export const linkAccounts = async (first: Member, second: Member): Promise<strin
 export const openUnit = (member: Member, unitId: string): Promise<string> =>
   member.run('/season').then(() => member.choose('Go to a unit', unitId));
 
-export async function giveFeedback(interviewer: Member, worked: string): Promise<string> {
-  // The form opens at once only if its draft is in memory.
-  if ((await interviewer.press('Give feedback')) !== 'Your feedback')
-    await interviewer.press(/^(Give|Your) feedback$/);
-  return interviewer.submit({ hire: 'yes', worked });
-}
+export const giveFeedback = (interviewer: Member, worked: string): Promise<string> =>
+  interviewer.fill('Give feedback', { hire: 'yes', worked });

@@ -9,6 +9,7 @@ import { AMAZON_ROUND, formatThreadSubject, listToldStories, updateAmazonPart } 
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
 import { assertThreadIsFree, findListeningLimit } from '../card/thread.ts';
+import { getRoundKey } from '../credit/round.ts';
 import { buildOpeningBlocks, createInterview, requireChosenProblem } from '../preparation/start.ts';
 import { warmUpMatching } from '../reading/index.ts';
 import { isTeamInterview } from '../running/interview.ts';
@@ -50,7 +51,7 @@ export async function startDesignIfReached(
       stories: { roundId: id, areAllTold: partner !== undefined || toldCount === state.plan.length },
       interviewers,
       isLedByAssistant,
-      listeningLimit: undefined,
+      listeningLimit: state.listeningLimit,
     },
     context,
   );
@@ -58,6 +59,12 @@ export async function startDesignIfReached(
     throw new UserError(
       'The candidate has another interview in progress. End it from `/mock history`, and then start the design.',
     );
+  // The stories keep only one person's feedback, so panelists who left during them use the design's form.
+  const lastPartner = partner ?? round.formerPartner;
+  if (lastPartner)
+    for (const { learner: other, role } of await store.attendance.listByRound(getRoundKey(round)))
+      if (role === 'interviewer' && other !== lastPartner.learner && !interviewers.includes(other))
+        await store.interviews.saveFormerInterviewer(record.id, other, now());
   // A direct message can have a listener without having a thread.
   if ((await store.threads.getOwner(channelRef))?.subject === formatThreadSubject(id))
     await store.threads.assign(channelRef, {

@@ -76,6 +76,11 @@ export const storyFeedbackPolicy: typeof roundPartnerPolicy = {
   ...roundPartnerPolicy,
   async check(interaction, context) {
     const round = await loadRound(interaction, context);
+    if (round.formerPartner?.learner === context.learner.id) {
+      // The candidate may have gone on in a direct message, which nobody else can read.
+      if (!round.channelRef.isDirect) await assertCanReadChannel(round.channelRef, context);
+      return;
+    }
     if (round.state.amazon && getRoundRole(round, context) && round.partner?.learner !== context.learner.id)
       throw new UserError(
         'Only the interviewer who joined first can leave feedback on the stories. Share yours in the thread.',

@@ -30,8 +30,10 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
-import { recordFeedback, recordStart } from '../credit/actions.ts';
+import { recordPresence } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { loadWholeRound } from '../credit/round.ts';
+import { announceFeedback, UNANNOUNCED_NOTE } from '../feedback/announce.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
@@ -126,12 +128,17 @@ export async function startBehavioralRound(
     : { opening: buildOpeningBlocks({ state, channelRef }, listeningLimit, partner !== undefined) };
   const round = await store.transaction(async () => {
     const created = await store.behavioralRounds.create(
-      { learner: learner.id, channelRef, state: { ...state, cardPosts, otherInterviewers }, at: now },
+      {
+        learner: learner.id,
+        channelRef,
+        state: { ...state, cardPosts, otherInterviewers, listeningLimit },
+        at: now,
+      },
       eventKey,
     );
     await claimThread(created, context, formatThreadSubject(created.id));
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
-    await recordStart(created, context);
+    await recordPresence(created, context);
     for (const { id } of await store.behavioralRounds.listActive(learner.id))
       if (id !== created.id) await closeRound(id, context);
     return created;
@@ -275,23 +282,23 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
   'star-feedback': {
     policy: storyFeedbackPolicy,
     ackMode: 'form',
-    isResultPublic: true,
     form: ({ args }) => buildFeedbackForm(args.roundId),
     async run(interaction, context) {
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
+      const round = await loadRound(interaction, context);
       await context.store.transaction(async () => {
-        const round = await loadRound(interaction, context);
         await context.store.behavioralRounds.saveFeedback(round.id, feedback);
-        await recordFeedback(round, context);
+        await recordPresence(round, context);
         await concludeIfOver(round, context);
       });
       await syncCard(createRoundCardSource(interaction.args.roundId, context), context);
-      return reply(
-        text(
-          `**${formatRequesterName(context)}** left feedback. It is in the candidate’s private self-assessment.`,
-        ),
+      const isAnnounced =
+        !(await loadWholeRound(round, context)).isOver || (await announceFeedback(round, context));
+      return privateReply(
+        text('Your feedback is saved, and only the candidate can read it.'),
+        ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
       );
     },
   },

@@ -2,6 +2,7 @@
 
 import { getElementOrThrow, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { sortBy } from 'es-toolkit/array';
+import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { UserError } from '../../../chat/user-error.ts';
 import { FREQUENCY_SCORES, scoreFrequency } from '../../../content/frequency.ts';
 import type { InterviewLevel, ProblemChoice } from '../../../content/problems/index.ts';
@@ -84,6 +85,8 @@ export interface BehavioralRoundState {
   readonly otherInterviewers?: readonly number[] | undefined;
   /** Set once the candidate has chosen to continue without their partner. */
   readonly isSolo?: true;
+  /** What kept the bot from hearing the round when it started. The opening of a team's design depends on it. */
+  readonly listeningLimit?: ListeningLimit | undefined;
   readonly isEnded?: true;
   /** When it ended, if no move ended it. */
   readonly closedAt?: number;

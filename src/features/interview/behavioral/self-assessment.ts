@@ -75,7 +75,12 @@ export function buildFeedbackBlocks(round: BehavioralRound, page: number): Messa
   if (!story?.feedback) return undefined;
   const action = behavioralActions['star-summary'].id({ roundId: round.id, page, view: 'checklist' });
   const links = buildPageLinks(round, page, { action, label: 'Compare with an example', style: 'primary' });
-  return [heading(formatStoryTitle(story, page)), text(formatFeedback(story.feedback)), ...links];
+  return [
+    ...(page === 0 ? buildPartnerFeedback(round) : []),
+    heading(formatStoryTitle(story, page)),
+    text(formatFeedback(story.feedback)),
+    ...links,
+  ];
 }
 
 /** Shows one story per page, with the example and the checklist. */
@@ -87,7 +92,8 @@ export function buildSelfAssessmentBlocks(round: BehavioralRound, page: number):
   return [...(page === 0 ? buildPartnerFeedback(round) : []), ...blocks, ...buildPageLinks(round, page)];
 }
 
-export function buildPartnerFeedback({ partner }: BehavioralRound): MessageBlock[] {
+export function buildPartnerFeedback(round: BehavioralRound): MessageBlock[] {
+  const partner = round.partner ?? round.formerPartner;
   if (!partner?.feedback) return [];
   const name = escapeDisplayName(disambiguateName({ id: partner.learner, name: partner.name }));
   return [text(`**Feedback from ${name}**\n${formatBlockquote(escapeDisplayName(partner.feedback))}`)];

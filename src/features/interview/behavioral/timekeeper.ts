@@ -4,6 +4,7 @@ import type { Outbox } from '../../../chat/adapter.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
+import { settleAll } from '../../../lib/settle.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
@@ -14,10 +15,7 @@ import { buildEndBlocks, describeStoryTime } from './views.ts';
 
 export async function tickBehavioralRounds(services: InterviewServices): Promise<void> {
   const rounds = await services.store.behavioralRounds.listActive();
-  // One missing thread must not hold up the other rounds.
-  const results = await Promise.allSettled(rounds.map((round) => tickRound(round, services)));
-  const failure = results.find((result) => result.status === 'rejected');
-  if (failure) throw failure.reason;
+  await settleAll(rounds.map((round) => tickRound(round, services)));
 }
 
 async function tickRound(round: BehavioralRound, services: InterviewServices): Promise<void> {

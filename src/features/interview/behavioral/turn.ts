@@ -3,6 +3,7 @@
 import { type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
+  buttons,
   EMPTY_REPLY,
   type MessageBlock,
   markChatOnly,
@@ -38,7 +39,13 @@ import {
   formatCurrentPrompt,
   LISTENING_TEXT,
 } from './state-machine.ts';
-import { buildEndBlocks, buildEndConfirmation, buildPartnerGuide, buildRoundButtons } from './views.ts';
+import {
+  buildEndBlocks,
+  buildEndConfirmation,
+  buildPartnerGuide,
+  buildRoundButtons,
+  createStoryFeedbackButton,
+} from './views.ts';
 
 /** How long a language model waits for another message before it responds to a typed one. */
 const REPLY_DELAY_MS = 6000;
@@ -141,14 +148,26 @@ export async function leaveRound(before: BehavioralRound, context: InterviewCont
     ...(await buildMentionBlocks(candidate, channelRef, context)),
     text(`**${escapeDisplayName(disambiguateName(context.learner))}** has left the round.`),
   ];
-  if (await context.store.behavioralRounds.leavePanel(id, context.learner.id))
-    blocks.push(...(await syncCard(createRoundCardSource(id, context), context)));
+  const hasPanel = await context.store.behavioralRounds.leavePanel(id, context.learner.id);
+  if (hasPanel) blocks.push(...(await syncCard(createRoundCardSource(id, context), context)));
   else {
-    const { round, replyText } = await saveMove(id, { type: 'solo' }, context);
+    const { round, replyText } = await context.store.transaction(async () => {
+      const saved = await saveMove(id, { type: 'solo' }, context);
+      // Going solo removes the partner, but one who leaves by choice may still give feedback.
+      await context.store.behavioralRounds.addPartner(id, context.learner.id, context.now());
+      return saved;
+    });
     blocks.push(...(await presentMove(round, replyText, context)));
   }
   await postInInterviewThread(before, { blocks, dedupeKey: `left-${id}-${context.learner.id}` }, context);
-  return privateReply(text('You have left the round.'));
+  return hasPanel
+    ? privateReply(
+        text('You have left the round. Once the design starts, `/mock history` has your feedback form.'),
+      )
+    : privateReply(
+        text('You have left the round. How were the stories that you heard?'),
+        buttons({ ...createStoryFeedbackButton(id), style: 'primary' }),
+      );
 }
 
 export function askToEndRound(round: BehavioralRound, { now, chatEvent }: InterviewContext): Reply {

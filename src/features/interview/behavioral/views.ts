@@ -210,21 +210,18 @@ export function buildRoundButtons(round: BehavioralRound): MessageBlock[] {
   ];
 }
 
+export const createStoryFeedbackButton = (roundId: number): Button => ({
+  action: behavioralActions['star-feedback'].id({ roundId }),
+  label: 'Give feedback',
+});
+
 export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound): MessageBlock[] {
   const label = state.modelNotice && !partner ? 'See my feedback' : 'Assess my stories';
   return [
     footnote('Only the candidate can see the assessment, now or in their interview history.'),
     buttons(
       { action: behavioralActions['star-summary'].id({ roundId }), label, role: 'chat-only' },
-      ...(partner
-        ? [
-            {
-              action: behavioralActions['star-feedback'].id({ roundId }),
-              label: 'Leave feedback',
-              role: 'interviewer-only' as const,
-            },
-          ]
-        : []),
+      ...(partner ? [{ ...createStoryFeedbackButton(roundId), role: 'interviewer-only' as const }] : []),
       createContinueButton(),
     ),
   ];

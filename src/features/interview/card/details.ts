@@ -17,6 +17,7 @@ import { buildVerdictBlocks, ORIGIN_LABELS } from '../../design/index.ts';
 import { findOwnParticipant, loadInterview, requireInterviewProblem } from '../access.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import { findLatestSubmission, isVerdictHeld } from '../design/task.ts';
+import { prepareFeedbackForms } from '../feedback/form.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -47,6 +48,7 @@ export async function buildTeamStatusBlocks(
   const team = await loadTeamInterview(record, requireInterviewProblem(record), context);
   const participant = await findOwnParticipant(id, context);
   const role = record.learner === context.learner.id ? 'candidate' : (participant?.role ?? 'onlooker');
+  if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
   const create = createButtonFactory(id);
   const retry = {
     action: mockInterviewActions.again.id({ problemId: state.problem }),
@@ -75,7 +77,8 @@ export async function buildTeamStatusBlocks(
     ...uniqBy(controls, ({ action }) => action).filter(({ action }) =>
       OFFERED_ACTIONS[role](splitActionId(action).name),
     ),
-    ...createBrowserButtons(`interviews/${id}`, context),
+    // A browser can't show that someone who hasn't joined is in the channel.
+    ...(role === 'onlooker' ? [] : createBrowserButtons(`interviews/${id}`, context)),
   );
   const canLead = role !== 'observer' && role !== 'onlooker';
   const agenda = canLead

@@ -20,9 +20,12 @@ import { mockInterviewActions } from '../actions.ts';
 import { formatGivens } from '../conversation/facts.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
 import { findLatestSubmission, isVerdictHeld, summarizeVerdict } from '../design/task.ts';
+import { buildDrawingAdvice, type DrawingPlace } from '../drawing/advice.ts';
 import { loadInterviewDrawing } from '../drawing/load.ts';
 import {
   getSectionId,
+  getTopic,
+  getTopicTitle,
   INTERVIEW_DURATION_MS,
   LEVEL_NAMES,
   listTopicIds,
@@ -47,11 +50,10 @@ import {
   createButtonFactory,
   createDesignButton,
   createNextButton,
-  WHITEBOARD_HINT,
 } from '../views/interview.ts';
 import { buildMentionBlocks } from './invitation.ts';
 import { buildCardButtons, type CardSource } from './live-card.ts';
-import type { Card } from './posts.ts';
+import type { Card, CardCue } from './posts.ts';
 
 type StoreServices = Pick<InterviewServices, 'store'>;
 
@@ -60,6 +62,8 @@ export interface TeamInterview extends InterviewRecord {
   readonly candidate: { readonly learner: number; readonly name: string };
   readonly interviewers: readonly InterviewParticipant[];
   readonly observers: readonly InterviewParticipant[];
+  /** The interviewers, including those who have left. */
+  readonly feedbackAuthors: readonly InterviewParticipant[];
 }
 
 export async function loadTeamInterview(
@@ -67,13 +71,17 @@ export async function loadTeamInterview(
   problem: Problem,
   services: StoreServices,
 ): Promise<TeamInterview> {
-  const { candidate, participants } = await loadInterviewDisplayNames(record, services);
+  const { candidate, participants } = await loadInterviewDisplayNames(record, services, {
+    includesFormer: true,
+  });
+  const [observers, feedbackAuthors] = partition(participants, ({ role }) => role === 'observer');
   return {
     ...record,
     problem,
     candidate: { learner: record.learner, name: candidate },
-    interviewers: participants.filter(({ role }) => role !== 'observer'),
-    observers: participants.filter(({ role }) => role === 'observer'),
+    interviewers: feedbackAuthors.filter(({ hasLeft }) => !hasLeft),
+    observers,
+    feedbackAuthors,
   };
 }
 
@@ -107,14 +115,18 @@ export const buildTeamOpening = (
   level: InterviewState['level'],
   problem: Problem,
   limit: ListeningLimit | undefined,
-  minutes = INTERVIEW_DURATION_MS / MINUTE_MS,
+  place: DrawingPlace,
+  amazonDesignMinutes?: number,
 ): MessageBlock[] => [
   markChatOnly(heading(problem.title)),
   text(problem.prompt),
   footnote(
-    `This ${LEVEL_NAMES[level]} interview takes ${minutes} minutes. Talk here or on a call. Afterward, the candidate gets feedback in private.${limit ? ` ${limit.reason}` : ''}`,
+    // The stories of an Amazon round have had their own opening.
+    amazonDesignMinutes
+      ? `The design takes ${amazonDesignMinutes} minutes. Afterward, the candidate gets feedback on both parts in private.`
+      : `This ${LEVEL_NAMES[level]} interview takes ${INTERVIEW_DURATION_MS / MINUTE_MS} minutes. Talk here or on a call. Afterward, the candidate gets feedback in private.${limit ? ` ${limit.reason}` : ''}`,
   ),
-  WHITEBOARD_HINT,
+  buildDrawingAdvice({ isTeam: true, limit }, place),
 ];
 
 const formatNames = (...people: readonly { readonly name: string }[]): string =>
@@ -195,7 +207,7 @@ export function listTeamControls(team: TeamInterview): Button[] {
     ],
     over: [
       state.feedbackStage !== 'closed' &&
-        interviewers.some(owesFeedback) &&
+        team.feedbackAuthors.some(owesFeedback) &&
         create('feedback', 'Give feedback'),
       create('card', 'My debrief'),
       interviewers.length > 0 && {
@@ -220,6 +232,23 @@ function describeTime(state: InterviewState): string {
   return `This section ends at ${formatTimeTag(clock.since + getTimeLeft(clock, clock.since).sectionMs)}.`;
 }
 
+/** Each cue has the heading of its own topic, because it may be posted late. A fact has no topic. */
+function listCardCues({ state, problem }: TeamInterview): CardCue[] {
+  const topicIds = listTopicIds(state);
+  const cues = (state.postedCues ?? []).map((cue) => ({
+    ...cue,
+    topic: topicIds.find((topic) => cue.id.startsWith(`${topic}.`)),
+  }));
+  const firstAfterRequirements = cues.find(({ topic }) => topic && topic !== 'clarify');
+  return cues.map((cue) => {
+    const needsGivens = cue === firstAfterRequirements || cue.id === 'estimate.question';
+    return {
+      heading: cue.topic && SECTIONS[getSectionId({ ...state, topic: cue.topic })].title,
+      blocks: [...(needsGivens ? formatGivens(state, problem) : []), cue.text].map(text),
+    };
+  });
+}
+
 async function buildSectionCard(team: TeamInterview, services: StoreServices): Promise<Card> {
   const { state, problem, candidate, interviewers, observers, channelRef } = team;
   const {
@@ -230,7 +259,6 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   const { downtimeMs } = clock;
   const section = getSectionId(state);
   const leftSections = Object.keys(clock.remainingMs ?? {});
-  const needsGivens = section === 'estimate' || (leftSections.length === 1 && leftSections[0] === 'clarify');
   const isFirst = section === 'clarify' && leftSections.length === 0 && !isTimeUp(state);
   const latest = submissions.at(-1);
   const isNews = latest && getSectionId({ ...state, topic: latest.topic }) === section;
@@ -247,24 +275,23 @@ async function buildSectionCard(team: TeamInterview, services: StoreServices): P
   const firstMove = isFirst
     ? '\nIf you’re an interviewer, press **Interviewer guide** to see what to ask.'
     : '';
-  const content = [
-    ...(needsGivens ? formatGivens(state, problem).map(text) : []),
-    ...(verdict
-      ? [buildJudgeText(awaiting.kind === 'prediction' ? awaiting.question : summarizeVerdict(verdict))]
-      : []),
-  ];
+  const askedIds = (state.postedCues ?? []).flatMap(({ id }) => (id.endsWith('.question') ? id : []));
+  const isReturn = askedIds.slice(0, -1).includes(`${topic}.question`);
   return {
-    section: `${section} ${submissions.length}${isVerdictHeld(state) ? ' held' : ''}`,
+    section: `verdict ${submissions.length}${isVerdictHeld(state) ? ' held' : ''}`,
     topic,
     alert: isTimeUp(state) ? clock.announcedLimit : downtimeMs > 0 ? String(downtimeMs) : undefined,
-    summary: [text(`**${SECTIONS[section].title}**`), ...(isTimeUp(state) ? [] : content)],
-    cues: state.postedCues?.map((cue) => text(cue.text)),
+    summary: verdict
+      ? [buildJudgeText(awaiting.kind === 'prediction' ? awaiting.question : summarizeVerdict(verdict))]
+      : [],
+    cues: listCardCues(team),
     status: [
       ...(await buildMentionBlocks(
         isFirst ? [candidate, ...interviewers, ...observers] : isTimeUp(state) ? interviewers : [],
         channelRef,
         services,
       )),
+      ...(isReturn ? [text(`Back to: **${getTopicTitle(getTopic(problem, topic))}**`)] : []),
       ...(notes.length > 0 ? [text(notes.join(' '))] : []),
       markChatOnly(
         text(
@@ -281,12 +308,12 @@ async function buildClosingCard(team: TeamInterview, services: StoreServices): P
   const {
     state: { clock, feedbackStage },
     candidate,
-    interviewers,
+    feedbackAuthors,
     channelRef,
   } = team;
   const { drawing, attachmentUrls } = await loadInterviewDrawing(team, { store: services.store });
   const hasDrawing = !isDrawingEmpty(drawing) || attachmentUrls.length > 0;
-  const [owing, authors] = partition(interviewers, owesFeedback);
+  const [owing, authors] = partition(feedbackAuthors, owesFeedback);
   // A comment is from version 3.0, and so is no news.
   const arrivalTimes = authors.flatMap(({ feedback }) => (feedback && !feedback.comment ? feedback.at : []));
   const hasLapsed = feedbackStage === 'closed' && owing.length > 0;

@@ -6,10 +6,10 @@
 import { hash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Outbox } from '../../../chat/adapter.ts';
-import { type Button, buttons, type ChannelRef, footnote, type MessageBlock } from '../../../chat/index.ts';
+import { type Button, buttons, type ChannelRef, type MessageBlock, text } from '../../../chat/index.ts';
 import { createKeyedQueue } from '../../../chat/ordering.ts';
 import type { InterviewServices } from '../services.ts';
-import type { Card, CardMessage, CardPosts } from './posts.ts';
+import type { Card, CardCue, CardMessage, CardPosts, PostedCard } from './posts.ts';
 
 interface CardSnapshot {
   readonly channelRef: ChannelRef;
@@ -34,8 +34,6 @@ type CardServices = Pick<InterviewServices, 'outbox' | 'cluster'>;
 const MAX_BUTTONS = 5;
 /** A message that can't be edited this many times in a row has probably been deleted. */
 const MAX_FAILED_EDITS = 3;
-/** A message can't be empty. */
-const MOVED_NOTE = footnote('The controls have moved to a newer message.');
 const LEASE_POLL_MS = 200;
 const MAX_LEASE_POLLS = 150;
 
@@ -47,8 +45,16 @@ export const buildCardButtons = (controls: readonly Button[], moreAction: string
     role: 'more',
   });
 
+/** Lists the blocks of a card that has to stand alone in a reply, with only its latest cue. */
 export const listCardBlocks = (card: Card | undefined): MessageBlock[] =>
-  card ? [...card.summary, ...card.status] : [];
+  card ? [...card.summary, ...listCueBlocks(card.cues?.slice(-1) ?? [], 0), ...card.status] : [];
+
+/** Lists the cues from index `start` on, with a heading wherever that changes. */
+const listCueBlocks = (cues: readonly CardCue[], start: number): MessageBlock[] =>
+  cues.slice(start).flatMap(({ heading, blocks }, i) => {
+    const lastHeading = cues.slice(0, start + i).findLast((cue) => cue.heading)?.heading;
+    return heading && heading !== lastHeading ? [text(`**${heading}**`), ...blocks] : blocks;
+  });
 
 export const hashBlocks = (blocks: readonly MessageBlock[]): string =>
   hash('sha256', JSON.stringify(blocks)).slice(0, 12);
@@ -86,94 +92,112 @@ async function updateMessages(
   posts: CardPosts,
   outbox: Outbox,
 ): Promise<void> {
-  let { live, count = 0, cueCount = 0, retiring = [] } = posts;
-  const getDedupeKey = () => `${source.key}-${count}`;
-  const getPosts = () => ({ ...posts, count, cueCount, retiring, live });
-  const addOpening = (hasOpening: boolean, blocks: readonly MessageBlock[]) => [
-    ...((hasOpening && posts.opening) || []),
-    ...blocks,
-  ];
-
-  if (live && live.messageId === undefined) {
-    const found = await outbox.findByDedupeKey(live.channelRef, getDedupeKey());
-    live = found && { ...live, messageId: found.messageId };
-    if (found) count++;
-    cueCount += live?.cueCount ?? 0;
+  if (posts.live && posts.live.messageId === undefined) {
+    const found = await outbox.findByDedupeKey(posts.live.channelRef, getDedupeKey(source, posts));
+    posts = found ? confirmPost(posts, posts.live, found.messageId) : { ...posts, live: undefined };
     // An edit removes the key, so the message could not be found a second time.
-    await source.save(getPosts());
+    await source.save(posts);
   }
-  const hasMoved = live !== undefined && live.channelRef.thread !== channelRef.thread;
-  const hasOldCues = Boolean(live?.cueCount) && live?.topic !== card?.topic;
-  const isSameCard =
-    card &&
-    live &&
-    card.section === live.section &&
-    (card.alert ?? live.alert) === live.alert &&
-    !hasMoved &&
-    !hasOldCues;
-  const newCues = card?.cues?.slice(cueCount) ?? [];
-  if (live?.messageId !== undefined) {
-    const message = { ...live, messageId: live.messageId };
-    live = undefined;
-    if (isSameCard && newCues.length === 0) {
-      const shown = message.cueCount ? continueCard(card, message.summary, message.hasOpening) : card;
-      const edited = await editMessage(
-        message,
-        addOpening(message.hasOpening, listCardBlocks(shown)),
-        outbox,
-      );
-      // A card that can't be edited is replaced, so that deleting it doesn't take the controls away.
-      if (!edited.failedEditCount) live = { ...edited, alert: card.alert, summary: shown.summary };
-    }
-    if (!live)
-      retiring = [...retiring, { ...message, summary: addOpening(message.hasOpening, message.summary) }];
+  posts = await editOrRetireLiveCard(posts, card, channelRef, outbox);
+  if (card && !posts.live) {
+    const planned = planPost(posts, card, channelRef);
+    const blocks = listLiveBlocks(posts, planned, card);
+    const live = { ...planned, contentHash: hashBlocks(blocks) };
+    // Saving first lets the next call look for the message, if this one never learns whether it arrived.
+    await source.save({ ...posts, live });
+    const { messageId } = await outbox.post(channelRef, { blocks, dedupeKey: getDedupeKey(source, posts) });
+    posts = confirmPost(posts, live, messageId);
   }
-  if (card && !live) {
-    const hasOpening = count === 0 || hasMoved;
-    const shown =
-      newCues.length > 0
-        ? continueCard(card, [...(isSameCard ? [] : card.summary), ...newCues], hasOpening)
-        : card;
-    const { section, topic, alert, summary } = shown;
-    const blocks = addOpening(hasOpening, listCardBlocks(shown));
-    live = {
-      channelRef,
-      section,
-      topic,
-      alert,
-      summary,
-      hasOpening,
-      cueCount: newCues.length,
-      contentHash: hashBlocks(blocks),
-    };
-    await source.save(getPosts());
-    const { messageId } = await outbox.post(channelRef, { blocks, dedupeKey: getDedupeKey() });
-    live = { ...live, messageId };
-    count++;
-    cueCount += newCues.length;
-  }
-
+  // The old controls go last, so that the thread is never without any.
   const retired = await Promise.all(
-    retiring.map((message) =>
-      editMessage(message, message.summary.length > 0 ? message.summary : [MOVED_NOTE], outbox),
-    ),
+    (posts.retiring ?? []).map((message) => editMessage(message, message.summary, outbox)),
   );
-  retiring = retired.filter(({ failedEditCount }) => failedEditCount);
   const updated = {
-    ...getPosts(),
+    ...posts,
+    retiring: retired.filter(({ failedEditCount }) => failedEditCount),
     invitation: posts.invitation && (await editMessage(posts.invitation, invitation, outbox)),
   };
   if (JSON.stringify(updated) !== JSON.stringify(stored)) await source.save(updated);
 }
 
-/** A card that only continues the conversation notifies nobody again. */
-const continueCard = (card: Card, summary: Card['summary'], isFirst: boolean): Card => ({
-  ...card,
-  summary,
-  status: card.status.filter(({ kind }) => isFirst || kind !== 'mention'),
+const getDedupeKey = ({ key }: CardSource, { count = 0 }: CardPosts): string => `${key}-${count}`;
+
+const confirmPost = (posts: CardPosts, live: PostedCard, messageId: string): CardPosts => ({
+  ...posts,
+  live: { ...live, messageId },
+  count: (posts.count ?? 0) + 1,
+  cueCount: (posts.cueCount ?? 0) + (live.cueCount ?? 0),
 });
 
-/** Edits a message unless it already has these blocks. It counts a failure, and gives up on the blocks after too many. */
+const countNewCues = ({ cues = [] }: Card, { cueCount = 0 }: CardPosts): number =>
+  cues.slice(cueCount).length;
+
+/** An alert that has passed is no news. */
+const hasNews = (card: Card, shown: CardPosts['previous']): boolean =>
+  card.section !== shown?.section || (card.alert !== undefined && card.alert !== shown.alert);
+
+/** Lists what stays in a message once its controls have moved. */
+const listLastingBlocks = ({ opening = [] }: CardPosts, { hasOpening, summary }: PostedCard) =>
+  hasOpening ? [...opening, ...summary] : summary;
+
+const listLiveBlocks = (posts: CardPosts, live: PostedCard, { status }: Card): MessageBlock[] => [
+  ...listLastingBlocks(posts, live),
+  ...status.filter(({ kind }) => !live.isSilent || kind !== 'mention'),
+];
+
+/** Brings the live card up to date where it is, or else adds it to those that are retiring. */
+async function editOrRetireLiveCard(
+  posts: CardPosts,
+  card: Card | undefined,
+  { thread }: ChannelRef,
+  outbox: Outbox,
+): Promise<CardPosts> {
+  if (posts.live?.messageId === undefined) return posts;
+  const live = { ...posts.live, messageId: posts.live.messageId };
+  const { channelRef, section, alert, topic } = live;
+  const staysInPlace =
+    card &&
+    channelRef.thread === thread &&
+    card.topic === topic &&
+    !hasNews(card, live) &&
+    countNewCues(card, posts) === 0;
+  if (staysInPlace) {
+    const edited = await editMessage(live, listLiveBlocks(posts, live, card), outbox);
+    // A card that can't be edited is replaced, so that deleting it doesn't take the controls away.
+    if (!edited.failedEditCount) return { ...posts, live: { ...edited, alert: card.alert } };
+  }
+  return {
+    ...posts,
+    live: undefined,
+    previous: { channelRef, section, alert },
+    retiring: [...(posts.retiring ?? []), { ...live, summary: listLastingBlocks(posts, live) }],
+  };
+}
+
+/** Describes the next message, which says only what its thread doesn't have yet. */
+function planPost(posts: CardPosts, card: Card, channelRef: ChannelRef): PostedCard {
+  const { previous, count = 0, cueCount = 0 } = posts;
+  const { section, topic, alert, cues = [] } = card;
+  const hasOpening = previous ? previous.channelRef.thread !== channelRef.thread : count === 0;
+  return {
+    channelRef,
+    section,
+    topic,
+    alert,
+    hasOpening,
+    isSilent: !hasOpening && !hasNews(card, previous),
+    summary: [
+      ...(hasOpening || section !== previous?.section ? card.summary : []),
+      ...listCueBlocks(cues, hasOpening ? 0 : cueCount),
+    ],
+    cueCount: countNewCues(card, posts),
+  };
+}
+
+/**
+ * Edits a message unless it already has these blocks, and deletes it if there are none. It counts a failure, and gives
+ * up on the blocks after too many.
+ */
 async function editMessage<Message extends CardMessage>(
   message: Message,
   blocks: readonly MessageBlock[],
@@ -182,8 +206,9 @@ async function editMessage<Message extends CardMessage>(
   const contentHash = hashBlocks(blocks);
   if (contentHash === message.contentHash) return message;
   try {
+    if (blocks.length === 0) await outbox.delete(message);
     // On Slack, removing the key also erases the nonce that keeps an unconfirmed reply from being sent again.
-    await outbox.edit(message, { blocks, ...(!message.isReply && { dedupeKey: '' }) });
+    else await outbox.edit(message, { blocks, ...(!message.isReply && { dedupeKey: '' }) });
   } catch {
     const failedEditCount = (message.failedEditCount ?? 0) + 1;
     if (failedEditCount < MAX_FAILED_EDITS) return { ...message, failedEditCount };

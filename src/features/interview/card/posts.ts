@@ -2,22 +2,29 @@
 
 import type { ChannelRef, MessageBlock } from '../../../chat/index.ts';
 
+/** Something that an interviewer has said with a press. */
+export interface CardCue {
+  /** It is shown only if it differs from the last heading in the thread. */
+  readonly heading?: string | undefined;
+  readonly blocks: readonly MessageBlock[];
+}
+
+/**
+ * A card is what is being said, followed by the controls. It is posted again if it has a new section, topic, alert or
+ * cue, so that the controls follow the conversation. Any other change is an edit.
+ */
 export interface Card {
-  /** The card is posted again when this changes. Any other change is an edit. */
+  /** Identifies the summary, which is said once each time that this changes. */
   readonly section: string;
-  /** A new value also posts the card again, because an edit notifies nobody. */
+  /** Identifies news for the people whom the status mentions, because an edit notifies nobody. */
   readonly alert?: string | undefined;
-  /** A card that shows cues is also posted again when this changes, because they belong to the earlier topic. */
   readonly topic?: string | undefined;
-  /** What remains of the card once it is retired. It is stored, so it must name nobody. */
+  /** It stays in the thread and is stored, so it must name nobody. */
   readonly summary: readonly MessageBlock[];
-  /** The people, the time and the controls. */
+  /** Every cue so far, oldest first. Each is said once, and stays in the thread. */
+  readonly cues?: readonly CardCue[] | undefined;
+  /** The people, the time and the controls. Only the live card has them. */
   readonly status: readonly MessageBlock[];
-  /**
-   * Everything that interviewers have posted from their guides so far. New ones lead a new card, so that each is posted
-   * once, and the controls follow the conversation.
-   */
-  readonly cues?: readonly MessageBlock[] | undefined;
 }
 
 export interface CardMessage {
@@ -30,10 +37,13 @@ export interface CardMessage {
   readonly isReply?: boolean;
 }
 
-interface PostedCard extends Omit<CardMessage, 'messageId'>, Omit<Card, 'status' | 'cues'> {
+/** Its `summary` is all that this message said, including cues. */
+export interface PostedCard extends Omit<CardMessage, 'messageId'>, Omit<Card, 'status' | 'cues'> {
   /** It is absent until the platform has confirmed the post. */
   readonly messageId?: string;
   readonly hasOpening: boolean;
+  /** Whether it only continues the conversation, and so leaves out the mentions. */
+  readonly isSilent?: boolean;
   /** The number of cues in its summary. */
   readonly cueCount?: number;
 }
@@ -47,7 +57,9 @@ export interface CardPosts {
   /** The number of cues in those cards. */
   readonly cueCount?: number;
   readonly live?: PostedCard | undefined;
-  /** The messages whose buttons have yet to be removed. */
+  /** The last card that was retired, which the next one must not repeat. */
+  readonly previous?: Pick<PostedCard, 'channelRef' | 'section' | 'alert'>;
+  /** The messages whose buttons have yet to be removed. One with an empty summary is deleted. */
   readonly retiring?: readonly (CardMessage & Pick<Card, 'summary'>)[];
   readonly invitation?: CardMessage | undefined;
 }

@@ -106,10 +106,11 @@ function buildCard(
       summary: [text(`That’s the end of the ${nameRound(state).noun}.`)],
       status: [...people, ...buildEndBlocks(round)],
     };
+  const section = `${state.step} ${getCurrentStory(state).phase}`;
   const summary = [text(formatCurrentPrompt(state))];
   if (!partner)
     return {
-      section: 'opening',
+      section,
       summary,
       status: [
         ...buildRoundButtons(round),
@@ -117,7 +118,9 @@ function buildCard(
       ],
     };
   return {
-    section: `${state.step} ${getCurrentStory(state).phase}`,
+    section,
+    // A partner who joins late is announced below the question, which has already been asked.
+    alert: people.some(({ kind }) => kind === 'mention') ? 'partner' : undefined,
     summary,
     status: [
       ...people,

@@ -125,7 +125,9 @@ export async function exportInterviewTranscript(
 ): Promise<Reply> {
   const interview = await loadInterview(interaction.args.interviewId, context);
   const { id, at, state } = interview;
-  const { candidate, participants } = await loadInterviewDisplayNames(interview, context);
+  const { candidate, participants } = await loadInterviewDisplayNames(interview, context, {
+    includesFormer: true,
+  });
   const names = new Map(participants.map((participant) => [participant.learner, participant.name]));
   const lines = await context.store.interviews.getTranscript(id);
   let messageNumber = 0;

@@ -1,21 +1,27 @@
 /** Handles the buttons that show a drawing, compare it with the model answer or take it to the judge. */
 
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
-import { buildBrowserBlocks, canOpenInBrowser } from '../../../bot/links.ts';
-import { footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { buildBrowserBlocks } from '../../../bot/links.ts';
+import { privateReply, type Reply, text } from '../../../chat/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
-import { type Drawing, isDrawingEmpty } from '../../../lib/drawing.ts';
+import type { Drawing } from '../../../lib/drawing.ts';
 import { buildImportReply, requireUnlockedTarget } from '../../design/index.ts';
-import { loadFinishedInterview, loadInterview, requireInterviewProblem } from '../access.ts';
+import {
+  findOwnParticipant,
+  loadFinishedInterview,
+  loadInterview,
+  requireInterviewProblem,
+} from '../access.ts';
 import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { findListeningLimit, NO_THREAD_LIMIT } from '../card/thread.ts';
+import { buildDrawingAdvice } from '../drawing/advice.ts';
 import { loadDraftDrawing, loadInterviewDrawing } from '../drawing/load.ts';
 import { buildAttachmentLinks, buildDrawingBlocks, buildDrawingComparison } from '../drawing/views.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
 import { requireProblem } from '../preparation/start.ts';
-import { isInterviewOver } from '../running/interview.ts';
+import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-
-const EMPTY_TEXT = 'The whiteboard is empty.';
+import type { InterviewRecord } from '../store/interviews.ts';
 
 /** Everyone who can open the room sees this, so it has nothing else from the debrief. */
 export async function showWhiteboard(
@@ -30,12 +36,23 @@ export async function showWhiteboard(
     drawing,
     context,
   );
-  const advice = `${canOpenInBrowser(context) ? 'Draw in the browser, or send' : 'Send'} an Excalidraw, draw.io or Mermaid file in the interview. Mermaid in an answer works too. You can also post a photo for people to see, but I can’t read it.`;
+  const isCandidate = record.learner === context.learner.id;
+  const hasJoined = isCandidate || (await findOwnParticipant(record.id, context));
   return privateReply(
-    ...(picture.length > 0 ? picture : [text(EMPTY_TEXT)]),
+    ...(picture.length > 0 ? picture : [text('The whiteboard is empty.')]),
     ...buildAttachmentLinks(attachmentUrls),
-    ...(!isOver && record.learner === context.learner.id ? [footnote(advice)] : []),
-    ...buildBrowserBlocks(`interviews/${record.id}`, context),
+    ...(!isOver && isCandidate ? [await loadDrawingAdvice(record, context)] : []),
+    ...(hasJoined ? buildBrowserBlocks(`interviews/${record.id}`, context) : []),
+  );
+}
+
+async function loadDrawingAdvice({ channelRef, state }: InterviewRecord, context: InterviewContext) {
+  const lacksThread = channelRef.thread === undefined && !channelRef.isDirect;
+  const limit = lacksThread ? NO_THREAD_LIMIT : await findListeningLimit({ ...context, channelRef });
+  // Open in browser comes right below, and needs no directions.
+  return buildDrawingAdvice(
+    { isTeam: isTeamInterview(state), limit },
+    { channelRef, guestSessions: undefined },
   );
 }
 
@@ -46,9 +63,9 @@ export async function compareInterviewDrawing(
   const record = await loadFinishedInterview(args.interviewId, context);
   const problem = requireInterviewProblem(record);
   if (problem.general) throw new UserError(NO_VETTED_ANSWER_TEXT);
-  const { drawing } = await loadInterviewDrawing(record, context);
-  if (isDrawingEmpty(drawing)) throw new UserError(EMPTY_TEXT);
+  const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
   return privateReply(
+    ...buildAttachmentLinks(attachmentUrls),
     ...(await buildDrawingComparison(
       drawing,
       problem,

@@ -4,6 +4,7 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   debriefOwnerPolicy,
@@ -206,16 +207,12 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     await closeLobbiesInRemovedChannels(isRemoved, services);
   },
   async onTick(services) {
-    // A failure in one job must not prevent the others from running.
-    const failure = (
-      await Promise.allSettled([
-        tickActiveInterviews(services),
-        tickBehavioralRounds(services),
-        followUpOnFeedback(services),
-        advanceLobbies(services),
-      ])
-    ).find((result) => result.status === 'rejected');
-    if (failure) throw failure.reason;
+    await settleAll([
+      tickActiveInterviews(services),
+      tickBehavioralRounds(services),
+      followUpOnFeedback(services),
+      advanceLobbies(services),
+    ]);
   },
   complete(option, input, _services, entered, subcommand) {
     // A problem belongs to a system design interview, and a principle to a behavioral round.

@@ -32,7 +32,7 @@ import { parseTypedControl, type TypedControl } from '../conversation/typed-cont
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
-import { buildFeedbackPrompt } from '../feedback/form.ts';
+import { buildFeedbackPrompt, prepareFeedbackForms } from '../feedback/form.ts';
 import { buildInterviewerGuide } from '../guide/guide.ts';
 import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
 import { canReadAnswer } from '../preparation/sketch.ts';
@@ -77,6 +77,7 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
   if (await findRevealedTask(state, problem))
     await refreshFormDraft(learner, getInterviewDraftName(id), context);
   if (isTeamInterview(state)) {
+    if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
     const unposted = await syncCard(createInterviewCardSource(id, context), context);
     return isDraft || effects.some(({ type }) => type === 'show-mistakes')
       ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))

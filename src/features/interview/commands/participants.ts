@@ -16,6 +16,7 @@ import { buildMentionBlocks, confirmJoin } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { postInInterviewThread } from '../card/thread.ts';
 import { recordJoin } from '../credit/actions.ts';
+import { buildFeedbackPrompt } from '../feedback/form.ts';
 import { getFormat, isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -76,7 +77,7 @@ async function freeSeatsOfDeparted(
   }
 }
 
-/** Frees the requester's seat. Their ticks stay. */
+/** Frees the requester's seat. An interviewer's ticks stay, and they are asked for their feedback. */
 export async function leaveInterview(
   { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
@@ -101,10 +102,10 @@ export async function leaveInterview(
     ];
     const dedupeKey = `left-${hash('sha256', context.eventKey).slice(0, 12)}`;
     await postInInterviewThread(record, { blocks, dedupeKey }, context);
-  }
-  await store.interviews.removeParticipant(id, learner.id);
+    await store.interviews.saveFormerInterviewer(id, learner.id, context.now());
+  } else await store.interviews.removeParticipant(id, learner.id);
   await syncCard(createInterviewCardSource(id, context), context);
-  return privateReply(text('You have left the interview.'));
+  return privateReply(text('You have left the interview.'), ...(await buildFeedbackPrompt(record, context)));
 }
 
 export async function continueAlone(

@@ -16,6 +16,7 @@ import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
 import { describeOutcome } from '../credit/outcome.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
+import { buildOwedFeedbackBlocks } from '../feedback/owed.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import { assertCanMove } from '../running/state-machine.ts';
 import { formatPrompt } from '../running/transitions.ts';
@@ -58,12 +59,14 @@ function buildConductedBlocks(attendance: readonly Attendance[]): MessageBlock[]
 export async function showInterviewHistory(context: InterviewContext): Promise<Reply> {
   const { store, learner } = context;
   const attendance = await store.attendance.listByLearner(learner.id);
+  const owed = await buildOwedFeedbackBlocks(context);
   const otherBlocks = [
     ...(await buildBehavioralHistoryBlocks(attendance, context)),
     ...buildConductedBlocks(attendance),
   ];
   const records = await store.interviews.listByLearner(learner.id, MAX_SELECT_OPTIONS);
-  if (records.length === 0 && otherBlocks.length > 0) return privateReply(...otherBlocks);
+  if (records.length === 0 && owed.length + otherBlocks.length > 0)
+    return privateReply(...owed, ...otherBlocks);
   if (records.length === 0)
     return privateReply(
       text('You haven’t taken a mock interview yet.'),
@@ -73,6 +76,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
     );
   const finished = records.filter(({ state }) => isInterviewOver(state));
   return privateReply(
+    ...owed,
     text(
       records
         .slice(0, MAX_HISTORY_LINES)

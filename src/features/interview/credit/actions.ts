@@ -29,8 +29,11 @@ async function saveAction(round: Round, context: InterviewContext, details: Part
   });
 }
 
-/** Records the press of Start, so that every round has its candidate's record. */
-export const recordStart = async (part: RoundPart, context: InterviewContext): Promise<void> =>
+/**
+ * Records an action that counts in any round at any time: the press of Start, a tick or feedback. One that follows the
+ * round is dated at its end, so it can show that a call lasted, but can't lengthen one.
+ */
+export const recordPresence = async (part: RoundPart, context: InterviewContext): Promise<void> =>
   saveAction(await loadWholeRound(part, context), context);
 
 /** Taking a seat in a running interview shows its problem, but isn't yet taking part. */
@@ -53,7 +56,3 @@ export async function recordAnswer(part: RoundPart, context: InterviewContext): 
   if (!canSender('compete', context))
     await saveAction(await loadWholeRound(part, context), context, { usedAssistant: true });
 }
-
-/** Feedback after a round is dated at its end, so it can show that a call lasted, but can't lengthen one. */
-export const recordFeedback = async (part: RoundPart, context: InterviewContext): Promise<void> =>
-  saveAction(await loadWholeRound(part, context), context);

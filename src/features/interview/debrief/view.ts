@@ -24,7 +24,6 @@ import { isCompleted } from '../credit/outcome.ts';
 import { SOLO_RULE_TEXT, TEAM_RULE_TEXT } from '../credit/rules.ts';
 import { summarizeVerdict } from '../design/task.ts';
 import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
-import { isFeedbackClosed } from '../feedback/follow-up.ts';
 import { buildFeedbackBlocks } from '../feedback/view.ts';
 import {
   formatPoint,
@@ -35,7 +34,7 @@ import {
 } from '../preparation/agenda.ts';
 import { NO_VETTED_ANSWER_TEXT } from '../preparation/general-problems.ts';
 import { getModelReview, type InterviewState, isTeamInterview } from '../running/interview.ts';
-import { owesFeedback } from '../running/participants.ts';
+import { isFeedbackClosed, owesFeedback } from '../running/participants.ts';
 import { canSelfAssess } from '../running/state-machine.ts';
 import type { PointResult } from '../running/ticks.ts';
 import type { InterviewContext } from '../services.ts';
@@ -61,7 +60,7 @@ export async function buildDebriefBlocks(
   const problem = findInterviewProblem(state);
   const isWaiting =
     !isFeedbackClosed(state, context.now()) &&
-    (await context.store.interviews.listParticipants(record.id)).some(owesFeedback);
+    (await context.store.interviews.listParticipants(record.id, { includesFormer: true })).some(owesFeedback);
   return [
     {
       role: 'debrief',

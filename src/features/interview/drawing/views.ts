@@ -68,8 +68,9 @@ export async function buildDebriefDrawingBlocks(
 ): Promise<MessageBlock[]> {
   const { drawing, attachmentUrls } = await loadInterviewDrawing(record, context);
   const blocks = await buildDrawingBlocks('Your drawing', drawing, context);
-  if (blocks.length > 0 && !problem.general)
+  if (!problem.general)
     blocks.push(
+      ...(blocks.length === 0 ? [text('If you drew a diagram, compare it with the model answer’s.')] : []),
       buttons(
         createButtonFactory(record.id)('compare', 'Compare with the answer'),
         ...createTestButtons(
@@ -83,7 +84,7 @@ export async function buildDebriefDrawingBlocks(
 }
 
 /**
- * Builds the learner's drawing and the model answer's diagram, or nothing if they drew nothing.
+ * Builds the learner's drawing, if Quorum has it, and the model answer's diagram. They may have drawn on paper.
  *
  * @throws UserError like `revealModelAnswer`, which it calls.
  */
@@ -93,7 +94,6 @@ export async function buildDrawingComparison(
   testAction: string,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  if (isDrawingEmpty(drawing)) return [];
   await revealModelAnswer(problem, context);
   const blocks = [
     ...(await buildDrawingBlocks('Your drawing', drawing, context)),

@@ -1,29 +1,26 @@
 /** Reminds interviewers once of missing feedback, and closes a team interview after a day with what there is. */
 
 import { MINUTE_MS, WEEK_MS } from '@quorum/util';
+import { settleAll } from '../../../lib/settle.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import type { InterviewState } from '../running/interview.ts';
-import { FEEDBACK_PERIOD_MS, FEEDBACK_REMINDER_MS, owesFeedback } from '../running/participants.ts';
+import {
+  FEEDBACK_PERIOD_MS,
+  FEEDBACK_REMINDER_MS,
+  isFeedbackClosed,
+  owesFeedback,
+} from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-
-/** The interview must be over. */
-export const isFeedbackClosed = ({ feedbackStage, clock }: InterviewState, now: number): boolean =>
-  feedbackStage === 'closed' || now >= clock.since + FEEDBACK_PERIOD_MS;
+import { prepareFeedbackForms } from './form.ts';
 
 export async function followUpOnFeedback(services: InterviewServices): Promise<void> {
   const due = await services.store.interviews.listDueFollowUps(services.now());
-  // One missing thread must not hold up the other interviews.
-  const results = await Promise.allSettled(due.map((record) => followUp(record, services)));
-  const failure = results.find((result) => result.status === 'rejected');
-  if (failure) throw failure.reason;
+  await settleAll(due.map((record) => followUp(record, services)));
 }
 
-async function followUp(
-  { id, state, channelRef }: InterviewRecord,
-  services: InterviewServices,
-): Promise<void> {
+async function followUp(record: InterviewRecord, services: InterviewServices): Promise<void> {
+  const { id, state, channelRef } = record;
   const { interviews } = services.store;
   const { clock } = state;
   const outbox = services.outbox(channelRef.platform);
@@ -31,7 +28,8 @@ async function followUp(
   const now = services.now();
   const ageMs = now - clock.since;
   const isClosed =
-    isFeedbackClosed(state, now) || !(await interviews.listParticipants(id)).some(owesFeedback);
+    isFeedbackClosed(state, now) ||
+    !(await interviews.listParticipants(id, { includesFormer: true })).some(owesFeedback);
   const isOverdue = ageMs >= FEEDBACK_REMINDER_MS;
   if (isClosed || (isOverdue && clock.endReason !== 'removed'))
     await interviews.applyUpdate(id, 'follow-up', (stored) => ({
@@ -44,6 +42,7 @@ async function followUp(
   // Unless the card is brought up to date, it is tried again less and less often, in case the bot is let back in.
   let nextAt = ageMs < WEEK_MS ? now + Math.max(MINUTE_MS, Math.round(ageMs / 4)) : null;
   try {
+    await prepareFeedbackForms(record, services);
     if (await outbox.checkCanPost(channelRef)) return;
     if ((await syncCard(createInterviewCardSource(id, services), services)).length > 0) return;
     nextAt = isClosed ? null : clock.since + (isOverdue ? FEEDBACK_PERIOD_MS : FEEDBACK_REMINDER_MS);

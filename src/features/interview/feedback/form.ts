@@ -2,12 +2,11 @@
 
 import { compact } from 'es-toolkit';
 import { type ActionInteraction, getFormFieldValue, UserError } from '../../../bot/command.ts';
-import { cacheFormText, getFormDraft } from '../../../bot/form-drafts.ts';
+import { cacheLearnerFormText, getFormDraft } from '../../../bot/form-drafts.ts';
 import {
   buttons,
   type ChatUser,
   type Form,
-  footnote,
   type MessageBlock,
   privateReply,
   type Reply,
@@ -18,21 +17,24 @@ import { findOwnParticipant, loadInterview } from '../access.ts';
 import { type InterviewIdArgs, mockInterviewActions } from '../actions.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import { recordFeedback } from '../credit/actions.ts';
+import { recordPresence } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
 import { describeBar } from '../debrief/gaps.ts';
 import { buildTickTopicSelect } from '../guide/guide.ts';
-import type { InterviewState } from '../running/interview.ts';
+import { type InterviewState, isInterviewOver, isTeamInterview } from '../running/interview.ts';
+import { type InterviewParticipant, isFeedbackClosed, owesFeedback } from '../running/participants.ts';
 import { listPointResults } from '../running/ticks.ts';
-import type { InterviewContext } from '../services.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/interview.ts';
-import { isFeedbackClosed } from './follow-up.ts';
+import { announceFeedback, UNANNOUNCED_NOTE } from './announce.ts';
 import { buildFeedbackBlocks } from './view.ts';
 
 const MAX_FEEDBACK_LENGTH = 1500;
 const CLOSED_TEXT =
   'Feedback closed a day after the interview. You can still message the candidate yourself.';
+const READERS_TEXT =
+  'Only the candidate, and any other interviewer who has given theirs, can read your feedback.';
 const SENT_TEXT = 'Your feedback is in the candidate’s private debrief.';
 
 const getFormTextName = (interviewId: number) => `feedback form ${interviewId}`;
@@ -47,36 +49,61 @@ function describeTicks(interview: InterviewState, problem: Problem): string {
   return lines.join('\n') || 'No points are ticked. Ticking is optional.';
 }
 
+/** Returns the problem, unless its points would give away an interview that this person is now taking. */
+async function findShownProblem({ state }: InterviewRecord, learner: number, { store }: InterviewServices) {
+  const problem = findInterviewProblem(state);
+  const active = await store.interviews.findActive(learner);
+  return problem?.general || active?.state.problem !== state.problem ? problem : undefined;
+}
+
+/** Caches and returns the text above someone's form, which must open without I/O. It is empty if they owe nothing. */
+async function prepareForm(
+  record: InterviewRecord,
+  participant: InterviewParticipant,
+  services: InterviewServices,
+): Promise<string> {
+  const { id, state } = record;
+  const isOwed = owesFeedback(participant) && !isFeedbackClosed(state, services.now());
+  const problem = isOwed && (await findShownProblem(record, participant.learner, services));
+  const about = compact([
+    isOwed && `How did they do${state.stories ? ', in the stories and in the design' : ''}? ${READERS_TEXT}`,
+    problem && describeTicks(state, problem),
+    problem && describeBar(problem, state.level),
+  ]).join('\n\n');
+  await cacheLearnerFormText(participant.learner, getFormTextName(id), about, services);
+  return about;
+}
+
+/** Lets Give feedback open with the ticks and the bar for those who owe it, and keeps it shut for the rest of the team. */
+export async function prepareFeedbackForms(
+  record: InterviewRecord,
+  services: InterviewServices,
+): Promise<void> {
+  await cacheLearnerFormText(record.learner, getFormTextName(record.id), '', services);
+  for (const one of await services.store.interviews.listParticipants(record.id, { includesFormer: true }))
+    await prepareForm(record, one, services);
+}
+
 /**
- * Builds an interviewer's private message for a finished interview: the ticks, the bar and the form's button, or the
- * feedback once they have given theirs. It also caches the form's text, because a form must open without I/O.
+ * Builds an interviewer's private message for an interview that has ended or that they have left: the ticks, the bar and
+ * the form's button, or the feedback once they have given theirs. It also prepares their form.
  */
 export async function buildFeedbackPrompt(
   record: InterviewRecord,
   context: InterviewContext,
 ): Promise<MessageBlock[]> {
-  const { id, state } = record;
-  const own = await findOwnParticipant(id, context);
+  const { id } = record;
+  const own = await findOwnParticipant(id, context, { includesFormer: true });
   if (own?.role !== 'interviewer') return [];
-  const problem = findInterviewProblem(state);
-  // The ticks and the bar would give away a problem that they are now being interviewed on.
-  const active = await context.store.interviews.findActive(own.learner);
-  const showsPoints = problem && (problem.general || active?.state.problem !== problem.id);
+  const showsPoints = !own.hasLeft && (await findShownProblem(record, own.learner, context));
   const menu = showsPoints ? [buildTickTopicSelect(record)] : [];
-  if (own.feedback || isFeedbackClosed(state, context.now())) {
-    cacheFormText(getFormTextName(id), '', context);
+  const about = await prepareForm(record, own, context);
+  if (about === '')
     return [
       text(own.feedback ? SENT_TEXT : CLOSED_TEXT),
       ...(await buildFeedbackBlocks(record, context)),
       ...menu,
     ];
-  }
-  const about = compact([
-    `How did they do${state.stories ? ', in the stories and in the design' : ''}? Only the candidate${state.interviewer.kind === 'panel' ? ' and interviewers who have given theirs' : ''} can read your feedback.`,
-    showsPoints && describeTicks(state, problem),
-    showsPoints && describeBar(problem, state.level),
-  ]).join('\n\n');
-  cacheFormText(getFormTextName(id), about, context);
   return [
     text(about),
     buttons({ ...createButtonFactory(id)('feedback', 'Give feedback'), style: 'primary' }),
@@ -90,13 +117,14 @@ export const showFeedbackPrompt = async (
 ): Promise<Reply> =>
   privateReply(...(await buildFeedbackPrompt(await loadInterview(args.interviewId, context), context)));
 
-/** Returns undefined unless `buildFeedbackPrompt` has recently offered this user the form. */
+/** Returns undefined if the user is known to owe nothing. If no text was prepared lately, the form opens without the ticks. */
 export function buildFeedbackForm(
   { args }: ActionInteraction<InterviewIdArgs>,
   _services: unknown,
   user: ChatUser,
 ): Form | undefined {
-  const about = getFormDraft(user, getFormTextName(args.interviewId))?.text;
+  const about =
+    getFormDraft(user, getFormTextName(args.interviewId))?.text ?? `How did they do? ${READERS_TEXT}`;
   if (!about) return undefined;
   const paragraph = { kind: 'paragraph', required: false, maxLength: MAX_FEEDBACK_LENGTH } as const;
   return {
@@ -139,21 +167,21 @@ export async function sendFeedback(
   if (!isFeedbackClosed(record.state, now()))
     await store.transaction(async () => {
       await store.interviews.saveFeedback(record.id, learner.id, { hire, worked, change, at: now() });
-      await recordFeedback(record, context);
+      await recordPresence(record, context);
       await concludeIfOver(record, context);
     });
-  const saved = (await findOwnParticipant(record.id, context))?.feedback;
+  const saved = (await findOwnParticipant(record.id, context, { includesFormer: true }))?.feedback;
   if (!saved) throw new UserError(CLOSED_TEXT);
   // The same form may arrive again after a failure, and must then still be announced.
   if (saved.hire !== hire || saved.worked !== worked || saved.change !== change)
     throw new UserError(
       'You have already given feedback. It can’t be changed, because it may have been read.',
     );
-  const unposted = await syncCard(createInterviewCardSource(record.id, context), context);
+  const isAnnounced = isTeamInterview(record.state)
+    ? (await syncCard(createInterviewCardSource(record.id, context), context)).length === 0
+    : !isInterviewOver(record.state) || (await announceFeedback(record, context));
   return privateReply(
     ...(await buildFeedbackPrompt(record, context)),
-    ...(unposted.length > 0
-      ? [footnote('I can’t post in the thread, so please tell them that it has arrived.')]
-      : []),
+    ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
   );
 }

@@ -4,6 +4,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { MessageBlock } from '../../../chat/index.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import { listReadableFeedback } from '../running/participants.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -11,7 +12,9 @@ import { loadInterviewDisplayNames } from '../views/display-names.ts';
 
 /** Returns what the requester may read, in plain text. */
 async function loadFeedback(record: InterviewRecord, context: InterviewContext) {
-  const { participants } = await loadInterviewDisplayNames(record, context);
+  // Feedback from someone who left early could give away the answers.
+  if (record.learner === context.learner.id && !isInterviewOver(record.state)) return [];
+  const { participants } = await loadInterviewDisplayNames(record, context, { includesFormer: true });
   return listReadableFeedback(participants, { candidate: record.learner, reader: context.learner.id }).map(
     ({ name, role, feedback: { hire, worked, change, comment } }) => ({
       title: `Feedback from ${name}${role === 'observer' ? ' (observer)' : ''}: ${hire ? 'Hire' : 'No hire'}`,

@@ -35,7 +35,8 @@ import {
   findListeningLimit,
   formatHowToAnswer,
 } from '../card/thread.ts';
-import { recordStart } from '../credit/actions.ts';
+import { recordPresence } from '../credit/actions.ts';
+import { buildDrawingAdvice } from '../drawing/advice.ts';
 import { sayQuestion } from '../guide/cues.ts';
 import { drawProblem } from '../lobby/choose-problem.ts';
 import { warmUpMatching } from '../reading/index.ts';
@@ -49,7 +50,7 @@ import { getTeamFormat, MAX_INTERVIEWERS } from '../running/participants.ts';
 import { formatPrompt } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-import { buildInterviewControls, formatInterviewTimeLeft, WHITEBOARD_HINT } from '../views/interview.ts';
+import { buildInterviewControls, formatInterviewTimeLeft } from '../views/interview.ts';
 import { chooseDeepDives, getTopic, type InterviewMinutes, LEVEL_NAMES } from './agenda.ts';
 import { buildGeneralNotices } from './general-problems.ts';
 import { getTargetLevel } from './level.ts';
@@ -146,7 +147,7 @@ export async function createInterview(
     if (!options.isLedByAssistant) await claimThread(record, context);
     for (const interviewer of options.interviewers ?? [])
       await store.interviews.addParticipant(record.id, interviewer, 'interviewer', MAX_INTERVIEWERS, now);
-    await recordStart(record, context);
+    await recordPresence(record, context);
     return record;
   });
 }
@@ -168,7 +169,7 @@ async function planInterview(
         kind: getTeamFormat(interviewers.length),
         cardPosts: {
           opening: [
-            ...buildTeamOpening(level, problem, options.listeningLimit, minutes),
+            ...buildTeamOpening(level, problem, options.listeningLimit, context, minutes),
             ...buildGeneralNotices(problem.id, context.channelRef),
           ],
         },
@@ -203,7 +204,7 @@ export function buildOpeningBlocks(
   record: InterviewRecord,
   problem: Problem,
   limit: ListeningLimit | undefined,
-  { interviewerModel, now }: InterviewContext,
+  { interviewerModel, guestSessions, now }: InterviewContext,
 ): MessageBlock[] {
   const directions = problem.general
     ? ' After each answer, tick the points that you made.'
@@ -219,7 +220,7 @@ export function buildOpeningBlocks(
     text(getTopic(problem, 'clarify').question),
     markChatOnly((limit ? text : footnote)(formatHowToAnswer(limit))),
     ...(record.state.interviewer.kind === 'quorum' ? [DONE_HINT] : []),
-    WHITEBOARD_HINT,
+    buildDrawingAdvice({ isTeam: false, limit }, { channelRef: record.channelRef, guestSessions }),
     footnote(
       `This ${LEVEL_NAMES[record.state.level]} interview takes ${record.state.clock.totalMs / MINUTE_MS} minutes.${record.state.interviewer.kind === 'quorum' ? directions : ''}${privacyNote}`,
     ),

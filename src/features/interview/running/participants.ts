@@ -1,6 +1,7 @@
 /** The people in a team interview other than the candidate, and the feedback that its interviewers give. */
 
 import { DAY_MS, HOUR_MS } from '@quorum/util';
+import type { InterviewState } from './interview.ts';
 
 export type ParticipantRole = 'interviewer' | 'observer';
 
@@ -20,6 +21,8 @@ export interface InterviewParticipant {
   readonly name: string;
   readonly role: ParticipantRole;
   readonly feedback?: InterviewFeedback;
+  /** Whether this interviewer has given up their seat. All that they can still do is give feedback. */
+  readonly hasLeft: boolean;
 }
 
 export const MAX_INTERVIEWERS = 5;
@@ -27,6 +30,9 @@ export const MAX_INTERVIEWERS = 5;
 /** Both count from the interview's end. The reminder is late enough not to interrupt a pair who swap roles. */
 export const FEEDBACK_REMINDER_MS = 3 * HOUR_MS;
 export const FEEDBACK_PERIOD_MS = DAY_MS;
+
+export const isFeedbackClosed = ({ feedbackStage, clock }: InterviewState, now: number): boolean =>
+  clock.status === 'over' && (feedbackStage === 'closed' || now >= clock.since + FEEDBACK_PERIOD_MS);
 
 export const getTeamFormat = (interviewerCount: number) => (interviewerCount > 1 ? 'panel' : 'pair');
 

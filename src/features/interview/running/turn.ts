@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { UserError } from '../../../bot/command.ts';
 import { createInterviewNotFoundError, loadInterview, requireInterviewProblem } from '../access.ts';
 import { getRemainingReplyDelayMs } from '../conversation/debounce.ts';
-import { recordAction, recordAnswer, recordFeedback } from '../credit/actions.ts';
+import { recordAction, recordAnswer, recordPresence } from '../credit/actions.ts';
 import { applyUpdateAndConclude, concludeIfOver } from '../credit/conclude.ts';
 import { saveEnteredDesign } from '../design/draft.ts';
 import { type DesignEntry, findDesignInMessage, prepareDesign } from '../design/task.ts';
@@ -73,7 +73,7 @@ export async function saveMove(
     if (!saved) throw createInterviewNotFoundError();
     if (ANSWER_MOVES.includes(move.type)) await recordAnswer(before, context);
     // An interviewer's ticks are feedback, which still counts after the end.
-    await (move.type === 'tick' ? recordFeedback : recordAction)(before, context);
+    await (move.type === 'tick' ? recordPresence : recordAction)(before, context);
     await concludeIfOver(saved.record, context);
     return saved;
   });

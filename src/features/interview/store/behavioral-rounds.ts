@@ -1,4 +1,4 @@
-import { and, desc, eq, gte, inArray, type SQL } from 'drizzle-orm';
+import { and, desc, eq, gte, inArray, isNull, ne, type SQL } from 'drizzle-orm';
 import type { ChannelRef } from '../../../chat/index.ts';
 import {
   defineLearnerForeignKey,
@@ -24,6 +24,8 @@ export interface BehavioralRound {
   /** When the round started, in epoch milliseconds. */
   readonly at: number;
   readonly partner?: { readonly learner: number; readonly name: string; readonly feedback: string | null };
+  /** A partner who left the candidate to go on alone. All that they can still do is give feedback. */
+  readonly formerPartner?: BehavioralRound['partner'];
 }
 
 export const behavioralTables = defineTables((schema) => {
@@ -96,7 +98,9 @@ export function createBehavioralRoundRepository(database: Database) {
       .orderBy(desc(rounds.at), desc(rounds.id));
     return (await (limit === undefined ? query : query.limit(limit))).map(
       ({ round, learner, name, feedback }): BehavioralRound =>
-        learner === null || name === null ? round : { ...round, partner: { learner, name, feedback } },
+        learner === null || name === null
+          ? round
+          : { ...round, [round.state.isSolo ? 'formerPartner' : 'partner']: { learner, name, feedback } },
     );
   }
 
@@ -159,7 +163,15 @@ export function createBehavioralRoundRepository(database: Database) {
           and(gte(rounds.activeAt, 0), learner === undefined ? undefined : eq(rounds.learner, learner)),
         ),
       ),
-    /** Does nothing if the round already has a partner. */
+    /** Lists other people's rounds in which the learner is or was the partner, and has given no feedback. */
+    listWithoutFeedback: (learner: number): Promise<BehavioralRound[]> =>
+      database.read((db) =>
+        selectRounds(
+          db,
+          and(eq(partners.learner, learner), ne(rounds.learner, learner), isNull(partners.feedback)),
+        ),
+      ),
+    /** Does nothing if the round already has a partner. In a round that has gone solo, this adds its former partner. */
     async addPartner(round: number, learner: number, at: number): Promise<void> {
       await database.write((db) => db.insert(partners).values({ round, learner, at }).onConflictDoNothing());
     },

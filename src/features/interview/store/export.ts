@@ -59,7 +59,7 @@ const redactRunningInterview = ({ state, ...row }: InterviewRecord) => ({
   },
 });
 
-/** Feedback is stored with its author, but it is also personal data about the candidate, who may read all of it. */
+/** Feedback is stored with its author, but it is also personal data about the candidate, who may read it after the end. */
 function listReceivedFeedback(db: DatabaseConnection, learner: number) {
   const { interviews, participants } = interviewTables(db);
   const { learners } = learnerTables(db);
@@ -73,6 +73,8 @@ function listReceivedFeedback(db: DatabaseConnection, learner: number) {
     .from(participants)
     .innerJoin(interviews, eq(interviews.id, participants.interview))
     .innerJoin(learners, eq(learners.id, participants.learner))
-    .where(and(eq(interviews.learner, learner), isNotNull(participants.feedback)))
+    .where(
+      and(eq(interviews.learner, learner), eq(interviews.isOver, true), isNotNull(participants.feedback)),
+    )
     .orderBy(participants.interview, participants.at, participants.learner);
 }

@@ -1,6 +1,6 @@
 /** Storage for mock interviews, including their state and transcript. */
 
-import { and, desc, eq, getTableColumns, inArray, isNull, lte, max, ne, sql } from 'drizzle-orm';
+import { and, desc, eq, getTableColumns, inArray, isNull, lte, max, ne, type SQL, sql } from 'drizzle-orm';
 import { pick } from 'es-toolkit/object';
 import type { ChannelRef } from '../../../chat/index.ts';
 import { selectDraftVersions } from '../../../infra/db/repositories/drafts.ts';
@@ -85,6 +85,14 @@ interface InterviewUpdate {
   readonly lines: readonly TranscriptLine[];
 }
 
+/** An interviewer who leaves keeps their row, for their feedback. */
+type SeatRole = ParticipantRole | 'former-interviewer';
+
+export interface SeatFilter {
+  /** Whether to include the interviewers who have left. */
+  readonly includesFormer?: boolean;
+}
+
 export const interviewTables = defineTables((schema) => {
   const { table, permanentId, integer, text, json, flag, primaryKey, index } = schema;
 
@@ -142,7 +150,7 @@ export const interviewTables = defineTables((schema) => {
     {
       interview: interviewReference(),
       learner: defineLearnerForeignKey(schema).notNull(),
-      role: text().$type<ParticipantRole>().notNull(),
+      role: text().$type<SeatRole>().notNull(),
       feedback: json<InterviewFeedback>(),
       at: integer().notNull(),
     },
@@ -182,6 +190,7 @@ export function createInterviewRepository(database: Database) {
   } = interviewTables(database);
   const { learners } = learnerTables(database);
   const isRunning = eq(interviews.isOver, false);
+  const isSeated = ne(seats.role, 'former-interviewer');
   const isParticipant = (id: number, learner: number) =>
     and(eq(seats.interview, id), eq(seats.learner, learner));
 
@@ -264,6 +273,25 @@ export function createInterviewRepository(database: Database) {
 
   async function update(db: DatabaseConnection, id: number, changes: Partial<InterviewRow>): Promise<void> {
     await db.update(interviews).set(changes).where(eq(interviews.id, id));
+  }
+
+  async function saveSeat(
+    db: DatabaseConnection,
+    interview: number,
+    learner: number,
+    role: SeatRole,
+    at: number,
+  ): Promise<void> {
+    await db
+      .insert(seats)
+      .values({ interview, learner, role, at })
+      .onConflictDoUpdate({ target: [seats.interview, seats.learner], set: { role, at } });
+  }
+
+  /** Frees seats without losing any feedback, which someone who left and came back may have given. */
+  async function freeSeats(tx: Transaction, condition: SQL | undefined): Promise<void> {
+    await tx.delete(seats).where(and(condition, isSeated, isNull(seats.feedback)));
+    await tx.update(seats).set({ role: 'former-interviewer' }).where(condition);
   }
 
   async function updateDrawing(
@@ -353,7 +381,7 @@ export function createInterviewRepository(database: Database) {
         }
         // A candidate who continues alone unseats everyone.
         if (isTeamInterview(interview.state) && !isTeamInterview(state))
-          await tx.delete(seats).where(eq(seats.interview, id));
+          await freeSeats(tx, eq(seats.interview, id));
         await appendLines(tx, interview, event, lines, last.position ?? 0);
         return { record: { ...interview, state }, lines };
       }),
@@ -369,14 +397,20 @@ export function createInterviewRepository(database: Database) {
     listByLearner: (learner: number, limit: number): Promise<readonly InterviewRecord[]> =>
       readInterviews((db) => selectHistory(db, { learner, limit })),
     /** Returns other people's interviews in which the learner has a seat, in no particular order. */
-    listJoined: (learner: number): Promise<InterviewRecord[]> =>
+    listJoined: (learner: number, { includesFormer }: SeatFilter = {}): Promise<InterviewRecord[]> =>
       readInterviews((db) =>
         db
           .select(getTableColumns(interviews))
           .from(seats)
           .innerJoin(interviews, eq(interviews.id, seats.interview))
           // Linking two accounts can make a candidate their own interviewer.
-          .where(and(eq(seats.learner, learner), ne(interviews.learner, learner))),
+          .where(
+            and(
+              eq(seats.learner, learner),
+              ne(interviews.learner, learner),
+              includesFormer ? undefined : isSeated,
+            ),
+          ),
       ),
     async getDrawingRecord(id: number): Promise<DrawingRecord> {
       const [row] = await database.read((db) => db.select().from(drawings).where(eq(drawings.interview, id)));
@@ -395,8 +429,16 @@ export function createInterviewRepository(database: Database) {
         db.select().from(interviews).where(isRunning).orderBy(interviews.at, interviews.id),
       ),
     /** Returns everyone except the candidate, in the order they joined. */
-    listParticipants: async (id: number): Promise<readonly InterviewParticipant[]> =>
-      (await database.read((db) => selectParticipants(db, { id }))).map(omitNulls),
+    listParticipants: async (
+      id: number,
+      { includesFormer }: SeatFilter = {},
+    ): Promise<readonly InterviewParticipant[]> =>
+      (await database.read((db) => selectParticipants(db, { id })))
+        .map(({ role, ...seat }): InterviewParticipant => {
+          const hasLeft = role === 'former-interviewer';
+          return { ...omitNulls(seat), role: hasLeft ? 'interviewer' : role, hasLeft };
+        })
+        .filter(({ hasLeft }) => includesFormer || !hasLeft),
     /** Returns the learners' names in the workspace with this scope. See `getWorkspaceScope`. */
     listNames: (ids: readonly number[], scope: string): Promise<readonly { id: number; name: string }[]> =>
       database.read((db) =>
@@ -411,7 +453,7 @@ export function createInterviewRepository(database: Database) {
     setFollowUp: (id: number, followUpAt: number | null): Promise<void> =>
       database.write((db) => update(db, id, { followUpAt })),
     /**
-     * Returns `full` if the role is at capacity, or `already-joined` if the learner has joined before, in which case
+     * Returns `full` if the role is at capacity, or `already-joined` if the learner has a seat, in which case
      * they keep their role.
      */
     addParticipant: (
@@ -424,14 +466,17 @@ export function createInterviewRepository(database: Database) {
       database.transaction(async (tx) => {
         await lockRows(tx, interviews.id, [id]);
         const participants = await selectParticipants(tx, { id });
-        if (participants.some((participant) => participant.learner === learner)) return 'already-joined';
+        if (participants.some((one) => one.learner === learner && one.role !== 'former-interviewer'))
+          return 'already-joined';
         if (participants.filter((participant) => participant.role === role).length >= capacity) return 'full';
-        await tx.insert(seats).values({ interview: id, learner, role, at });
+        await saveSeat(tx, id, learner, role, at);
         return 'joined';
       }),
-    async removeParticipant(id: number, learner: number): Promise<void> {
-      await database.write((db) => db.delete(seats).where(isParticipant(id, learner)));
-    },
+    removeParticipant: (id: number, learner: number): Promise<void> =>
+      database.transaction((tx) => freeSeats(tx, isParticipant(id, learner))),
+    /** Frees any seat that the learner has, and lets them give feedback without one. */
+    saveFormerInterviewer: (id: number, learner: number, at: number): Promise<void> =>
+      database.write((db) => saveSeat(db, id, learner, 'former-interviewer', at)),
     /** Keeps only a participant's first feedback. A follow-up becomes due, which announces it if the request fails to. */
     saveFeedback: (id: number, learner: number, feedback: InterviewFeedback): Promise<void> =>
       database.transaction(async (tx) => {

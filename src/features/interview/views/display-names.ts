@@ -3,7 +3,7 @@ import type { ChannelRef } from '../../../chat/index.ts';
 import { findInterviewProblem, type ProblemChoice } from '../../../content/problems/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import type { InterviewServices } from '../services.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
+import type { InterviewRecord, SeatFilter } from '../store/interviews.ts';
 
 /** A problem may have been removed since it was used, and then its id stands in for the title. */
 export const getProblemTitle = (choice: ProblemChoice): string =>
@@ -33,8 +33,9 @@ export async function loadDisplayNames<Person extends { readonly learner: number
 export async function loadInterviewDisplayNames(
   { id, learner, channelRef }: InterviewRecord,
   services: Pick<InterviewServices, 'store'>,
+  filter?: SeatFilter,
 ) {
-  const participants = await services.store.interviews.listParticipants(id);
+  const participants = await services.store.interviews.listParticipants(id, filter);
   const everyone = await loadDisplayNames([{ learner }, ...participants], channelRef, services);
   const findName = (learnerId: number) => everyone.find((one) => one.learner === learnerId)?.name;
   return {

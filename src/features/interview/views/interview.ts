@@ -30,12 +30,6 @@ import { hasDesignTask, isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { buildAgendaSelect } from './agenda.ts';
 
-export const WHITEBOARD_HINT = markChatOnly(
-  footnote(
-    'To share a drawing, paste Mermaid. For files, photos and other ways, press More and then Whiteboard.',
-  ),
-);
-
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(
   record: InterviewRecord,

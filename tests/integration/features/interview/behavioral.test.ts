@@ -393,7 +393,7 @@ it('lets a partner drive the round and leave feedback, which follows its authorâ
   expect(await askFromFirstGuide('action')).toMatch(inOrder('posted nothing', 'back to the start'));
   expect(toPlainText(platform.posts.at(-1)!.reply.blocks)).toContain('changed in the end');
   await endRound(ben);
-  expect(await ben.fill('Leave feedback', { feedback: 'Lead with the stakes.' })).not.toContain('stakes');
+  expect(await ben.fill('Give feedback', { feedback: 'Lead with the stakes.' })).not.toContain('stakes');
   const summaryAction = ben.button('Assess my stories').action;
   await ben.press('Assess my stories');
   expectRejection(ben.reply, 'candidate');
@@ -578,7 +578,7 @@ it('keeps rounds and feedback when accounts are linked', async () => {
   await ben.press('Join as partner');
   await write(ana, TEAM_STORY);
   await endRound(ben);
-  await ben.fill('Leave feedback', { feedback: 'Lead with the stakes.' });
+  await ben.fill('Give feedback', { feedback: 'Lead with the stakes.' });
   for (const user of [ana, ben]) {
     const other = new TestUser(() => site, `${user.name} at home`);
     await other.runCommand('/mock history');

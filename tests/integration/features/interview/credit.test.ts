@@ -282,7 +282,7 @@ describe('a round with stories', () => {
     await group.advance({ days: 2 });
     await expectCredit(NOTHING, ana, ben);
     expect(ben.read().join()).toContain('at least 10 minutes');
-    await ben.fill('Leave feedback', { feedback: 'Lead with the result.' });
+    await ben.fill('Give feedback', { feedback: 'Lead with the result.' });
     expect(ben.read().join()).not.toContain('at least 10 minutes');
     await expectCredit(TEAM, ana, ben);
   });

@@ -165,7 +165,7 @@ it('keeps one card in a behavioral round whose stories are told on a call', asyn
   expect(readCard()).toContain('Story 2 of 3');
   await ben.press('End round');
   await ben.press('End now');
-  expect(readCard()).toContain('[Leave feedback]');
+  expect(readCard()).toContain('[Give feedback]');
   expect(await ana.runCommand('/mock history')).not.toContain('0 stories');
 });
 
