@@ -224,7 +224,7 @@ export function readFormSeal(
   return isValid ? { isValid, origin } : { isValid };
 }
 
-export const isSignatureValid = (expected: string, candidate: string) =>
+const isSignatureValid = (expected: string, candidate: string) =>
   timingSafeEqual(sha256(expected), sha256(candidate));
 
 /** A guest sees only their private channel, not even what belongs to no channel, such as the name of a new one. */

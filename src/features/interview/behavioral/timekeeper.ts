@@ -32,12 +32,15 @@ async function tickRound(round: BehavioralRound, services: InterviewServices): P
     return announce(round, 'end', blocks, outbox);
   }
   // Nobody is cut off, and the design keeps all of its time.
-  const isDue = state.amazon && !state.amazon.isTimeAnnounced && now() >= state.amazon.storiesEndAt;
-  if (!isDue || !isHoldingThread(state, now())) return;
-  await announce(round, 'time', [text(describeStoryTime(state, now()))], outbox);
-  await store.behavioralRounds.update(id, (stored) => ({
-    state: updateAmazonPart(stored.state, { isTimeAnnounced: true }),
-  }));
+  if (!state.amazon || now() < state.amazon.storiesEndAt || !isHoldingThread(state, now())) return;
+  if (!state.amazon.isTimeAnnounced) {
+    if (!partner) await announce(round, 'time', [text(describeStoryTime(state, now()))], outbox);
+    await store.behavioralRounds.update(id, (stored) => ({
+      state: updateAmazonPart(stored.state, { isTimeAnnounced: true }),
+    }));
+  }
+  // A team's card says it. Later ticks repair a failed post.
+  if (partner) await syncCard(createRoundCardSource(id, services), services);
 }
 
 async function announce(

@@ -1,17 +1,17 @@
-/** Derives the card and the invitation of a behavioral round from its state. */
+/** Derives the card of a behavioral round from its state. */
 
 import { joinWithAnd } from '@quorum/util';
 import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import { buttons, type MessageBlock, text } from '../../../chat/index.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
 import { behavioralActions } from '../behavioral/actions.ts';
-import { canPartnerJoin, formatBehavioralRoomId, getCurrentStory, nameRound } from '../behavioral/round.ts';
+import { formatBehavioralRoomId, getCurrentStory, nameRound } from '../behavioral/round.ts';
 import { DESIGN_TRANSITION_TEXT, formatCurrentPrompt } from '../behavioral/state-machine.ts';
 import {
   buildDesignReminder,
   buildEndBlocks,
   buildRoundButtons,
-  createJoinButton,
+  describeStoryTime,
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
@@ -26,10 +26,11 @@ import type { Card } from './posts.ts';
 const isUntouched = ({ state }: BehavioralRound): boolean =>
   state.handledEvents.length === 1 && !state.isEnded;
 
-function describeProgress({ state, channelRef }: BehavioralRound): string {
-  if (channelRef.isDirect) return 'It moved to a direct message.';
-  if (state.amazon?.hasReachedDesign) return 'It went on to the design.';
-  return state.isEnded ? 'It has ended.' : 'It is in progress.';
+/** A team is called to its first question, which a partner may join late, and its interviewers hear when time is up. */
+function findAlert({ state }: BehavioralRound): 'partner' | 'time' | undefined {
+  if (state.amazon?.isTimeAnnounced) return 'time';
+  const { number, phase } = getCurrentStory(state);
+  return number === 1 && phase === 'asked' ? 'partner' : undefined;
 }
 
 export const createRoundCardSource = (
@@ -51,20 +52,14 @@ export const createRoundCardSource = (
     const roles = text(
       `${joinWithAnd(interviewers)} ${interviewers.length > 1 ? 'are' : 'is'} interviewing ${candidate}.`,
     );
-    const isOpen = !partner && !state.isEnded && canPartnerJoin(state);
-    const status = partner && !state.isEnded ? roles : text(describeProgress(round));
-    const isFirstStory =
-      partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
+    const alert = findAlert(round);
+    const alerted = alert ? { partner: people, time: people.slice(1) }[alert] : [];
     const address = state.isEnded
       ? await buildClosingNotes(round, people.slice(1), context)
-      : [...(await buildMentionBlocks(isFirstStory ? people : [], channelRef, context)), roles];
+      : [...(await buildMentionBlocks(alerted, channelRef, context)), roles];
     return {
       channelRef,
       card: buildCard(round, address, context),
-      invitation: [
-        text(`${candidate} started ${nameRound(state).withArticle}.`),
-        isOpen ? buttons(createJoinButton(id)) : status,
-      ],
       posts: state.cardPosts ?? {},
     };
   },
@@ -117,14 +112,14 @@ function buildCard(
         ...('user' in context ? buildBrowserBlocks(`interviews/${formatBehavioralRoomId(id)}`, context) : []),
       ],
     };
+  const alert = findAlert(round);
   return {
     section,
-    // A partner who joins late is announced below the question, which has already been asked.
-    alert: people.some(({ kind }) => kind === 'mention') ? 'partner' : undefined,
+    alert,
     summary,
     status: [
       ...people,
-      ...buildDesignReminder(state),
+      ...(alert === 'time' ? [text(describeStoryTime(state, context.now()))] : buildDesignReminder(state)),
       {
         ...buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),
         role: 'interview-controls',
