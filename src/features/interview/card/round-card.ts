@@ -11,6 +11,7 @@ import {
   buildDesignReminder,
   buildEndBlocks,
   buildRoundButtons,
+  describeStoryTime,
   listPartnerControls,
 } from '../behavioral/views.ts';
 import { explainMissingCredit } from '../credit/outcome.ts';
@@ -24,6 +25,13 @@ import type { Card } from './posts.ts';
 /** The event that started the round is the first one that it handled. */
 const isUntouched = ({ state }: BehavioralRound): boolean =>
   state.handledEvents.length === 1 && !state.isEnded;
+
+/** A team is called to its first question, which a partner may join late, and its interviewers hear when time is up. */
+function findAlert({ state }: BehavioralRound): 'partner' | 'time' | undefined {
+  if (state.amazon?.isTimeAnnounced) return 'time';
+  const { number, phase } = getCurrentStory(state);
+  return number === 1 && phase === 'asked' ? 'partner' : undefined;
+}
 
 export const createRoundCardSource = (
   id: number,
@@ -44,11 +52,11 @@ export const createRoundCardSource = (
     const roles = text(
       `${joinWithAnd(interviewers)} ${interviewers.length > 1 ? 'are' : 'is'} interviewing ${candidate}.`,
     );
-    const isFirstStory =
-      partner && getCurrentStory(state).number === 1 && getCurrentStory(state).phase === 'asked';
+    const alert = findAlert(round);
+    const alerted = alert ? { partner: people, time: people.slice(1) }[alert] : [];
     const address = state.isEnded
       ? await buildClosingNotes(round, people.slice(1), context)
-      : [...(await buildMentionBlocks(isFirstStory ? people : [], channelRef, context)), roles];
+      : [...(await buildMentionBlocks(alerted, channelRef, context)), roles];
     return {
       channelRef,
       card: buildCard(round, address, context),
@@ -93,22 +101,25 @@ function buildCard(
       summary: [text(`That’s the end of the ${nameRound(state).noun}.`)],
       status: [...people, ...buildEndBlocks(round)],
     };
+  const section = `${state.step} ${getCurrentStory(state).phase}`;
   const summary = [text(formatCurrentPrompt(state))];
   if (!partner)
     return {
-      section: 'opening',
+      section,
       summary,
       status: [
         ...buildRoundButtons(round),
         ...('user' in context ? buildBrowserBlocks(`interviews/${formatBehavioralRoomId(id)}`, context) : []),
       ],
     };
+  const alert = findAlert(round);
   return {
-    section: `${state.step} ${getCurrentStory(state).phase}`,
+    section,
+    alert,
     summary,
     status: [
       ...people,
-      ...buildDesignReminder(state),
+      ...(alert === 'time' ? [text(describeStoryTime(state, context.now()))] : buildDesignReminder(state)),
       {
         ...buildCardButtons(listPartnerControls(round), behavioralActions['star-more'].id({ roundId: id })),
         role: 'interview-controls',
