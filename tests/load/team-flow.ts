@@ -26,33 +26,26 @@ export const teamInterview: UserFlow = async (episode) => {
     candidate,
     typeCommand(`/mock start problem=${PROBLEM}`),
     /is setting up/,
-    /is setting up/,
+    /posted your card/,
   );
   const joined = await advance(
     'joining',
     partner,
     pressButton(lobby, 'Join'),
     /will interview/,
-    /joined|seat|already/,
+    /seat|already/,
   );
-  episode.expect(createMatcher('an earlier lobby', /is setting up|moved to a newer message/), 1, lobby.tries);
-  // Start disappears before the thread has a card, so it can't be pressed again in between.
+  episode.expect(createMatcher('an earlier lobby', /is setting up/), 0, lobby.tries - 1);
+  episode.expect(createMatcher('the news', /has joined/), 1);
   await advance(
     'the start',
     candidate,
     pressButton(joined, 'Start'),
-    /started a mock interview:/,
+    /started a mock interview/,
     /already (?:have|started)/,
   );
-  const first = await episode.waitFor(
-    'the first card',
-    () =>
-      findPublic(/This is question 1/) ??
-      episode.listMessages().some(({ text }) => text.includes('display my reply: the disk')),
-  );
-  episode.expect(createMatcher('the invitation', /started a mock interview:/), 1);
-  // The delivery guarantees allow a full disk to leave a thread empty. The timer may then post the card in the channel.
-  if (first === true) return episode.expect(createMatcher('a late first card', /interview takes/), 0, 1);
+  const first = await episode.waitFor('the first card', () => findPublic(/This is question 1/));
+  episode.expect(createMatcher('the channel’s card', /started a mock interview/), 1);
   episode.expect(createMatcher('the first card', /interview takes/), 1);
   await episode.options.halfway();
 
@@ -85,10 +78,7 @@ export const teamInterview: UserFlow = async (episode) => {
     ({ interviewFeedbackReceived = [] }) =>
       interviewFeedbackReceived.filter((row) => JSON.stringify(row).includes(ADVICE)).length,
   );
+  // The interview is too short to count, but its record must still have each of them once.
   for (const user of episode.people)
-    episode.expectStored(
-      user,
-      'awards for the interview',
-      ({ reviews = [] }) => reviews.filter(({ mode, points }) => mode === 'interview' && points).length,
-    );
+    episode.expectStored(user, 'attendance', ({ attendance = [] }) => attendance.length);
 };

@@ -72,7 +72,7 @@ export const syncCard = (source: CardSource, services: CardServices): Promise<Me
     const outbox = services.outbox(channelRef.platform);
     if (!outbox || channelRef.isBotAbsent) return listCardBlocks(card);
     try {
-      await updateMessages(source, snapshot, snapshot.posts, outbox);
+      await updateMessages(source, snapshot, outbox);
       return [];
     } catch (error) {
       if (await outbox.checkCanPost(channelRef)) return listCardBlocks(card);
@@ -83,9 +83,9 @@ export const syncCard = (source: CardSource, services: CardServices): Promise<Me
 async function updateMessages(
   source: CardSource,
   { channelRef, card, posts: stored }: CardSnapshot,
-  posts: CardPosts,
   outbox: Outbox,
 ): Promise<void> {
+  let posts = stored;
   if (posts.live && posts.live.messageId === undefined) {
     const found = await outbox.findByDedupeKey(posts.live.channelRef, getDedupeKey(source, posts));
     posts = found ? confirmPost(posts, posts.live, found.messageId) : { ...posts, live: undefined };
@@ -197,8 +197,7 @@ async function editMessage<Message extends CardMessage>(
   if (contentHash === message.contentHash) return message;
   try {
     if (blocks.length === 0) await outbox.delete(message);
-    // On Slack, removing the key also erases the nonce that keeps an unconfirmed reply from being sent again.
-    else await outbox.edit(message, { blocks, ...(!message.isReply && { dedupeKey: '' }) });
+    else await outbox.edit(message, { blocks, dedupeKey: '' });
   } catch {
     const failedEditCount = (message.failedEditCount ?? 0) + 1;
     if (failedEditCount < MAX_FAILED_EDITS) return { ...message, failedEditCount };

@@ -33,8 +33,6 @@ export interface CardMessage {
   /** A hash of the blocks that the message has. */
   readonly contentHash?: string;
   readonly failedEditCount?: number;
-  /** Whether it was sent as the reply to a request, and so has no deduplication key. */
-  readonly isReply?: boolean;
 }
 
 /** Its `summary` is all that this message said, including cues. */

@@ -99,7 +99,8 @@ async function expectSameReplyAfterRestart(): Promise<void> {
     crashedAttemptCount: 1,
   });
   await empty.store.close();
-  expect(toPlainText(reply!.blocks)).toBe(ana.replyText);
+  // With an empty reply, the member looks at the card.
+  expect(toPlainText((reply!.blocks.length > 0 ? reply : getLiveCard(ana))!.blocks)).toBe(ana.replyText);
   expect(await store.behavioralRounds.listByLearner((await ana.learner()).id, 10)).toEqual(before);
 }
 

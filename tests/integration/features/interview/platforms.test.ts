@@ -6,6 +6,7 @@ import { escapeRegExp } from 'es-toolkit/string';
 import ICAL from 'ical.js';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../../adapters/discord/index.ts';
+import { createInbox } from '../../../../src/bot/inbox.ts';
 import { serializeBlocks } from '../../../../src/bot/reply-serialization.ts';
 import type { PlatformAdapter } from '../../../../src/chat/adapter.ts';
 import { buttons, type ChannelRef, reply, text } from '../../../../src/chat/index.ts';
@@ -410,6 +411,50 @@ it('ignores a press that opened a form, if Slack delivers it again after the for
     seen.some(({ buttons }) => buttons.includes('Read feedback')),
   );
   expect(all.filter(({ text }) => text.includes('Your feedback is in'))).toHaveLength(1);
+});
+
+it('holds a pair’s interview in a voice channel’s chat, with one opening and the questions in order', async () => {
+  const { server, getId } = await startOnDiscord();
+  const [ada, bo] = [server.person('Ada'), server.person('Bo')];
+  const at = server.world.channel('voice', server.world.home, ChannelType.GuildVoice);
+  await ada.command(`${START} with=<@${getId('Bo')}>`, { at });
+  await startFromLobby(ada, 'Ada');
+  await bo.press(await waitForMatch(bo, OPENING), 'Next topic');
+  await waitForMatch(ada, /Estimation/);
+  const channel = (await ada.waitForMessages(() => true)).map(({ text }) => text).join('\n');
+  expect(channel.match(/interview takes|What would you like to know|Estimation/g)).toEqual([
+    'interview takes',
+    'What would you like to know',
+    'Estimation',
+  ]);
+  expect(channel).not.toMatch(/Answer|Mermaid/);
+});
+
+it('recovers what was said since Start after Discord drops its session, but not earlier talk', {
+  tags: 'slow',
+}, async () => {
+  const { site, log, connect } = await startBot();
+  const server = await startFakeDiscord({ messageContent: true });
+  const { apiUrl, token, guildId } = server;
+  const inbox = createInbox({ ...site.services, log });
+  const start = async () =>
+    connect(await startDiscordAdapter({ bot: site.bot, log, token, apiUrl, guildId, inbox }));
+  let adapter = await start();
+  onTestFinished(() => adapter.close().then(server.close));
+  const [ada, bo] = [server.person('Ada'), server.person('Bo')];
+  await ada.command(START);
+  await bo.press(await waitForMatch(bo, /is setting up/), 'Join');
+  const news = await waitForMatch(ada, /has joined/);
+  await ada.writeMessage('Give me a minute.', news.thread);
+  await startFromLobby(ada, 'Ada');
+  await waitForMatch(ada, /in progress/);
+  await adapter.close();
+  await ada.writeMessage('How many seats are there?', news.thread);
+  adapter = await start();
+  await adapter.resume();
+  const readTranscript = async () => JSON.stringify(await site.store.interviews.getTranscript(1));
+  await expect.poll(readTranscript).toContain('How many seats');
+  expect(await readTranscript()).not.toContain('a minute');
 });
 
 it('says what works on Discord where it cannot hear, and can still book a time there', async () => {

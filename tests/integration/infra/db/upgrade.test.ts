@@ -10,6 +10,7 @@ import { createAppCore } from '../../../../src/app/create-core.ts';
 import { openStore } from '../../../../src/app/store/index.ts';
 import { copyStoreToDatabase } from '../../../../src/app/store/move.ts';
 import type { ChatUser } from '../../../../src/chat/index.ts';
+import { toPlainText } from '../../../../src/chat/index.ts';
 import { verifyCertificateFile } from '../../../../src/features/exam/certificate/verify.ts';
 import { buildIssuerKeysAndRevocations } from '../../../../src/features/exam/cli.ts';
 import type { ProgressOverview } from '../../../../src/features/plan/api.ts';
@@ -30,6 +31,7 @@ import {
   readSchema,
   readTables,
 } from '../../../support/database/used-database.ts';
+import { TestGroup } from '../../../support/group/index.ts';
 import { runCliAsync } from '../../../support/processes/process.ts';
 import { silentLog } from '../../../support/runner/log.ts';
 
@@ -97,6 +99,22 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     const store = await openStore(url);
     const record = await store.interviews.get(9).finally(() => store.close());
     expect(record?.state.clock.status).toBe('paused');
+  });
+
+  it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
+    const store = await openStore((await createUsedDatabase(engine, 'played')).url);
+    const group = await TestGroup.open({ store, platform: 'slack', startsAt: played.stoppedAt });
+    const [wes, yan] = [group.join('Wes'), group.join('Yan')];
+    for (const messageId of ['m164', 'under m170'])
+      await group.chat.add(wes.channelRef, { blocks: [] }, { messageId });
+    await yan.run('/mock end');
+    await group.advance({ hours: 7 });
+    await wes.press('Start');
+    const cards = wes.messages.filter(({ channelRef }) => !channelRef.thread && !channelRef.isDirect);
+    expect(cards.map(({ blocks }) => toPlainText(blocks))).toEqual([
+      expect.stringMatching(/Wes.*Xia.*in progress/),
+      expect.stringMatching(/Yan.*Zoe.*has ended/),
+    ]);
   });
 
   it('gets the schema of a new database, even if several bots start together', async () => {
