@@ -228,8 +228,7 @@ export async function startInterview(episode: Episode, problem: string): Promise
     user,
   );
   const opening = createMatcher('its problem', /interview takes/);
-  const unsaved = createMatcher('a thread that was not saved', /display my reply: the disk/, user);
-  const countUnsaved = () => episode.listMessages().filter(unsaved.matches).length;
+  const receipt = { ...createMatcher('its receipt', /posted your card/, user), isFollowUp: true };
   const findOpening = () => episode.listMessages().find(opening.matches);
   do {
     const earlierIds = episode.listMessages().map(({ id }) => id);
@@ -241,16 +240,17 @@ export async function startInterview(episode: Episode, problem: string): Promise
         episode.listMessages().find((message) => lobby.matches(message) && !earlierIds.includes(message.id)),
     );
     episode.expect(lobby, 0, openTries);
-    const [since, unsavedCount] = [Date.now(), countUnsaved()];
+    episode.expect(receipt, 0, openTries);
+    const since = Date.now();
     const { tries } = await episode.actUntilAnswered(
       opening.name,
       user,
       pressButton(card, 'Start'),
-      () => findOpening() || countUnsaved() > unsavedCount || episode.wasAbandoned(refusal, since),
+      () => findOpening() || episode.wasAbandoned(refusal, since),
     );
     episode.expect(refusal, 0, tries - 1);
     episode.expectStored(user, 'interviews', ({ interviews = [] }) => interviews.length);
-    // A command that was abandoned or met a full disk may have started an interview that has no thread.
+    // A command that was abandoned may have started an interview that has no opening.
     if (!findOpening()) await endInterview(episode);
     episode.expect(started, findOpening() ? 1 : 0, 1);
   } while (!findOpening());

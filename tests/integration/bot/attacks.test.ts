@@ -225,7 +225,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'lobby-start lobby-alone lobby-problem', '1'],
     ['mock', 'lobby-question', '1'],
     ['mock', 'lobby-pick', '1:past-project'],
-    ['mock', 'lobby-leave lobby-time lobby-withdraw lobby-cancel', '1'],
+    ['mock', 'lobby-leave lobby-keep lobby-time lobby-withdraw lobby-cancel', '1'],
     ['mock', 'lobby-zone', '1=Europe/Lisbon'],
     ['mock', 'lobby-propose', '1:UTC'],
     ['mock', 'lobby-accept', '1:1900000000000'],
@@ -249,7 +249,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
   channel: [
     ['daily', 'answer choose write written order mine play solution remind resume', '1'],
     ['mock', 'brief more verdict whiteboard reference star-join', '1'],
-    ['mock', 'lobby-join', '1'],
+    ['mock', 'lobby-join lobby-more', '1'],
     ['mock', 'join', '1:observer'],
     ['reply', 'details', '<details>'],
   ],

@@ -53,7 +53,7 @@ beforeEach(async () => {
 const RESTRICTED_ACTIONS =
   /^(quiz:(?!start|drill|flag)|daily:(?!later|quiet)|assess:(tap|none|writ|rate|reset|revoke)|design:(play|turn|result)$|exercise:trace|mock:(?!(again|lobby|solo|behavioral|amazon|book|section|answers|sketch|sketch-points|sketched|test-sketch|notes|noted|run)$))/;
 const DAILY_ACTIONS = /^daily:(answer|choose|write|written|order|mine|solution|remind|resume|play)$/;
-const CHANNEL_ACTIONS = /^mock:(join|lobby-join|more|star-join|reference|whiteboard)$/;
+const CHANNEL_ACTIONS = /^mock:(join|lobby-join|lobby-more|more|star-join|reference|whiteboard)$/;
 function isAllowed(user: Member, name: string): boolean {
   return user === bystander && (DAILY_ACTIONS.test(name) || CHANNEL_ACTIONS.test(name));
 }

@@ -109,7 +109,8 @@ export async function openLobby(
   if (lobby.openEvent !== eventKey) throw new UserError(TURN_TAKEN_TEXT);
   const invited = listPeople(lobby).filter((id) => id !== learner.id);
   const { card } = await lockLobby(lobby.id, context, async () => {
-    await syncLobbyCard(await loadLobby(lobby.id, context), context, invited);
+    // The next tick repeats a post that failed, so asking the member to try again would give them two cards.
+    await syncLobbyCard(await loadLobby(lobby.id, context), context, invited).catch(() => undefined);
     return loadLobby(lobby.id, context);
   });
   const people = await loadPeople(lobby, context, invited);
@@ -118,6 +119,8 @@ export async function openLobby(
       ...(await buildMentionBlocks(people, channelRef, context)),
       ...(await buildLobbyCard(lobby, context)),
     );
+  if (!card.message)
+    return privateReply(text('I haven’t posted your card yet, but I’ll try again in a minute.'));
   if (channelRef.isDirect) return EMPTY_REPLY;
   const receipt =
     people.length > 0
