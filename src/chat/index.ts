@@ -25,8 +25,8 @@ export interface ChannelRef {
   readonly channel: string;
   /** The thread's id, if this refers to a thread within the channel. */
   readonly thread?: string;
-  /** True for a thread that the bot opened under a private message, which only the web app allows. */
-  readonly isPrivateThread?: true;
+  /** True for a thread that the bot opened under a private message, which only the web app allows, and false under a public one. */
+  readonly isPrivateThread?: boolean;
   readonly isDirect?: boolean;
   /** True if the bot is not a member here, so it can answer commands but cannot post on its own. */
   readonly isBotAbsent?: boolean;
@@ -282,7 +282,7 @@ export type BlockRole =
   | 'reassessment'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
-  /** It says that the interview is over. Chat repeats it with every piece of news, and the room shows it once. */
+  /** It says that the interview is over. A thread from version 4.0 can repeat it, and the room shows it once. */
   | 'closing'
   /** This menu stays a dropdown, however few its options are. */
   | 'compact-menu';

@@ -1,3 +1,4 @@
+import { partition } from 'es-toolkit';
 import { Lock } from 'lucide-react';
 import { useState } from 'react';
 import type { GuideCue, InterviewerGuide, InterviewRoom } from '../../src/features/interview/api.ts';
@@ -62,6 +63,7 @@ export function GuidePane({
         points: points.map((point, i) => (i === index ? { ...point, isHeard, isMissed: false } : point)),
       } satisfies InterviewerGuide,
     }).catch((reason) => showToast(getErrorText(reason)));
+  const [asked, cues] = partition(script, ({ kind, isPosted }) => kind === 'question' && isPosted);
   const dismissals = script.find(({ kind }) => kind === 'pushback')?.dismissals;
   const missedCount = points.filter(({ isMissed }) => isMissed).length;
 
@@ -75,7 +77,7 @@ export function GuidePane({
   const renderCue = (cue: GuideCue) => (
     <div key={cue.id} className="cue">
       <Markdown source={`**${cue.title}:** ${cue.text}`} />
-      {canLead && !(cue.kind === 'question' && cue.isPosted) && (
+      {canLead && !asked.includes(cue) && (
         <div className="toolbar">
           <ActionButton disabled={cue.isPosted} onActivate={() => post(cue.id)}>
             {cue.isPosted ? '✓ Posted' : cue.label}
@@ -101,10 +103,11 @@ export function GuidePane({
           </div>
         )}
         <Markdown source={essentials.join('\n\n')} />
-        <div>{script.map(renderCue)}</div>
+        <div>{cues.map(renderCue)}</div>
         <details open={isFull} onToggle={({ currentTarget }) => setFull(currentTarget.open)}>
           <summary>Full guide</summary>
           <div className="stack">
+            {asked.map(renderCue)}
             <fieldset className="points" disabled={!canTick} hidden={points.length === 0}>
               <legend>{canTick ? 'Tick what you hear' : 'Listen for'}</legend>
               {points.map(({ term, text, isHeard }, index) => (

@@ -379,7 +379,9 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await openMore(page);
   await press(page, 'Already covered');
   await press(page, 'None of these');
-  while (!(await getButton(page, 'Finish').count())) await press(page, 'Next topic');
+  while (await getButton(page, 'Next topic').count()) await press(page, 'Next topic');
+  // The design comes back last, and already has an answer.
+  await openMore(page);
   await getButton(page, 'Back to the whiteboard').click();
   await getButton(page, 'Add a note').waitFor();
   await getButton(page, 'Finish').click();
@@ -492,6 +494,8 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await openTab(interviewer, 'Guide');
   expect(await auditViewOn('phone', interviewer, 'pair-guide')).toEqual([]);
   await interviewer.setViewportSize(VIEWPORTS.desktop);
+  await interviewer.getByRole('tab', { name: 'Guide' }).waitFor({ state: 'detached' });
+  await guide.getByText('Full guide').click();
   await getButton(interviewer, 'Doesn’t apply').click();
   await guide.getByText('marked as not applying').waitFor();
   await getButton(interviewer, 'End').click();

@@ -34,11 +34,9 @@ export function getRoundRole(
   if (round.learner === context.learner.id) return 'candidate';
   if (round.partner?.learner === context.learner.id) return 'partner';
   if (round.state.otherInterviewers?.includes(context.learner.id)) return 'partner';
-  // A round that has moved to a direct message still has an invitation in its first channel.
+  // A round that has moved to a direct message still has buttons in its first channel.
   if (round.channelRef.isDirect) return undefined;
-  return isRequestFromChannel(getCardAudience(round.channelRef, round.state.cardPosts), context)
-    ? 'onlooker'
-    : undefined;
+  return isRequestFromChannel(getCardAudience(round.channelRef), context) ? 'onlooker' : undefined;
 }
 
 /**
@@ -76,6 +74,11 @@ export const storyFeedbackPolicy: typeof roundPartnerPolicy = {
   ...roundPartnerPolicy,
   async check(interaction, context) {
     const round = await loadRound(interaction, context);
+    if (round.formerPartner?.learner === context.learner.id) {
+      // The candidate may have gone on in a direct message, which nobody else can read.
+      if (!round.channelRef.isDirect) await assertCanReadChannel(round.channelRef, context);
+      return;
+    }
     if (round.state.amazon && getRoundRole(round, context) && round.partner?.learner !== context.learner.id)
       throw new UserError(
         'Only the interviewer who joined first can leave feedback on the stories. Share yours in the thread.',

@@ -21,7 +21,7 @@ import {
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
 import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
-import { buildInvitationReply, confirmJoin } from '../card/invitation.ts';
+import { confirmJoin, createCardThread } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import {
@@ -31,8 +31,10 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
-import { recordFeedback, recordStart } from '../credit/actions.ts';
+import { recordPresence } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
+import { loadWholeRound } from '../credit/round.ts';
+import { announceFeedback, UNANNOUNCED_NOTE } from '../feedback/announce.ts';
 import { createGuideReply } from '../guide/guide.ts';
 import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
@@ -130,12 +132,17 @@ export async function startBehavioralRound(
     : { opening: buildOpeningBlocks({ state, channelRef }, listeningLimit, partner !== undefined) };
   const round = await store.transaction(async () => {
     const created = await store.behavioralRounds.create(
-      { learner: learner.id, channelRef, state: { ...state, cardPosts, otherInterviewers }, at: now },
+      {
+        learner: learner.id,
+        channelRef,
+        state: { ...state, cardPosts, otherInterviewers, listeningLimit },
+        at: now,
+      },
       eventKey,
     );
     await claimThread(created, context, formatThreadSubject(created.id));
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
-    await recordStart(created, context);
+    await recordPresence(created, context);
     for (const { id } of await store.behavioralRounds.listActive(learner.id))
       if (id !== created.id) await closeRound(id, context);
     return created;
@@ -151,17 +158,18 @@ export async function startBehavioralRound(
     subject: formatThreadSubject(round.id),
     saveChannel: (opened: ChannelRef) => store.behavioralRounds.setChannel(round.id, opened),
   };
-  if (cardPosts) {
-    const invitation = await buildInvitationReply(createRoundCardSource(round.id, context), thread, context);
-    return { ...invitation, blocks: invitation.blocks.toSpliced(1, 0, ...notice) };
-  }
   return {
     ...reply(text(`**${formatRequesterName(context)}** started ${nameRound(state).withArticle}.`), ...notice),
-    thread: createInterviewThread(context, {
-      ...thread,
-      listeningLimit,
-      buildOpening: (limit) => [...buildOpeningBlocks(round, limit), ...buildPromptBlocks(round, context)],
-    }),
+    thread: cardPosts
+      ? await createCardThread(createRoundCardSource(round.id, context), thread, context)
+      : createInterviewThread(context, {
+          ...thread,
+          listeningLimit,
+          buildOpening: (limit) => [
+            ...buildOpeningBlocks(round, limit),
+            ...buildPromptBlocks(round, context),
+          ],
+        }),
   };
 }
 
@@ -170,7 +178,7 @@ const buildPromptBlocks = (
   context: InterviewContext,
   showsAll = false,
 ): MessageBlock[] => [
-  text(formatCurrentPrompt(round.state)),
+  { ...text(formatCurrentPrompt(round.state)), ...(showsAll && { role: 'chat-only' }) },
   ...(round.partner
     ? [buttons(...listPartnerControls(round, round.learner === context.learner.id ? 'candidate' : 'partner'))]
     : buildRoundButtons(round, { showsAll })),
@@ -298,23 +306,23 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
   'star-feedback': {
     policy: storyFeedbackPolicy,
     ackMode: 'form',
-    isResultPublic: true,
     form: ({ args }) => buildFeedbackForm(args.roundId),
     async run(interaction, context) {
       const feedback = getFormFieldValue(interaction, 'feedback').trim();
       if (feedback === '')
         throw new UserError('Your feedback was empty. Write a few sentences and try again.');
+      const round = await loadRound(interaction, context);
       await context.store.transaction(async () => {
-        const round = await loadRound(interaction, context);
         await context.store.behavioralRounds.saveFeedback(round.id, feedback);
-        await recordFeedback(round, context);
+        await recordPresence(round, context);
         await concludeIfOver(round, context);
       });
       await syncCard(createRoundCardSource(interaction.args.roundId, context), context);
-      return reply(
-        text(
-          `**${formatRequesterName(context)}** left feedback. It is in the candidate’s private self-assessment.`,
-        ),
+      const isAnnounced =
+        !(await loadWholeRound(round, context)).isOver || (await announceFeedback(round, context));
+      return privateReply(
+        text('Your feedback is saved, and only the candidate can read it.'),
+        ...(isAnnounced ? [] : [UNANNOUNCED_NOTE]),
       );
     },
   },

@@ -33,9 +33,10 @@ import { parseTypedControl, type TypedControl } from '../conversation/typed-cont
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
-import { buildFeedbackPrompt } from '../feedback/form.ts';
+import { buildFeedbackPrompt, prepareFeedbackForms } from '../feedback/form.ts';
 import { buildInterviewerGuide, createGuideReply } from '../guide/guide.ts';
 import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
+import { showEndOnCard } from '../lobby/tick.ts';
 import { canReadAnswer } from '../preparation/sketch.ts';
 import {
   getPosition,
@@ -74,10 +75,12 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
   const { record, effects } = result;
   const { id, learner, state } = record;
   const problem = requireInterviewProblem(record);
+  if (isInterviewOver(state)) await showEndOnCard(record, context);
   // The design form opens from memory.
   if (await findRevealedTask(state, problem))
     await refreshFormDraft(learner, getInterviewDraftName(id), context);
   if (isTeamInterview(state)) {
+    if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
     const unposted = await syncCard(createInterviewCardSource(id, context), context);
     return isDraft || effects.some(({ type }) => type === 'show-mistakes')
       ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))

@@ -17,6 +17,7 @@ import { buildBehavioralHistoryBlocks } from '../behavioral/history.ts';
 import { buildTeamStatusBlocks } from '../card/details.ts';
 import { describeOutcome } from '../credit/outcome.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
+import { buildOwedFeedbackBlocks } from '../feedback/owed.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import { formatPrompt } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
@@ -42,7 +43,9 @@ export async function showInterviewStatus(
   const problem = requireInterviewProblem(record);
   return privateReply(
     markChatOnly(text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`)),
-    ...(record.state.interviewer.kind === 'quorum' ? [text(formatPrompt(record.state, problem))] : []),
+    ...(record.state.interviewer.kind === 'quorum'
+      ? [markChatOnly(text(formatPrompt(record.state, problem)))]
+      : []),
     ...buildInterviewStatusBlocks(record, problem, context.now(), { showsAll: true }),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
@@ -63,12 +66,14 @@ function buildConductedBlocks(attendance: readonly Attendance[]): MessageBlock[]
 export async function showInterviewHistory(context: InterviewContext): Promise<Reply> {
   const { store, learner } = context;
   const attendance = await store.attendance.listByLearner(learner.id);
+  const owed = await buildOwedFeedbackBlocks(context);
   const otherBlocks = [
     ...(await buildBehavioralHistoryBlocks(attendance, context)),
     ...buildConductedBlocks(attendance),
   ];
   const records = await store.interviews.listByLearner(learner.id, MAX_SELECT_OPTIONS);
-  if (records.length === 0 && otherBlocks.length > 0) return privateReply(...otherBlocks);
+  if (records.length === 0 && owed.length + otherBlocks.length > 0)
+    return privateReply(...owed, ...otherBlocks);
   if (records.length === 0)
     return privateReply(
       text('You haven’t taken a mock interview yet.'),
@@ -78,6 +83,7 @@ export async function showInterviewHistory(context: InterviewContext): Promise<R
     );
   const finished = records.filter(({ state }) => isInterviewOver(state));
   return privateReply(
+    ...owed,
     text(
       records
         .slice(0, MAX_HISTORY_LINES)

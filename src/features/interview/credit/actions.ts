@@ -30,8 +30,11 @@ async function saveAction(round: Round, context: InterviewContext, details: Part
   });
 }
 
-/** Records the press of Start, so that every round has its candidate's record. */
-export async function recordStart(part: RoundPart, context: InterviewContext): Promise<void> {
+/**
+ * Records an action that counts in any round at any time: the press of Start, a tick or feedback. One that follows the
+ * round is dated at its end, so it can show that a call lasted, but can't lengthen one.
+ */
+export async function recordPresence(part: RoundPart, context: InterviewContext): Promise<void> {
   await rememberCandidate(part, context);
   await saveAction(await loadWholeRound(part, context), context);
 }
@@ -57,7 +60,3 @@ export async function recordAnswer(part: RoundPart, context: InterviewContext): 
   if (!canSender('compete', context))
     await saveAction(await loadWholeRound(part, context), context, { usedAssistant: true });
 }
-
-/** Feedback after a round is dated at its end, so it can show that a call lasted, but can't lengthen one. */
-export const recordFeedback = async (part: RoundPart, context: InterviewContext): Promise<void> =>
-  saveAction(await loadWholeRound(part, context), context);
