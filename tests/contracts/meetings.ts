@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { startFromLobby } from '../support/app/interviews.ts';
 import { createTestApp, type TestApp } from '../support/app/test-app.ts';
 import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
 
@@ -38,7 +37,7 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
       const [ana, ben] = [chat.person('Ana'), chat.person('Ben')];
       await ana.command('/mock start');
       await ben.press(await waitForText(ben, 'is setting up'), 'Join');
-      const card = await waitForText(ben, 'has joined');
+      const card = await waitForText(ben, 'will interview');
       const { learner, interviewers, channelRef } = (await site.store.lobbies.get(1))!;
       expect(chat.adapter.getChannelUrl?.(channelRef)).toMatch(
         new RegExp(`^https?://.*${channelRef.channel}$`),
@@ -54,7 +53,7 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
       await ben.press(await waitForText(ben, 'Enter the time'), 'Choose a time');
       const day = new Date(now() + 2 * 86_400_000).toISOString().slice(0, 10);
       await ben.submit({ day, time: '20:30' });
-      await ana.press(await waitForText(ana, 'Does this time work?'), 'Accept');
+      await ana.press(await waitForText(ana, ' work?'), 'Accept');
       expect((await waitForText(ben, 'is booked for')).private).toBeFalsy();
 
       const startsAt = Date.parse(`${day}T15:00:00Z`);
@@ -72,7 +71,7 @@ export function describeMeetingContract({ name, start }: Pick<AdapterUnderTest, 
         (await ben.waitForMessages((all) => all.some(canSwap))).findLast(canSwap)!,
         'Swap roles',
       );
-      await startFromLobby(ben, 'Ben');
+      await ben.press(await waitForText(ben, 'It’s your turn'), 'Start');
       const second = await vi.waitUntil(() => site.store.interviews.get(2), 30_000);
       expect(second.state.problem).not.toBe((await site.store.interviews.get(1))!.state.problem);
       await ana.waitForMessages((all) => all.some(({ buttons }) => buttons.includes('Next topic')));

@@ -309,7 +309,7 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
       WAIT_OPTIONS,
     );
   if (kind === 'pair') await (await findLobby(partner, 'Join')).press('Join');
-  await (await findLobby(candidate, kind === 'pair' ? 'Leave' : 'Start')).press('Start');
+  await (await findLobby(candidate, kind === 'pair' ? 'Prep sheet' : 'Start')).press('Start');
   const thread = await vi.waitUntil(() => loadStoredInterviews().get(name)?.thread, WAIT_OPTIONS);
   // A Slack user goes by their ID while a lookup is slow, as it can be after a restart.
   const load = () => [...loadStoredInterviews().values()].find((one) => one.thread === thread)!;

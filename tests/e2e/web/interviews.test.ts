@@ -412,7 +412,6 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await interviewer.getByRole('link', { name: 'Ben is the candidate' }).click();
   await interviewer.getByRole('button', { name: 'Join', exact: true }).click();
   await waitForText(candidate, 'will interview');
-  // Join posts the card again, and the old one keeps its buttons for a moment.
   await getButton(candidate, 'Start').click();
   await candidate.getByRole('link', { name: 'Open room' }).click();
   await interviewer.goto('/interviews');
