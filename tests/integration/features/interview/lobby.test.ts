@@ -31,7 +31,7 @@ it.each([
   for (const name of joiners) await group.join(name).press('Join');
   const [start, join] = [ana.findControl('Start'), cho.findControl('Join')];
   await ana.press(start);
-  expect(await loadState()).toMatchObject({ level: 3, interviewer: { kind }, clock: { status: 'running' } });
+  expect(await loadState()).toMatchObject({ level: 4, interviewer: { kind }, clock: { status: 'running' } });
   await expect(ana.press(start)).rejects.toThrow('already started');
   await expect(cho.press(join)).rejects.toThrow('already started');
 });
