@@ -27,7 +27,6 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
     const writeFullBox = (ending: string) => ending.padStart(1500, 'So it went. ');
     const giveFeedback = async (person: TestChatUser, index: number) => {
       await person.press(await waitForMatch(person, /I’m waiting for/), 'Give feedback');
-      await person.press(await waitForMatch(person, /How did they do/), 'Give feedback');
       await person.getOpenForm();
       await person.submit({
         hire: 'no',

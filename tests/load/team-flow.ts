@@ -65,8 +65,6 @@ export const teamInterview: UserFlow = async (episode) => {
     MOVE_NOTE,
   );
 
-  // Whenever the form's text isn't in memory, as at first and after a restart, the button shows it instead.
-  episode.expect(matchButton('the ticks and the bar', 'Give feedback', partner), 0, Number.POSITIVE_INFINITY);
   const form = { label: 'Give feedback', title: /Your feedback/ };
   const send = submitViaForm(episode, partner, closing, { hire: 'no', change: ADVICE }, form);
   await advance('feedback', partner, send, /has arrived/, /Your feedback is in/);

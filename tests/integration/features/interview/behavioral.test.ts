@@ -386,8 +386,7 @@ it('lets a partner drive the round and leave feedback, which follows its authorâ
   );
   expect(await write(ana, TEAM_STORY)).toBe('');
   for (const words of ['Stop.', 'next']) expect(await write(ben, words)).toBe('');
-  expect(toPlainText(getLiveCard(ben)!.blocks)).toContain('Story 1 of 3');
-  expect(await ben.press('Partner guide')).toContain('personally');
+  expect(await ben.press('Partner guide')).toMatch(inOrder('story 1 of 3', 'personally'));
 
   const { action } = ben.reply!.blocks.find((block) => block.kind === 'select')!;
   const askFromFirstGuide = (id: string) =>
@@ -453,7 +452,7 @@ describe('an Amazon round', () => {
     await ben.press('Next story');
     expect(await cem.press('Start the design')).toMatch(inOrder('30 minutes', 'are interviewing'));
     await ana.runCommand('/mock end');
-    expect(await cem.press('Give feedback')).toContain('in the stories');
+    expect(cem.form('Give feedback').about).toContain('in the stories');
     await cem.fill('Give feedback', { hire: 'yes', change: 'Lead with the stakes.' });
     expect(await ana.press('My debrief')).toContain('Lead with the stakes');
   });

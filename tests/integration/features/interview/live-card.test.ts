@@ -38,8 +38,8 @@ async function openApp(url = 'file::memory:') {
     ben: createMember('Ben'),
     /** Returns the text of the only message that has buttons. */
     readCard() {
-      const live = platform.posts
-        .map(({ reply, edits }) => (edits.at(-1) ?? reply).blocks)
+      const live = platform.messages
+        .map(({ blocks }) => blocks)
         .filter((blocks) => blocks.some(({ kind }) => kind === 'buttons'));
       expect(live).toHaveLength(1);
       return toPlainText(live[0]!);

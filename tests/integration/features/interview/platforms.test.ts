@@ -347,9 +347,11 @@ describe.each([
       if (topic === 'operations') platform.clock.offsetMs += 10 * 60_000;
       await bo.press(card, topic === 'operations' ? 'Finish' : 'Next topic');
     }
-    await cy.press(await see(/I’m waiting for/), 'Give feedback');
     for (const rater of [bo, cy]) {
-      await rater.press(await waitForMatch(rater, /How did they do/), 'Give feedback');
+      await rater.press(
+        await waitForMatch(rater, rater === bo ? /How did they do/ : /has arrived/),
+        'Give feedback',
+      );
       await rater.getOpenForm();
       await rater.submit({
         hire: 'yes',
@@ -398,9 +400,9 @@ it('ignores a press that opened a form, if Slack delivers it again after the for
   await startFromLobby(ada, 'Ada', bo);
   await waitForMatch(ada, /This is question 1/);
   await ada.command('/mock end');
-  await bo.press(await waitForMatch(bo, /I’m waiting for/), 'Give feedback');
+  const closing = await waitForMatch(bo, /I’m waiting for/);
   const deliver = vi.spyOn(server, 'deliver');
-  await bo.press(await waitForMatch(bo, /How did they do/), 'Give feedback');
+  await bo.press(closing, 'Give feedback');
   await bo.submit({ hire: 'yes', worked: 'She asked good questions.' });
   await waitForMatch(bo, /Your feedback is in/);
 

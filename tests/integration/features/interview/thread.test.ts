@@ -62,19 +62,20 @@ it('asks for a story once, although the partner joins after the question', async
 
 it('puts questions that it couldn’t post at once under their own headings', async () => {
   const { group, ana, ben } = await openGroup();
+  await ana.run('/mock start payments @Ben');
   const post = group.chat.post.bind(group.chat);
-  const mocks = [
-    vi.spyOn(group.chat, 'checkCanPost').mockImplementation(async ({ thread }) => thread && 'It is locked.'),
-    vi
-      .spyOn(group.chat, 'post')
-      .mockImplementation((place, reply) =>
-        place.thread ? Promise.reject(new Error('Missing Permissions')) : post(place, reply),
-      ),
-  ];
-  await startInterview(ana, 'payments', ben);
+  // The bot loses its permission just as it posts the first card.
+  const postSpy = vi.spyOn(group.chat, 'post').mockImplementation((place, reply) => {
+    if (toPlainText(reply.blocks).includes('Requirements'))
+      group.chat.blockedChannels.set(place.channel, 'It is locked.');
+    return post(place, reply);
+  });
+  await ana.press('Start');
   expect(await play(ana, '/mock status', 'Next topic')).toMatch(/Estimation.*figures.*the math/s);
-  for (const mock of mocks) mock.mockRestore();
-  expect(await ana.press('Next topic')).toMatch(
+  postSpy.mockRestore();
+  group.chat.blockedChannels.clear();
+  await ana.press('Next topic');
+  expect(readAll(ben)).toMatch(
     /\*\*Requirements\*\*\nWhat would.*\*\*Estimation\*\*\n.*figures.*the math.*\*\*API\*\*\nWhat/s,
   );
 });
