@@ -84,7 +84,10 @@ export function describePanelContract({ name, start }: Pick<AdapterUnderTest, 'n
       const seen = (await ana.waitForMessages(() => true)).map(({ text }) => text).join('\n');
       expect(seen.match(/(?:praise|advice)\d/g)).toHaveLength(2 * panel.length);
 
-      await ana.press(await waitForMatch(ana, /end of the interview/), 'More');
+      await ana.waitForMessages(
+        (all) => all.filter(({ text }) => /end of the interview|has arrived/.test(text)).length === 2,
+      );
+      await ana.press(closing, 'More');
       await ana.press(await waitForMatch(ana, /how useful did you find this interview/), '5 (great)');
       expect((await waitForMatch(ana, /5 out of 5/)).private).toBe(true);
       const others = await ina.waitForMessages(() => true);

@@ -118,7 +118,11 @@ export function createBrowserUser(opening: Promise<Page>): TestChatUser {
         if (!page.url().endsWith(`/${thread}`)) await link.click();
         const replies = `.thread-pane article.bot[data-thread="${thread}"]`;
         await page.locator(replies).first().waitFor();
-        for (const seen of await readMessages(page, replies, downloads)) inThreads.set(seen.id, seen);
+        const shown = await readMessages(page, replies, downloads);
+        // The bot can delete a message that an earlier poll saw.
+        for (const [id, seen] of inThreads)
+          if (seen.thread === thread && !shown.some((one) => one.id === id)) inThreads.delete(id);
+        for (const seen of shown) inThreads.set(seen.id, seen);
       }
     });
     return [...(await readMessages(page, '.channel-pane article.bot', downloads)), ...inThreads.values()];
