@@ -2,6 +2,7 @@
 
 import type { ListeningLimit } from '../../../chat/adapter.ts';
 import { footnote, type MessageBlock, markChatOnly } from '../../../chat/index.ts';
+import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { InterviewContext } from '../services.ts';
 
 export type DrawingPlace = Pick<InterviewContext, 'channelRef' | 'guestSessions'>;
@@ -16,7 +17,8 @@ export const buildDrawingAdvice = (options: DrawingOptions, place: DrawingPlace)
   markChatOnly(footnote(describeWays(options, place)));
 
 function describeWays(options: DrawingOptions, { channelRef, guestSessions }: DrawingPlace): string {
-  if (channelRef.platform === 'mcp') return 'To share a drawing, put Mermaid in an answer.';
+  if (PLATFORM_TRAITS[channelRef.platform].isReadByModel)
+    return 'To share a drawing, put Mermaid in an answer.';
   if (channelRef.platform === 'page')
     return 'To draw, open this interview from the Interview page and use its whiteboard, or paste Mermaid here.';
   const whiteboard = guestSessions ? ' For a whiteboard, press More and then Open in browser.' : '';
