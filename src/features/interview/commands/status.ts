@@ -5,6 +5,7 @@ import {
   buttons,
   formatTimeTag,
   type MessageBlock,
+  markChatOnly,
   privateReply,
   type Reply,
   text,
@@ -18,13 +19,16 @@ import { describeOutcome } from '../credit/outcome.ts';
 import { MAX_OPTION_LENGTH } from '../debrief/view.ts';
 import { buildOwedFeedbackBlocks } from '../feedback/owed.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
-import { assertCanMove } from '../running/state-machine.ts';
 import { formatPrompt } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { getInterviewTitle } from '../views/display-names.ts';
-import { buildInterviewStatusBlocks, createButtonFactory } from '../views/interview.ts';
+import {
+  buildInterviewEndBlocks,
+  buildInterviewStatusBlocks,
+  createButtonFactory,
+} from '../views/interview.ts';
 
 const MAX_SELECT_OPTIONS = 25;
 const MAX_HISTORY_LINES = 10;
@@ -34,11 +38,14 @@ export async function showInterviewStatus(
   context: InterviewContext,
 ): Promise<Reply> {
   if (isTeamInterview(record.state)) return privateReply(...(await buildTeamStatusBlocks(record, context)));
-  assertCanMove(record.state, 'end');
+  if (isInterviewOver(record.state))
+    return privateReply(text('This interview is over.'), ...buildInterviewEndBlocks(record.id));
   const problem = requireInterviewProblem(record);
   return privateReply(
-    text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`),
-    ...(record.state.interviewer.kind === 'quorum' ? [text(formatPrompt(record.state, problem))] : []),
+    markChatOnly(text(`Your *${problem.title}* interview started ${formatTimeTag(record.at)}.`)),
+    ...(record.state.interviewer.kind === 'quorum'
+      ? [markChatOnly(text(formatPrompt(record.state, problem)))]
+      : []),
     ...buildInterviewStatusBlocks(record, problem, context.now(), { showsAll: true }),
     ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
