@@ -10,7 +10,7 @@ import { startWorkers } from '../../src/infra/start-workers.ts';
 import { measureLongestBlock } from './block-meter.ts';
 import { COSTLY_INPUTS, NO_TEXT } from './inputs.ts';
 import { generateCostlyRequests } from './requests.ts';
-import { type FuzzedBot, FuzzSession, getActionName, type Outcome } from './session.ts';
+import { type FuzzedBot, FuzzSession, getActionName, type Outcome, THREAD_ID } from './session.ts';
 import { exploreTargets, type FuzzTarget, listCommandTargets } from './targets.ts';
 
 export interface Block {
@@ -135,7 +135,10 @@ async function startBot() {
   const outbox: Outbox = {
     platform: 'page',
     post,
-    edit: async ({ channelRef }, reply) => void post(channelRef, reply),
+    async edit({ channelRef }, reply) {
+      await post(channelRef, reply);
+      await reply.thread?.onOpened?.({ ...channelRef, thread: THREAD_ID });
+    },
     delete: async () => {},
     findByDedupeKey: async () => undefined,
     checkCanPost: async () => undefined,

@@ -35,6 +35,8 @@ export interface Outcome {
 /** A command line, or a pattern for the start of the action id of a button. `Pat: mock:lobby-join` is someone else's step. */
 export type Step = string;
 
+/** Each session has a channel of its own, with at most one thread. */
+export const THREAD_ID = 'thread';
 const SAMPLE_ANSWER = 'I would put a cache in front of the database, because most requests are reads.';
 const ENCODERS: readonly ((blocks: readonly MessageBlock[]) => unknown)[] = [
   (blocks) => encodeDiscordReply(blocks, { extras: 'last' }),
@@ -95,10 +97,9 @@ export class FuzzSession {
     const event = this.#createEvent(fields);
     bot.getAckMode(event);
     const reply = await bot.handle(event);
-    if (reply?.thread) {
-      this.thread = { ...this.channelRef, thread: randomUUID() };
-      await reply.thread.onOpened?.(this.thread);
-    }
+    const thread = { ...this.channelRef, thread: THREAD_ID };
+    await reply?.thread?.onOpened?.(thread);
+    if (await bot.isListening(thread)) this.thread = thread;
     const blocks = [...posted.splice(0), ...(reply?.blocks ?? []), ...(reply?.thread?.firstMessage ?? [])];
     for (const encode of ENCODERS) {
       // A real reply is encoded for only one platform, so these times must not add up.

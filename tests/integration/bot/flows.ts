@@ -127,7 +127,7 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.run('/mock start payments');
     await play(ben, 'Join', 'Propose a time');
     await ben.fill('Choose a time');
-    await play(ana, 'Accept', 'Leave');
+    await play(ana, 'Accept', 'Start', 'Keep the booking', 'More', 'Cancel');
     await group.advance({ days: 1 });
   },
   async 'an exam'(group, ana) {

@@ -19,6 +19,7 @@ import { buildMentionBlocks } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import {
+  isCommandOutsideThread,
   isStillInChannel,
   postInInterviewThread,
   shareMoveInThread,
@@ -137,7 +138,9 @@ export async function playRoundMove(
   const response = reply(...echo, ...(await presentMove(round, replyText, context)));
   // A round that has moved to a direct message must not be answered under the buttons that it left behind.
   const isElsewhere =
-    context.chatEvent.private || (round.channelRef.isDirect && !context.channelRef.isDirect);
+    context.chatEvent.private ||
+    isCommandOutsideThread(round, context) ||
+    (round.channelRef.isDirect && !context.channelRef.isDirect);
   if (!before.partner && !(isElsewhere && (await isStillInChannel(round.channelRef, context))))
     return response;
   const guide = isPartner ? await buildNextGuide(round, context) : [];

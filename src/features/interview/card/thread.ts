@@ -18,6 +18,7 @@ import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
 import { isHoldingThread, parseThreadSubject } from '../behavioral/round.ts';
+import { isSharedPlace } from '../lobby/access.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -174,6 +175,15 @@ export async function shareMoveInThread(
     : 'Done. Everyone can see the update in the interview’s thread.';
   return privateReply(markChatOnly(footnote(receipt)), ...guide);
 }
+
+/** Slack takes commands only in a channel, where the reply would be the interview's second message. */
+export const isCommandOutsideThread = (
+  { channelRef }: Pick<InterviewRecord, 'channelRef'>,
+  context: InterviewContext,
+): boolean =>
+  context.chatEvent.kind === 'command' &&
+  isSharedPlace(context.channelRef) &&
+  !isSameConversation(channelRef, context.channelRef);
 
 /** A candidate who has left the channel can finish a solo interview, but must not have their text posted there. */
 export const isStillInChannel = async (channelRef: ChannelRef, context: InterviewContext): Promise<boolean> =>

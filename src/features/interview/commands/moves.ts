@@ -3,7 +3,6 @@
 import { formatThousands, truncateAtWord } from '@quorum/util';
 import { type ActionInteraction, type ThreadMessage, UserError } from '../../../bot/command.ts';
 import { refreshFormDraft } from '../../../bot/form-drafts.ts';
-import { disambiguateName, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
   buttons,
   EMPTY_REPLY,
@@ -14,7 +13,6 @@ import {
   reply,
   text,
 } from '../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { getInterviewDraftName } from '../../../lib/drafts.ts';
 import { buildJudgeText } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
@@ -28,7 +26,12 @@ import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.t
 import { endBehavioralRound } from '../behavioral/commands.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
 import { syncCard } from '../card/live-card.ts';
-import { isStillInChannel, shareMoveInThread, UNREAD_TEXT_NOTICE } from '../card/thread.ts';
+import {
+  isCommandOutsideThread,
+  isStillInChannel,
+  shareMoveInThread,
+  UNREAD_TEXT_NOTICE,
+} from '../card/thread.ts';
 import { parseTypedControl, type TypedControl } from '../conversation/typed-controls.ts';
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
@@ -233,19 +236,13 @@ export async function endCurrentInterview(context: InterviewContext): Promise<Re
   return (await endBehavioralRound(context)) ?? endByCommand(await requireActiveInterview(context), context);
 }
 
-/** The command can be typed outside the interview's thread, where the full closing message would intrude. */
-async function endByCommand({ id }: InterviewRecord, context: InterviewContext): Promise<Reply> {
-  const response = await playMove(id, { type: 'end' }, context);
-  if (response.private || response.blocks.length === 0 || context.channelRef.thread !== undefined)
-    return response;
-  const { platform, isDirect } = context.channelRef;
-  if (!PLATFORM_TRAITS[platform].isBotGuest || isDirect) return response;
-  const create = createButtonFactory(id);
-  // Unlike a summary's details, More shows each reader only what they may use.
-  return reply(
-    text(`**${escapeDisplayName(disambiguateName(context.learner))}** ended their mock interview.`),
-    buttons(create('card', 'My debrief'), create('more', 'More')),
-  );
+async function endByCommand(record: InterviewRecord, context: InterviewContext): Promise<Reply> {
+  const response = await playMove(record.id, { type: 'end' }, context);
+  if (response.private || !isCommandOutsideThread(record, context)) return response;
+  if (!(await isStillInChannel(record.channelRef, context))) return privateReply(...response.blocks);
+  return shareMoveInThread(record, response, context, [
+    buttons(createButtonFactory(record.id)('card', 'My debrief')),
+  ]);
 }
 
 /** Handles a message in an interview's thread. Others may chat there, but the bot answers only the candidate. */

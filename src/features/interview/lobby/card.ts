@@ -6,6 +6,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { Button, MessageBlock } from '../../../chat/index.ts';
 import { buttons, footnote, formatTimeTag, text } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { nameRound } from '../behavioral/round.ts';
 import { listInterviewers, loadRoundByKey } from '../credit/round.ts';
 import { LEVEL_NAMES } from '../preparation/agenda.ts';
 import { createSheetButton } from '../preparation/sheet.ts';
@@ -112,7 +113,8 @@ async function describeRound(lobby: Lobby, services: InterviewServices): Promise
   );
   const company = interviewers.length > 0 ? ` with ${joinWithAnd(interviewers)}` : '';
   const status = stage === 'ended' ? 'It has ended.' : 'It is in progress.';
-  return `${candidate} ${setup.turnCount ? 'took the next turn' : 'started a mock interview'}${company}: ${formatTitle(setup)}. ${status}`;
+  const kind = round?.stories ? nameRound(round.stories.state).withArticle : 'a mock interview';
+  return `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${formatTitle(setup)}. ${status}`;
 }
 
 /** Lists at most four buttons for the current stage. The first is highlighted, unless there is nothing to do but wait. */

@@ -36,9 +36,11 @@ export async function deliverNotices({ id }: Lobby, services: InterviewServices)
       async send() {
         const { kind, learner: actor, attemptCount } = notice;
         const attempt = { dedupeKey: `booking ${notice.id}`, isRetry: attemptCount > 0 };
-        if (isNews(kind)) await postNews({ kind, actor, ...attempt }, lobby, outbox, services);
-        else await sendToPerson({ ...notice, ...attempt }, lobby, outbox, services);
+        const tidy = isNews(kind)
+          ? await postNews({ kind, actor, ...attempt }, lobby, outbox, services)
+          : await sendToPerson({ ...notice, ...attempt }, lobby, outbox, services);
         await lobbies.deleteNotice(notice);
+        await tidy?.();
       },
       postpone: lobbies.leaseNotice,
       giveUp: lobbies.deleteNotice,
@@ -65,7 +67,7 @@ async function sendToPerson(
   lobby: Lobby,
   outbox: Outbox,
   services: InterviewServices,
-): Promise<void> {
+): Promise<undefined> {
   const learner = notice.learner ?? lobby.learner;
   const user = await findAccount(learner, lobby, services);
   const blocks = user ? await buildNotice(notice, lobby, user, services) : [];

@@ -62,7 +62,11 @@ function wordNews(
   }
 }
 
-/** Tells everyone on the card but the actor, whose learner ID is null if the news is nobody's doing. */
+/**
+ * Tells everyone on the card but the actor, whose learner ID is null if the news is nobody's doing.
+ *
+ * @returns A last step to take once the notice is deleted, and no retry will look for the message.
+ */
 export async function postNews(
   {
     kind,
@@ -73,7 +77,7 @@ export async function postNews(
   lobby: Lobby,
   outbox: Outbox,
   services: InterviewServices,
-): Promise<void> {
+): Promise<(() => Promise<void>) | undefined> {
   const { lobbies } = services.store;
   const { id, channelRef, card } = lobby;
   const told =
@@ -81,7 +85,7 @@ export async function postNews(
   const people = await loadPeople(lobby, services, compact([...told, actor]));
   const [actors, others] = partition(people, ({ learner }) => learner === actor);
   const news = wordNews(kind, lobby, actors.map(formatBoldName)[0]);
-  if (!news || !card || others.length === 0) return;
+  if (!news || !card || others.length === 0) return undefined;
 
   const { words, controls } = news;
   const blocks = [
@@ -92,12 +96,15 @@ export async function postNews(
   try {
     const place = channelRef.isDirect ? channelRef : await openLobbyThread(lobby, outbox, services);
     const message = await postOnce(outbox, place, { blocks, dedupeKey }, isRetry);
-    if (!controls || message.messageId === card.prompt?.message.messageId) return;
-    await replacePrompt(id, { message, words, kind }, services);
+    // With no button to hide it in, Discord shows the key below the text.
+    if (!controls) return () => outbox.edit(message, { blocks, dedupeKey: '' }).catch(() => undefined);
+    if (message.messageId !== card.prompt?.message.messageId)
+      await replacePrompt(id, { message, words, kind }, services);
   } catch (error) {
     if (!(await outbox.checkCanPost(channelRef))) throw error;
     await lobbies.update(id, { card: null });
   }
+  return undefined;
 }
 
 /** Removes the buttons from news that has been acted on or overtaken. */
