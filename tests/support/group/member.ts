@@ -90,6 +90,10 @@ export class Member {
     return (this.reply?.blocks ?? []).flatMap((block) => (block.kind === 'buttons' ? block.buttons : []));
   }
 
+  get hasOpenForm(): boolean {
+    return this.#openForm !== undefined;
+  }
+
   /** The form that their latest action opened. */
   get form(): Form {
     return requireDefined(this.#openForm, 'an open form').form;

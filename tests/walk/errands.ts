@@ -1,0 +1,79 @@
+/** What members set out to do. Chance alone almost never finishes an activity, so each one needs an errand. */
+
+export interface Errand {
+  readonly name: string;
+  /**
+   * Each step is `wait MINUTES`, `meet` (wait for the booked time), or one of the members A, B and C followed by a
+   * command, `say`, `submit`, `follow` (use the newest message) or a pattern for a control's whole label. A missing
+   * control is looked for under More, unless the step ends with `?`, and is then skipped.
+   */
+  readonly steps: readonly string[];
+  /** How many team interviews count for A, B and C if nothing interrupts them. */
+  readonly credits: readonly number[];
+}
+
+const defineErrand = (name: string, credits: number[], ...parts: string[]): Errand => ({
+  name,
+  credits,
+  steps: parts.flatMap((part) => part.split(', ')),
+});
+const repeat = (count: number, steps: string) => Array(count).fill(steps).join(', ');
+const swapRoles = (steps: string) => steps.replace(/\b[AB]\b/g, (role) => (role === 'A' ? 'B' : 'A'));
+const giveFeedback = (role: string) =>
+  `${role} (Give|Leave) feedback, ${role} (Give|Your) feedback?, ${role} submit`;
+
+const PAIR = 'A /mock start round=design, B Join';
+const BOOK = 'A Propose a time, A .*time zone.*?, A Choose a time?, A submit, B Accept';
+const TALK = 'A say, wait 6, B say, wait 6, B say';
+const STORIES = `B Partner guide, ${TALK}, B Next story, A say`;
+const DESIGN = `B Interviewer guide, ${TALK}, ${repeat(11, 'B Next topic|Finish?')}, ${giveFeedback('B')}, A My debrief`;
+const SHORT_TURN = `A Start, ${TALK}, A /mock end, A End now?, ${giveFeedback('B')}`;
+const ERASE = 'A /privacy export, A /privacy erase, A Erase everything';
+
+export const ERRANDS: readonly Errand[] = [
+  defineErrand('a pair', [1, 1, 0], PAIR, 'B Prep sheet, A Start', DESIGN),
+  defineErrand('a panel', [1, 1, 1], PAIR, 'C Join', SHORT_TURN, giveFeedback('C'), 'A My debrief'),
+  defineErrand('a booking', [1, 1, 0], PAIR, BOOK, 'meet', SHORT_TURN),
+  defineErrand(
+    'Interview each other',
+    [2, 2, 0],
+    'A Interview each other, B Interview each other',
+    SHORT_TURN,
+    'B Swap roles, A Join?',
+    swapRoles(SHORT_TURN),
+  ),
+  defineErrand(
+    'a behavioral round',
+    [1, 1, 0],
+    `A /mock start round=behavioral, B Join, A Start, ${STORIES}, B Next story, B Finish`,
+    `${giveFeedback('B')}, A Assess my stories`,
+  ),
+  defineErrand(
+    'an Amazon round',
+    [1, 1, 0],
+    `A /mock start round=amazon, B Join, A Start, ${STORIES}, B Start the design, ${DESIGN}`,
+  ),
+  defineErrand('leaving', [1, 1, 0], PAIR, 'C Join, C Leave.*, A Start', TALK, 'B Leave, A Continue alone'),
+  defineErrand('erasure in an interview', [0, 1, 0], PAIR, 'A Start', TALK, ERASE),
+  defineErrand('an interviewer’s erasure', [1, 0, 0], PAIR, SHORT_TURN, swapRoles(ERASE), 'A My debrief'),
+  defineErrand('erasure after booking', [0, 0, 0], PAIR, BOOK, ERASE),
+  defineErrand('a card that nobody joins', [0, 0, 0], 'A /mock start, wait 5760, B Join?'),
+  defineErrand(
+    'an onlooker',
+    [0, 0, 0],
+    'A /mock start, A Start, A say, B Answer?, B submit, A Answer?, A submit, A follow, A follow',
+    'A /mock end, A End now?, B Details?, B follow',
+  ),
+  defineErrand(
+    'studying',
+    [0, 0, 0],
+    'A /plan, A Set up study plan?, A submit',
+    repeat(3, `A /season, ${repeat(6, 'A follow')}`),
+  ),
+  defineErrand(
+    'a daily post',
+    [0, 0, 0],
+    'wait 1440, A [A-E]|Answer?, A submit, B [A-E]|Answer?, B submit, C /help, C Leaderboard?',
+    `${ERASE}, C Share with channel?`,
+  ),
+];

@@ -1,0 +1,214 @@
+/** What must hold whatever members do. */
+import type { Database } from 'better-sqlite3';
+import { encodeDiscordReply } from '../../adapters/discord/encode.ts';
+import { toCreateBody } from '../../adapters/discord/message.ts';
+import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../adapters/slack/encode.ts';
+import { type MessageBlock, toPlainText } from '../../src/chat/index.ts';
+import { loadStudyHistory } from '../../src/features/plan/history.ts';
+import { markUnits } from '../../src/features/plan/marks.ts';
+import { checkDiscordMessage } from '../support/discord/rules.ts';
+import { type ChatMessage, listControls } from '../support/group/chat.ts';
+import type { Member, TestGroup } from '../support/group/index.ts';
+import { findBlockErrors } from '../support/slack/blockkit.ts';
+
+/** Text from these sources is meant for the channel. */
+const PUBLIC_SOURCE = /^(say|\/ask|\/simulate|\/mock|mock:(said|asked|figured|drawn|lobby-pick|star-answer))/;
+/** These actions take back an answer, or what two linked accounts both earned. */
+const LOWERING_ACTION = /undo|merge|restore|unhide|flagged|reported/;
+const WRONG_ROLE =
+  /^Only |only for interviewers|someone else’s|You’re the candidate|private to the candidate/;
+const LIVE_LABEL = /^(Join|Start|Start alone|Accept|Propose a time|Interviewer guide|Partner guide)$/;
+
+const findMarkers = (text: string): string[] => text.match(/zq\d+z/g) ?? [];
+const readWithFiles = (blocks: readonly MessageBlock[]) =>
+  toPlainText(blocks) +
+  blocks.map((block) => (block.kind === 'file' ? Buffer.from(block.bytes) : '')).join('');
+
+/** @throws Error if the message's platform would refuse it. */
+function assertEncodable({ channelRef, blocks, dedupeKey }: ChatMessage): void {
+  if (channelRef.platform === 'slack') {
+    const parts = packBlocksIntoSlackMessages(encodeSlackBlocks(blocks, () => 'F0123456789'));
+    const errors = parts.flatMap((part) => findBlockErrors(part.blocks, 'message', () => 'ready'));
+    if (errors.length > 0) throw new Error(errors.join('\n'));
+    return;
+  }
+  for (const part of encodeDiscordReply(blocks, { extras: 'last', dedupeKey }).parts) {
+    const fileNames = part.files.map(({ name }) => name);
+    checkDiscordMessage(toCreateBody(part), fileNames);
+  }
+}
+
+export interface Step {
+  readonly member?: Member;
+  /** A command line, or the action ID of a control or a form. */
+  readonly action?: string;
+  /** Whether the bot has only just offered this control or form, to this member alone. */
+  readonly isOffered?: boolean;
+}
+
+/** `fail` receives each broken property and its evidence. Accounts with the same user ID are one person's. */
+export function watchProperties(
+  group: TestGroup,
+  members: readonly Member[],
+  database: Database,
+  fail: (property: string, evidence: string) => void,
+) {
+  const { store } = group;
+  const markers = new Map<string, { author: Member; source: string; isErased?: boolean }>();
+  const learnerIds = new Map<Member, number | undefined>();
+  const standings = new Map<Member, Map<string, number>>();
+  /** Those who haven't come back since they erased their data. */
+  const erased = new Set<Member>();
+  let seats: string[] = [];
+  const select = (query: string, ...args: unknown[]) =>
+    database
+      .prepare(query)
+      .all(...args)
+      .map((row) => JSON.stringify(row));
+  const dumpRows = () =>
+    database
+      .prepare(`select name from sqlite_master where type = 'table' and name != 'deliveries'`)
+      .pluck()
+      .all()
+      .flatMap((table) => select(`select '${table}' as tableName, * from "${table}"`));
+
+  function checkLeaks(text: string, readerId?: string): void {
+    for (const marker of findMarkers(text)) {
+      const { author, source, isErased } = markers.get(marker)!;
+      const evidence = `${marker}, from ${source}, reached ${readerId ?? 'the channel'}`;
+      if (isErased) fail('erased text is never shown', evidence);
+      if (PUBLIC_SOURCE.test(source) || readerId === author.user.id) continue;
+      const isFeedbackFor = (reader: Member) =>
+        select(
+          `select 1 from (
+            select p.feedback, i.learner a, o.learner b from participants p join interviews i on i.id = p.interview
+            left join participants o on o.interview = i.id and o.feedback is not null
+            union select feedback, r.learner, null from behavioral_partners join behavioral_rounds r on r.id = round
+          ) where instr(feedback, ?) and ? in (a, b)`,
+          marker,
+          learnerIds.get(reader),
+        ).length > 0;
+      if (!members.some((one) => one.user.id === readerId && isFeedbackFor(one)))
+        fail('private text stays private', evidence);
+    }
+  }
+
+  function checkErasure(member: Member): void {
+    erased.add(member);
+    for (const marker of markers.values()) marker.isErased ||= marker.author === member;
+    for (const row of dumpRows())
+      if (row.includes(member.user.name) || findMarkers(row).some((one) => markers.get(one)!.isErased))
+        fail('erasure leaves no name or text', row);
+  }
+
+  async function checkStep({ member, action = '', isOffered }: Step, shown: readonly ChatMessage[]) {
+    for (const error of group.errors.splice(0)) fail('there is no internal error', error);
+    for (const one of members) {
+      const id = (await store.learners.find(one.user))?.id;
+      if (one.user.id === member?.user.id) erased.delete(one);
+      if (!id && learnerIds.get(one)) checkErasure(one);
+      if (!id || (one.user.id === member?.user.id && LOWERING_ACTION.test(action))) standings.delete(one);
+      learnerIds.set(one, id);
+    }
+    for (const message of shown) {
+      const text = readWithFiles(message.blocks);
+      checkLeaks(text, getReaderId(message));
+      if (message.edits.length === 0 && [...erased].some(({ user }) => text.includes(user.name)))
+        fail('no new message names an erased member', text);
+      try {
+        assertEncodable(message);
+      } catch (error) {
+        fail('the platform accepts every message', `${error} in ${text}`);
+      }
+    }
+    if (member?.hasOpenForm) checkLeaks(JSON.stringify(member.form), member.user.id);
+    if (isOffered && member?.reply?.isRejection && WRONG_ROLE.test(member.replyText))
+      fail('a private control or a form is only for those who may use it', member.replyText);
+    if (action === '/privacy export' && member?.reply && !member.reply.isRejection) {
+      const exported = readWithFiles(member.reply.blocks);
+      for (const marker of findMarkers(dumpRows().join()))
+        if (markers.get(marker)!.author === member && !exported.includes(marker))
+          fail('an export has all of a member’s text', marker);
+    }
+    const before = seats;
+    seats = (await store.lobbies.listOpen())
+      .flatMap(({ id, interviewers }) =>
+        interviewers.map((learner) => JSON.stringify({ lobby: id, learner })),
+      )
+      .concat(
+        select(
+          `select interview, p.learner from participants p join interviews on id = interview where not isOver and role = 'interviewer'`,
+        ),
+      );
+    const lost = before.find((seat) => !seats.includes(seat));
+    if (
+      lost &&
+      !action.includes('merge') &&
+      shown.every((one) => member && getReaderId(one) === member.user.id)
+    )
+      fail('nobody loses a seat or a partner unannounced', lost);
+  }
+
+  /** This is too slow for every step. */
+  async function checkStandings(): Promise<void> {
+    const readActivity = () => select('select * from activity where answers > 0').sort().join();
+    const activity = readActivity();
+    await store.answers.rebuildActivity();
+    if (activity !== readActivity())
+      fail('points agree with the answer log', `${activity}\n${readActivity()}`);
+    for (const member of members) {
+      const { user, channelRef } = member;
+      const learner = await store.learners.find(user);
+      if (!learner) continue;
+      const units = markUnits(await loadStudyHistory({ ...group.services, learner, channelRef }));
+      const standing = new Map(
+        units.flatMap(({ id, marks }) => marks.map(({ kind, share }) => [`${kind} in ${id}`, share])),
+      );
+      standing.set(
+        'points',
+        await store.leaderboards.sumPoints({ scope: `${user.platform}:T1` }, learner.id),
+      );
+      for (const [name, value] of standings.get(member) ?? [])
+        if (standing.get(name)! < value)
+          fail('marks and points never fall', `${user.name}’s ${name}: ${value} to ${standing.get(name)}`);
+      standings.set(member, standing);
+      const isPaid =
+        select(`select 1 from reviews where pointRule = 'interview' and learner = ?`, learner.id).length > 0;
+      if (isPaid && !units.some(({ id }) => standing.get(`interview in ${id}`)))
+        fail('interview points imply a mark', user.name);
+    }
+  }
+
+  /** Call it once everyone has been away for longer than any time limit. */
+  async function checkClosed(): Promise<void> {
+    const open = [
+      ...select('select id as interview from interviews where not isOver'),
+      ...(await store.behavioralRounds.listActive()),
+      ...(await store.lobbies.listOpen()),
+      ...(await store.exams.listUnfinished()),
+    ];
+    if (open.length > 0) fail('every activity closes by itself', JSON.stringify(open));
+    const cards = Object.values(group.chats).flatMap(({ messages }) =>
+      messages.filter((one) => !getReaderId(one)),
+    );
+    for (const { action, label, message } of cards.flatMap(listControls))
+      if (action.startsWith('mock:') && LIVE_LABEL.test(label))
+        fail(
+          'no card stays live after everyone has left',
+          `${message.messageId} ${toPlainText(message.blocks)}`,
+        );
+  }
+
+  /** Returns a unique word to put in a member's text, by which it can be traced. */
+  function createMarker(author: Member, source: string): string {
+    const marker = `zq${markers.size}z`;
+    markers.set(marker, { author, source });
+    return marker;
+  }
+
+  return { erased, createMarker, checkStep, checkStandings, checkClosed };
+}
+
+/** Returns the ID of the only user who can see a message, or undefined if it is public. */
+export const getReaderId = ({ onlyFor, channelRef }: ChatMessage): string | undefined =>
+  channelRef.isDirect ? channelRef.channel.slice(1) : onlyFor;
