@@ -4,6 +4,7 @@ import { encodeDiscordReply } from '../../adapters/discord/encode.ts';
 import { toCreateBody } from '../../adapters/discord/message.ts';
 import { encodeSlackBlocks, packBlocksIntoSlackMessages } from '../../adapters/slack/encode.ts';
 import { type MessageBlock, toPlainText } from '../../src/chat/index.ts';
+import { listPeople } from '../../src/features/interview/lobby/lifecycle.ts';
 import { loadStudyHistory } from '../../src/features/plan/history.ts';
 import { markUnits } from '../../src/features/plan/marks.ts';
 import { checkDiscordMessage } from '../support/discord/rules.ts';
@@ -132,9 +133,8 @@ export function watchProperties(
     }
     const before = seats;
     seats = (await store.lobbies.listOpen())
-      .flatMap(({ id, interviewers }) =>
-        interviewers.map((learner) => JSON.stringify({ lobby: id, learner })),
-      )
+      .filter(({ interviewers }) => interviewers.length > 0)
+      .flatMap((lobby) => listPeople(lobby).map((learner) => JSON.stringify({ lobby: lobby.id, learner })))
       .concat(
         select(
           `select interview, p.learner from participants p join interviews on id = interview where not isOver and role = 'interviewer'`,
