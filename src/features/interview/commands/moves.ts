@@ -32,7 +32,7 @@ import { parseTypedControl, type TypedControl } from '../conversation/typed-cont
 import { recordAction } from '../credit/actions.ts';
 import { findRevealedTask } from '../design/task.ts';
 import { receiveDrawing } from '../drawing/receive.ts';
-import { buildFeedbackPrompt } from '../feedback/form.ts';
+import { buildFeedbackPrompt, prepareFeedbackForms } from '../feedback/form.ts';
 import { buildInterviewerGuide } from '../guide/guide.ts';
 import { canRequestTest, TEST_REQUEST } from '../interviewer/test-offer.ts';
 import { showEndOnCard } from '../lobby/tick.ts';
@@ -79,6 +79,7 @@ async function presentTurn(result: TurnResult, context: InterviewContext, isDraf
   if (await findRevealedTask(state, problem))
     await refreshFormDraft(learner, getInterviewDraftName(id), context);
   if (isTeamInterview(state)) {
+    if (isInterviewOver(state)) await prepareFeedbackForms(record, context);
     const unposted = await syncCard(createInterviewCardSource(id, context), context);
     return isDraft || effects.some(({ type }) => type === 'show-mistakes')
       ? privateReply(...(await showEffects(result, context)), buttons(createDesignButton(record, problem)))
@@ -188,7 +189,7 @@ async function presentFormTurn(
   // The echo comes below a team's card, so it keeps the guide within reach.
   const rest =
     isTeamInterview(result.record.state) && response.blocks.length === 0
-      ? [buttons(createButtonFactory(result.record.id)('kit', 'Interviewer guide'))]
+      ? [buttons(createButtonFactory(result.record.id)('guide', 'Interviewer guide'))]
       : response.blocks;
   return shareResponse(result.record, { ...response, blocks: [echo, ...notice, ...rest] }, context, []);
 }
