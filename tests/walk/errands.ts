@@ -26,7 +26,7 @@ const PAIR = 'A /mock start round=design, B Join';
 const BOOK = 'A Propose a time, A .*time zone.*?, A Choose a time?, A submit, B Accept';
 const TALK = 'A say, wait 6, B say, wait 6, B say';
 const STORIES = `B Partner guide, ${TALK}, B Next story, A say`;
-const DESIGN = `B Interviewer guide, ${TALK}, ${repeat(11, 'B Next topic|Finish?')}, ${giveFeedback('B')}, A My debrief`;
+const DESIGN = `B Interviewer guide, ${TALK}, ${repeat(11, 'B Next topic|Finish?')}, ${giveFeedback('B')}, A My debrief, C My debrief`;
 const SHORT_TURN = `A Start, ${TALK}, A /mock end, A End now?, ${giveFeedback('B')}`;
 const ERASE = 'A /privacy export, A /privacy erase, A Erase everything';
 
@@ -39,7 +39,7 @@ export const ERRANDS: readonly Errand[] = [
     [2, 2, 0],
     'A Interview each other, B Interview each other',
     SHORT_TURN,
-    'B Swap roles, A Join?',
+    'B Swap roles?',
     swapRoles(SHORT_TURN),
   ),
   defineErrand(
@@ -53,6 +53,7 @@ export const ERRANDS: readonly Errand[] = [
     [1, 1, 0],
     `A /mock start round=amazon, B Join, A Start, ${STORIES}, B Start the design, ${DESIGN}`,
   ),
+  defineErrand('an abandoned round', [1, 1, 0], 'A /mock start round=behavioral, B Join, A Start', STORIES),
   defineErrand('leaving', [1, 1, 0], PAIR, 'C Join, C Leave.*, A Start', TALK, 'B Leave, A Continue alone'),
   defineErrand('erasure in an interview', [0, 1, 0], PAIR, 'A Start', TALK, ERASE),
   defineErrand('an interviewer’s erasure', [1, 0, 0], PAIR, SHORT_TURN, swapRoles(ERASE), 'A My debrief'),

@@ -191,8 +191,9 @@ export function watchProperties(
     const cards = Object.values(group.chats).flatMap(({ messages }) =>
       messages.filter((one) => !getReaderId(one)),
     );
+    // A quoted answer has a lone link to the guide, and isn't a card.
     for (const { action, label, message } of cards.flatMap(listControls))
-      if (action.startsWith('mock:') && LIVE_LABEL.test(label))
+      if (action.startsWith('mock:') && LIVE_LABEL.test(label) && listControls(message).length > 1)
         fail(
           'no card stays live after everyone has left',
           `${message.messageId} ${toPlainText(message.blocks)}`,

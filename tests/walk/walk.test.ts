@@ -45,5 +45,5 @@ it.each(SEEDS)('keeps every property with seed %i', (seed) =>
 
 it('completes team interviews despite the interruptions', ({ skip }) => {
   skip(creditsBySeed.length < SEEDS.length, 'needs every seed to finish');
-  expect(sum(creditsBySeed)).toBeGreaterThanOrEqual(SEEDS.length);
+  expect(sum(creditsBySeed)).toBeGreaterThanOrEqual(2 * SEEDS.length);
 });
