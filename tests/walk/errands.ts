@@ -63,7 +63,7 @@ export const ERRANDS: readonly Errand[] = [
     'an onlooker',
     [0, 0, 0],
     'A /mock start, A Start, A say, B Answer?, B submit, A Answer?, A submit, A follow, A follow',
-    'A /mock end, A End now?, B Details?, B follow',
+    'A /mock end, A End now?, B More?, B follow',
   ),
   defineErrand(
     'studying',

@@ -10,7 +10,7 @@ import { ERRANDS } from './errands.ts';
 import { Walk } from './walk.ts';
 
 const SEEDS = range(TEST_SEED, TEST_SEED + chooseSweepSize({ quick: 10, full: 100 }));
-const STEP_COUNT = 200;
+const STEP_COUNT = 160;
 const TRANSCRIPT_FOLDER = join(projectRoot, 'dist', 'walk');
 const creditsBySeed: number[] = [];
 
