@@ -45,17 +45,17 @@ export function createDiscordApi(
     getDiscordMessageText(m) === getDiscordMessageText(part.body) &&
     countDiscordMessageFiles(m) === part.files.length;
 
-  /** Looks for an existing follow-up in the channel's history, using the interaction id that it carries. */
-  async function findInHistory(
-    raw: DiscordInteraction,
-    part: DiscordMessagePart,
-  ): Promise<APIMessage | undefined> {
+  /** Lists an interaction's messages in the channel's history, newest first, or none if that can't be read. */
+  async function listPublicResponses(raw: DiscordInteraction): Promise<APIMessage[]> {
     const channel = raw.channel?.id ?? raw.channel_id;
-    if (!channel) return undefined;
+    if (!channel) return [];
     const query = new URLSearchParams({ after: raw.id, limit: String(DISCORD_LIMITS.history) });
     const list = (await rest.get(Routes.channelMessages(channel), { query }).catch(() => [])) as APIMessage[];
-    return list.find(matchesPart(raw, part));
+    return list.filter((message) => message.interaction_metadata?.id === raw.id);
   }
+
+  const findInHistory = async (raw: DiscordInteraction, part: DiscordMessagePart) =>
+    (await listPublicResponses(raw)).find(matchesPart(raw, part));
 
   /**
    * Only public follow-ups appear in the history. One that cannot be found is resent, because a duplicate is
@@ -65,6 +65,8 @@ export function createDiscordApi(
     (await echoes.find(raw.id, matchesPart(raw, part))) ?? (isPrivate ? undefined : findInHistory(raw, part));
 
   return {
+    listPublicResponses,
+
     /**
      * Acknowledges an interaction. A slow request looks like a lost one, and may still arrive within Discord's
      * three seconds, so it is never aborted in that time. A hedged request joins it, and Discord accepts only one.

@@ -20,6 +20,7 @@ import {
   type SelectOption,
   text,
 } from '../../src/chat/index.ts';
+import { listMentions } from '../../src/chat/mentions.ts';
 import { startAckTimer } from '../../src/chat/metrics.ts';
 import { createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
 import { runWithCurrentChatEvent } from '../../src/chat/request-context.ts';
@@ -176,7 +177,8 @@ export function createInteractionHandler(services: DiscordServices) {
     const { raw, event, responseMode } = active;
     const isPrivate = reply.private === true || active.isPrivate;
     const inPlace = responseMode === 'update' && reply.private !== true;
-    const send = await createSender(active, isPrivate, inPlace);
+    const mustNotify = !isPrivate && !inPlace && listMentions(reply).length > 0;
+    const send = await createSender(active, isPrivate, inPlace, mustNotify);
     const sendBelow = async (blocks: readonly MessageBlock[], isPartPrivate = isPrivate) => {
       for (const part of encodeDiscordReply(blocks, { extras: 'last' }).parts)
         await send(part, isPartPrivate);
@@ -207,14 +209,21 @@ export function createInteractionHandler(services: DiscordServices) {
    * Returns a function that sends each of a reply's messages by the first route that works: in place of the original,
    * as a follow-up, or without the webhook. That function resolves to undefined if the message has nowhere to go.
    */
-  async function createSender(active: ActiveInteraction, isReplyPrivate: boolean, inPlace: boolean) {
+  async function createSender(
+    active: ActiveInteraction,
+    isReplyPrivate: boolean,
+    inPlace: boolean,
+    mustNotify: boolean,
+  ) {
     const { raw, event, ackMode, responseMode, ackResult, receivedAt } = active;
     // After a failover, Discord replays clicks that have already opened their form. Those have no placeholder.
     const needsPlaceholder =
       event.kind === 'press' &&
       (ackMode.type === 'form' || (ackMode.type === 'reply' && ackMode.replacesForm));
+    // A public placeholder cannot be made private, and filling one is an edit, which notifies nobody
+    // (https://github.com/discord/discord-api-docs/issues/5497).
     const canEditOriginal =
-      inPlace || (responseMode === 'new-message' && isReplyPrivate === active.isPrivate);
+      inPlace || (responseMode === 'new-message' && isReplyPrivate === active.isPrivate && !mustNotify);
     let hasWebhook = ackResult !== 'expired' && now() - receivedAt <= DISCORD_LIMITS.tokenMs;
     /** Rethrows unless Discord certainly showed nothing, because another route could otherwise show it twice. */
     const noteFailure = (error: unknown) => {
@@ -222,7 +231,7 @@ export function createInteractionHandler(services: DiscordServices) {
       if (hasDiscordErrorCode(error, ...EXPIRED_INTERACTION_CODES)) hasWebhook = false;
       log.warn({ ...toRedactedErrorLogFields(error), event: raw.id }, 'Discord rejected a route for a reply');
     };
-    // A public placeholder cannot be made private, and a follow-up would replace it, so delete it first.
+    // Discord treats the first follow-up as an edit of the placeholder, so delete that first.
     if (responseMode === 'new-message' && !canEditOriginal && hasWebhook)
       await api.deleteOriginal(raw).catch((error: unknown) => {
         noteFailure(error);
@@ -237,6 +246,14 @@ export function createInteractionHandler(services: DiscordServices) {
         // Once the last route has failed too, starting over would only repeat the first piece.
         return postWithoutWebhook(active, piece, partCount++, isPrivate, false).catch(noteFailure);
       };
+      // A command that runs again after a crash may word its reply differently, so this doesn't compare the text.
+      if (mustNotify && partIndex === 0 && event.crashedAttemptCount) {
+        // Without the webhook, the placeholder may still be there.
+        const existing = (await api.listPublicResponses(raw)).findLast(
+          ({ mentions, mention_roles }) => hasWebhook || mentions.length + mention_roles.length > 0,
+        );
+        if (existing) return existing;
+      }
       if (hasWebhook && canEditOriginal && partIndex === 0)
         try {
           return await api.editOriginal(raw, { ...part, isUpdate: inPlace, reroute });

@@ -10,6 +10,7 @@ import {
   text,
 } from '../../src/chat/index.ts';
 import { assertLeaseHeld } from '../../src/chat/lease.ts';
+import { listMentions } from '../../src/chat/mentions.ts';
 import type { ConversationQueue } from '../../src/chat/ordering.ts';
 import { retryOnDatabaseOutage } from '../../src/chat/outage.ts';
 import { throttleLatest } from '../../src/chat/throttle.ts';
@@ -125,7 +126,9 @@ async function showReply(
   const earlier = event.kind === 'press' && event.replaces ? await store.get(event.replaces) : undefined;
   const replacedId = earlier?.from.bot && earlier.to === chatEvent.user.id ? earlier.id : undefined;
   const existingId = noticeId ?? (to ? replacedId : getEditedMessageId(request));
-  if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
+  // Only a new message counts as unread, so a reply that mentions someone doesn't fill its placeholder.
+  if (noticeId && !to && listMentions(reply).length > 0) await messageWriter.delete(noticeId);
+  else if (existingId && (await messageWriter.edit(existingId, reply, idempotencyKey))) return;
   // If the message to edit is gone, as after an erasure, its replacement must be just as private.
   const recipient = ackMode.type === 'update' && chatEvent.private ? chatEvent.user.id : to;
   await messageWriter.post(chatEvent.channelRef, reply, { event: event.id, idempotencyKey, to: recipient });

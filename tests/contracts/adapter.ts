@@ -88,6 +88,8 @@ export interface VisibleMessage {
   /** The id of the thread that contains the message. */
   readonly thread?: string;
   readonly edited: boolean;
+  /** On Discord and Slack, the IDs of the users and roles whom it notified when it was posted. Edits add none. */
+  readonly notified?: readonly string[];
 }
 
 export function describeAdapterContract(subject: AdapterUnderTest): void {

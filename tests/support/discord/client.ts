@@ -46,6 +46,7 @@ export function toVisibleDiscordMessage(world: FakeDiscordState, message: APIMes
     options: getMessageComponents(message).flatMap((c) => (c.options ?? []).map((o) => o.label)),
     ...(channel?.parent ? { thread: channel.id } : {}),
     edited: message.edited_timestamp !== null,
+    notified: [...message.mentions.map(({ id }) => id), ...message.mention_roles],
   };
 }
 

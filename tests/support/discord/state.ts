@@ -275,9 +275,11 @@ export function assignComponentIds(components: unknown): unknown[] {
 }
 
 function canMention(body: DiscordJson, mentionType: string, id = ''): boolean {
-  const allowed = body.allowed_mentions as { parse?: string[]; users?: string[] } | undefined | null;
+  const allowed = body.allowed_mentions as Record<string, string[]> | undefined | null;
   return (
-    !allowed || (allowed.parse?.includes(mentionType) ?? false) || (allowed.users?.includes(id) ?? false)
+    !allowed ||
+    (allowed.parse?.includes(mentionType) ?? false) ||
+    (allowed[mentionType]?.includes(id) ?? false)
   );
 }
 

@@ -10,6 +10,7 @@ import {
   type SelectOption,
   text,
 } from '../../../src/chat/index.ts';
+import { listMentions } from '../../../src/chat/mentions.ts';
 
 export interface ChatMessage extends PostedMessage {
   readonly at: number;
@@ -46,11 +47,6 @@ export const listControls = (message: ChatMessage): Control[] =>
       ? block.buttons.flatMap((button) => (button.disabled ? [] : { ...button, message }))
       : [];
   });
-
-export const listMentions = ({ blocks }: Reply): string[] =>
-  blocks.flatMap((block) =>
-    block.kind === 'mention' ? block.users.map(({ id }) => id).concat(block.group ?? []) : [],
-  );
 
 export const isSameChannel = (a: ChannelRef, b: ChannelRef): boolean =>
   a.workspaceId === b.workspaceId && a.channel === b.channel;
@@ -151,10 +147,8 @@ export class FakePlatform implements Outbox {
     if (isDiverted) await this.add(getDirectChannel(user), reply);
     if (isDiverted && this.platform === 'discord') return;
     const shown = isDiverted ? { blocks: [text('I sent you a direct message.')] } : reply;
-    // Discord's reply to an interaction arrives as an edit of its placeholder.
-    const isSilent = onlyFor || (this.platform === 'discord' && kind !== 'message');
     if (edited) await this.edit(edited, shown);
-    else await this.add(channelRef, shown, { onlyFor, ...(isSilent && { notified: [] }) });
+    else await this.add(channelRef, shown, { onlyFor, ...(onlyFor && { notified: [] }) });
     if (reply.privateFollowUp)
       await this.add(channelRef, { blocks: reply.privateFollowUp }, { onlyFor: user.id });
   }

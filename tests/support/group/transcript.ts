@@ -1,6 +1,6 @@
 import { formatUtcDateTime, type MessageBlock, toPlainText } from '../../../src/chat/index.ts';
+import { listMentions } from '../../../src/chat/mentions.ts';
 import type { ChatMessage } from './chat.ts';
-import { listMentions } from './chat.ts';
 import type { Member } from './member.ts';
 
 /** Formats a member's channel, with each thread indented under its message, and then their direct messages. */

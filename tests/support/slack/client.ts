@@ -51,6 +51,7 @@ export function toVisibleSlackMessage(world: FakeSlackWorkspace, m: FakeSlackMes
     ),
     ...(m.thread && { thread: m.thread }),
     edited: m.edited,
+    notified: m.notified,
   };
 }
 
@@ -81,7 +82,7 @@ export const getButtonLabels = (blocks: readonly SlackJson[]): string[] =>
     .filter((e) => e.type === 'button')
     .map((e) => String((e.text as SlackJson).text));
 
-/** Renders mrkdwn as the client displays it. A mention, which would notify someone, becomes `MENTION(…)`. */
+/** Renders mrkdwn as the client displays it. A mention becomes `MENTION(…)`. */
 function renderMrkdwn(mrkdwn: string): string {
   return mrkdwn
     .replaceAll('\u200b', '')

@@ -37,6 +37,7 @@ export interface FakeSlackMessage {
   /** The response URL that the message was sent to, if it did not go through the Web API. */
   readonly via?: SlackResponseUrl;
   readonly edited: boolean;
+  readonly notified: readonly string[];
   /** When the message was posted or last edited, in epoch milliseconds. */
   readonly since: number;
   readonly gone: boolean;
@@ -206,12 +207,13 @@ export class FakeSlackWorkspace implements FakeSlackInstallation {
   }
 
   add(
-    message: Omit<FakeSlackMessage, 'ts' | 'edited' | 'since' | 'gone' | 'state' | 'files'> & {
+    message: Omit<FakeSlackMessage, 'ts' | 'edited' | 'notified' | 'since' | 'gone' | 'state' | 'files'> & {
       files?: string[];
     },
   ): FakeSlackMessage {
     const now = { ts: this.nextTimestamp(), edited: false, since: Date.now(), gone: false, state: {} };
-    const added = { files: [], ...message, ...now };
+    const mentions = JSON.stringify([message.text, message.blocks]).match(/(?<=<@|<!subteam\^)\w+/g);
+    const added = { files: [], ...message, ...now, notified: message.only ? [] : [...new Set(mentions)] };
     this.messages.push(added);
     for (const file of [...added.files, ...listImageFiles(added.blocks)])
       this.shares.set(file, [...(this.shares.get(file) ?? []), added]);
