@@ -4,6 +4,7 @@ import type { Outbox } from '../../../chat/adapter.ts';
 import { type MessageBlock, text } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
+import { settleAll } from '../../../lib/settle.ts';
 import { syncCard } from '../card/live-card.ts';
 import { createRoundCardSource } from '../card/round-card.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
@@ -14,10 +15,7 @@ import { buildEndBlocks, describeStoryTime } from './views.ts';
 
 export async function tickBehavioralRounds(services: InterviewServices): Promise<void> {
   const rounds = await services.store.behavioralRounds.listActive();
-  // One missing thread must not hold up the other rounds.
-  const results = await Promise.allSettled(rounds.map((round) => tickRound(round, services)));
-  const failure = results.find((result) => result.status === 'rejected');
-  if (failure) throw failure.reason;
+  await settleAll(rounds.map((round) => tickRound(round, services)));
 }
 
 async function tickRound(round: BehavioralRound, services: InterviewServices): Promise<void> {
@@ -34,12 +32,15 @@ async function tickRound(round: BehavioralRound, services: InterviewServices): P
     return announce(round, 'end', blocks, outbox);
   }
   // Nobody is cut off, and the design keeps all of its time.
-  const isDue = state.amazon && !state.amazon.isTimeAnnounced && now() >= state.amazon.storiesEndAt;
-  if (!isDue || !isHoldingThread(state, now())) return;
-  await announce(round, 'time', [text(describeStoryTime(state, now()))], outbox);
-  await store.behavioralRounds.update(id, (stored) => ({
-    state: updateAmazonPart(stored.state, { isTimeAnnounced: true }),
-  }));
+  if (!state.amazon || now() < state.amazon.storiesEndAt || !isHoldingThread(state, now())) return;
+  if (!state.amazon.isTimeAnnounced) {
+    if (!partner) await announce(round, 'time', [text(describeStoryTime(state, now()))], outbox);
+    await store.behavioralRounds.update(id, (stored) => ({
+      state: updateAmazonPart(stored.state, { isTimeAnnounced: true }),
+    }));
+  }
+  // A team's card says it. Later ticks repair a failed post.
+  if (partner) await syncCard(createRoundCardSource(id, services), services);
 }
 
 async function announce(

@@ -4,6 +4,7 @@ import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionHandler, Command } from '../../../bot/command.ts';
 import { allowAll, defineCommandGroup, defineSubcommand } from '../../../bot/command.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
+import { settleAll } from '../../../lib/settle.ts';
 import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   debriefOwnerPolicy,
@@ -11,7 +12,7 @@ import {
   interviewAnswerPolicy,
   interviewCandidatePolicy,
   interviewCuePolicy,
-  interviewerKitPolicy,
+  interviewerGuidePolicy,
   interviewRoomPolicy,
   interviewTickPolicy,
   interviewTimerControlPolicy,
@@ -206,16 +207,12 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     await closeLobbiesInRemovedChannels(isRemoved, services);
   },
   async onTick(services) {
-    // A failure in one job must not prevent the others from running.
-    const failure = (
-      await Promise.allSettled([
-        tickActiveInterviews(services),
-        tickBehavioralRounds(services),
-        followUpOnFeedback(services),
-        advanceLobbies(services),
-      ])
-    ).find((result) => result.status === 'rejected');
-    if (failure) throw failure.reason;
+    await settleAll([
+      tickActiveInterviews(services),
+      tickBehavioralRounds(services),
+      followUpOnFeedback(services),
+      advanceLobbies(services),
+    ]);
   },
   complete(option, input, _services, entered, subcommand) {
     // A problem belongs to a system design interview, and a principle to a behavioral round.
@@ -364,10 +361,15 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     run: { policy: allowAll, ackMode: 'private', run: runRecommendedScenario },
     join: { policy: joinInterviewPolicy, ackMode: 'reply', run: handleJoinInterview },
     'lobby-sheet': { policy: lobbyInterviewerPolicy, ackMode: 'private', run: showLobbySheet },
-    sheet: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewSheet },
+    sheet: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewSheet },
     points: { policy: interviewTickPolicy, ackMode: 'private', run: showInterviewerGuide },
-    kit: { policy: interviewerKitPolicy, ackMode: 'private', run: showInterviewerGuide },
-    guide: { policy: interviewerKitPolicy, ackMode: 'update', run: showInterviewerGuide },
+    kit: { policy: interviewerGuidePolicy, ackMode: 'private', run: showInterviewerGuide },
+    guide: {
+      policy: interviewerGuidePolicy,
+      ackMode: 'update',
+      keepsMessage: ({ page }) => page === undefined,
+      run: showInterviewerGuide,
+    },
     tick: { policy: interviewTickPolicy, ackMode: 'update', run: tickPoint },
     cue: { policy: interviewCuePolicy, ackMode: 'update', run: postCueFromGuide },
     'guide-go-to': { policy: interviewCuePolicy, ackMode: 'private', run: goToTopicFromGuide },
@@ -389,7 +391,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       ackMode: 'reply',
       isAlwaysPublic: true,
       run: ({ args }, context) =>
-        interviewEachOther(args.problemId && requireProblem(args.problemId).id, context),
+        interviewEachOther(args.problemId && requireProblem(args.problemId).id, context, args.round),
     },
     book: {
       policy: allowAll,

@@ -13,7 +13,7 @@ import {
 } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
-import { listUnits } from '../../../content/syllabus.ts';
+import { getUnitRound, listUnits } from '../../../content/syllabus.ts';
 import { getWorkspaceScope, type Learner } from '../../../infra/db/index.ts';
 import { loadFinishedInterview } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
@@ -37,7 +37,6 @@ import { finishTurnIfOver } from './tick.ts';
 import { drawNextTurn, reopenLobby } from './turns.ts';
 
 const TURN_TAKEN_TEXT = 'The next turn already has a candidate. Use its card to take part.';
-const UNITS_PER_AMAZON_ROUND = 3;
 
 /** Opens a lobby, unless there is nobody to wait for and no problem to choose. Then the round begins at once. */
 export async function requestRound(options: StartOptions, context: InterviewContext): Promise<Reply> {
@@ -131,14 +130,14 @@ export async function openLobby(
  * Pairs the requester with the member who has waited longest in this channel, or else opens a card.
  *
  * @param preferredId The unit's interview problem.
+ * @param round A unit's card supplies it, because it names no problem that the member has seen.
  */
 export function interviewEachOther(
   preferredId: string | undefined,
   context: InterviewContext,
+  round = getUnitRound(listUnits().find(({ secondProblem }) => secondProblem === preferredId)),
 ): Promise<Reply> {
   const { store, learner, channelRef, now } = context;
-  const unitNumber = 1 + listUnits().findIndex(({ secondProblem }) => secondProblem === preferredId);
-  const round = unitNumber > 0 && unitNumber % UNITS_PER_AMAZON_ROUND === 0 ? 'amazon' : 'design';
   if (!isSharedPlace(channelRef)) return openLobby({ round }, context, { preferredId });
   return runExclusively(
     `pairing ${getWorkspaceScope(channelRef)} ${channelRef.channel}`,

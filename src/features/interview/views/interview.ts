@@ -30,12 +30,6 @@ import { hasDesignTask, isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { buildAgendaSelect } from './agenda.ts';
 
-export const WHITEBOARD_HINT = markChatOnly(
-  footnote(
-    'To share a drawing, paste Mermaid. For files, photos and other ways, press More and then Whiteboard.',
-  ),
-);
-
 /** Builds what follows each turn of a solo interview: any choice that is open, the time left and the main controls. */
 export function buildInterviewStatusBlocks(
   record: InterviewRecord,
@@ -152,7 +146,7 @@ export function formatInterviewTimeLeft(interview: InterviewState, now: number):
 type ButtonName =
   | InterviewControlAction
   | 'ask'
-  | 'kit'
+  | 'guide'
   | 'brief'
   | 'test'
   | 'more'
@@ -172,7 +166,7 @@ const BUTTON_ROLES: Partial<Record<ButtonName, ButtonRole>> = {
   brief: 'chat-only',
   verdict: 'chat-only',
   whiteboard: 'chat-only',
-  kit: 'chat-only',
+  guide: 'chat-only',
   card: 'chat-only',
   feedback: 'interviewer-only',
   extend: 'turn',
