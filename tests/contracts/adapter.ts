@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Bot, PlatformAdapter } from '../../src/chat/adapter.ts';
 import { buttons, reply, text } from '../../src/chat/index.ts';
+import { containsText } from '../support/runner/wait.ts';
 import { createEchoBot, PIXEL_PNG } from './echo.ts';
 
 export { createEchoBot };
@@ -104,8 +105,6 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
     });
     const defineCase = (name: string, body: () => Promise<void>) =>
       subject.skip?.[name] ? it.skip(`${name} (${subject.skip[name]})`, body) : it(name, body);
-    const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
-      seen.some((m) => m.text.includes(content));
     const findOnly = (seen: readonly VisibleMessage[], content: string) => {
       const found = seen.filter((m) => m.text.includes(content));
       expect(found, `exactly one message with “${content}”`).toHaveLength(1);
@@ -234,7 +233,7 @@ export function describeAdapterContract(subject: AdapterUnderTest): void {
       await ana.waitForMessages(containsText('heard hint please'));
     });
 
-    defineCase('recognises a delivery it has seen', async () => {
+    defineCase('recognizes a delivery it has seen', async () => {
       const ana = chat.person('Ana');
       await ana.command('/echo only-once');
       await ana.waitForMessages(containsText('you said only-once'));

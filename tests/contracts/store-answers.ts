@@ -17,11 +17,9 @@ import {
  */
 export function describeAnswersContract(getFixture: () => StoreFixture): void {
   describe('questions and answers', () => {
-    let fixture: StoreFixture;
     let store: Store;
     beforeEach(() => {
-      fixture = getFixture();
-      store = fixture.store;
+      store = getFixture().store;
     });
     describe('sessions', () => {
       it('presents a question once and remembers its hint and draft after a restart', async () => {
@@ -45,7 +43,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
         expect(await store.practiceSessions.presentItem(opened.id, 0, TEST_NOON_MS + 99)).toEqual(first);
         await store.practiceSessions.markHinted(opened.id, 0);
         await store.practiceSessions.saveDraft(opened.id, 0, 'my words');
-        const reopened = await fixture.reopen();
+        const reopened = await getFixture().reopen();
         expect(await reopened.practiceSessions.getItem(opened.id, 0)).toEqual({
           ...first,
           hinted: true,
@@ -86,7 +84,7 @@ export function describeAnswersContract(getFixture: () => StoreFixture): void {
             wasUndone: false,
           },
         ]);
-        const reopened = await fixture.reopen();
+        const reopened = await getFixture().reopen();
         expect(await reopened.answers.listByLearner(ana.id)).toEqual([review]);
         expect(await reopened.cards.get(ana.id, 'q1')).toEqual({
           ...createCardState(),

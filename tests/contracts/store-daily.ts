@@ -12,11 +12,9 @@ import {
 /** Defines the store tests for schedules and their daily posts, of which each schedule has one per date. */
 export function describeSchedulesContract(getFixture: () => StoreFixture): void {
   describe('schedules and daily posts', () => {
-    let fixture: StoreFixture;
     let store: Store;
     beforeEach(() => {
-      fixture = getFixture();
-      store = fixture.store;
+      store = getFixture().store;
     });
 
     it('stores one schedule per channel and one of each kind per learner', async () => {
@@ -41,7 +39,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
         user: createChatUser('Ana'),
       });
       const reminder = await store.schedules.save(reminderSettings, TEST_NOON_MS + 2);
-      const reopened = await fixture.reopen();
+      const reopened = await getFixture().reopen();
       expect(await reopened.schedules.findByChannel(createScheduleSettings().channelRef)).toEqual(replaced);
       expect(await reopened.schedules.findByOwner(ana.id, 'reminder')).toEqual(reminder);
       expect(await reopened.schedules.listByWorkspace('page', 'page')).toEqual([replaced]);
@@ -171,7 +169,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
       expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(true);
       expect(await store.dailyPosts.renewLease(slot!, TEST_NOON_MS + 9)).toBe(false);
       await store.dailyPosts.markPosted(slot!.id, 'm1');
-      const reopened = await fixture.reopen();
+      const reopened = await getFixture().reopen();
       expect(await reopened.dailyPosts.listExpiredClaims('page', TEST_NOON_MS + DAY_MS, 9)).toEqual([]);
       expect(await reopened.dailyPosts.findByDay(id, '2026-11-22')).toMatchObject({
         messageId: 'm1',
@@ -222,7 +220,7 @@ export function describeSchedulesContract(getFixture: () => StoreFixture): void 
         expect(await store.dailyPosts.claimGradingSession(slot!.id, ana.id, session)).toBe(7);
       await store.dailyPosts.markRevealed(slot!.id, TEST_NOON_MS + DAY_MS);
       expect(await submitAnswer({ option: 1 }, TEST_NOON_MS + 4)).toBeUndefined();
-      const reopened = await fixture.reopen();
+      const reopened = await getFixture().reopen();
       // A draft that its author hasn't graded still counts toward the streak.
       expect(await reopened.answers.listUngraded(ana.id)).toHaveLength(1);
       expect(await reopened.dailyPosts.listDueToClose('page', TEST_NOON_MS + 9 * DAY_MS, 9)).toEqual([]);

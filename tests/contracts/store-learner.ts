@@ -22,11 +22,9 @@ import { chooseSweepSize } from '../support/runner/sweep.ts';
  */
 export function describeLearnerContract(subject: StoreUnderTest, getFixture: () => StoreFixture): void {
   describe("one learner's data", () => {
-    let fixture: StoreFixture;
     let store: Store;
     beforeEach(() => {
-      fixture = getFixture();
-      store = fixture.store;
+      store = getFixture().store;
     });
     const board = { scope: 'page:page' };
     /**
@@ -45,7 +43,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       await store.learners.setStudyPlan(id, { interviewDate: '2027-03-14', easyDays: [6, 7] });
       await store.learners.setStudyPlan(id, { easyDays: [7] });
       await store.learners.setStudyPlan(id, {});
-      const reopened = await fixture.reopen();
+      const reopened = await getFixture().reopen();
       expect(await reopened.learners.get(id)).toMatchObject({
         interviewDate: '2027-03-14',
         easyDays: [7],
@@ -222,7 +220,7 @@ export function describeLearnerContract(subject: StoreUnderTest, getFixture: () 
       ]);
       expect(JSON.stringify(exported)).not.toContain('secret');
       await store.learners.erase(ana);
-      const reopened = await fixture.reopen();
+      const reopened = await getFixture().reopen();
       expect(await reopened.learners.exportData(ana)).toEqual({});
       expect(await reopened.learners.find(createChatUser('Ana'))).toBeUndefined();
       expect(await reopened.learners.exportData(ben)).toEqual(exported);

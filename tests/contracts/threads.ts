@@ -6,7 +6,8 @@ import type { BotStore } from '../../src/bot/services.ts';
 import type { Bot } from '../../src/chat/adapter.ts';
 import { type ChannelRef, type ChatUser, mention, type Reply, reply, text } from '../../src/chat/index.ts';
 import { createTestApp, type TestApp } from '../support/app/test-app.ts';
-import type { AdapterUnderTest, TestChat, TestChatUser, VisibleMessage } from './adapter.ts';
+import { containsText } from '../support/runner/wait.ts';
+import type { AdapterUnderTest, TestChat, TestChatUser } from './adapter.ts';
 import { describeInterviewContract } from './interviews.ts';
 import { describeMeetingContract } from './meetings.ts';
 import { describePanelContract } from './panels.ts';
@@ -40,8 +41,6 @@ export function describeThreadContract({ name, start }: Pick<AdapterUnderTest, '
     let thread = '';
     const eventChannels: ChannelRef[] = [];
     const people = new Map<string, ChatUser>();
-    const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
-      seen.some((m) => m.text.includes(content));
     /** Writes in the thread, mentioning the bot only if the platform requires it. */
     const writeInThread = (person: TestChatUser, content: string) =>
       person.writeInThread ? person.writeInThread(content, thread) : person.mention(content, thread);

@@ -28,7 +28,9 @@ describeAdapterContract({
   name: 'an assistant',
   start: createMcpTestChat,
   singleUserReason: 'one person in one conversation: nobody to hide anything from, and no threads',
-  skip: { 'recognises a delivery it has seen': 'a pipe delivers once; a second call is a second wish' },
+  skip: {
+    'recognizes a delivery it has seen': 'MCP never redelivers a request, so a repeated call is a new one',
+  },
 });
 
 describe('MCP tool calls', () => {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { openStore } from '../../../src/app/store/index.ts';
 import { BotProcess, findFreePort, WITHOUT_JAVA } from '../../support/processes/process.ts';
+import { containsText } from '../../support/runner/wait.ts';
 import { PUBLIC_URL, SECRET_KEY } from '../../support/slack/distributed.ts';
 import { createSlackTestUser, MAIN_SLACK_CHANNEL_ID } from '../../support/slack/driver.ts';
 import {
@@ -14,7 +15,6 @@ import {
   CLIENT_SECRET,
   followOAuthRedirect,
 } from '../../support/slack/oauth.ts';
-import { containsText } from '../../support/slack/scripted-bot.ts';
 import { APP_TOKEN, FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';
 

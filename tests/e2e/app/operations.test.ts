@@ -9,8 +9,8 @@ import {
   type TestDatabase,
 } from '../../support/database/postgres.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../support/discord/index.ts';
-import { containsText } from '../../support/discord/scripted-bot.ts';
 import { BotProcess } from '../../support/processes/process.ts';
+import { containsText } from '../../support/runner/wait.ts';
 import { createSlackTestChat, type SlackTestChat } from '../../support/slack/driver.ts';
 import { FakeSlackServer } from '../../support/slack/server.ts';
 import { manifestScopes } from '../../support/slack/start.ts';

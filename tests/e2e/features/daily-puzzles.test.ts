@@ -7,30 +7,13 @@ import { DAY_MS } from '@quorum/util';
 import { expect, it, onTestFinished } from 'vitest';
 import { listPuzzles } from '../../../src/content/puzzles.ts';
 import { createDailyScheduler } from '../../../src/features/daily/index.ts';
-import type { TestChat, TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
+import type { TestChat } from '../../contracts/adapter.ts';
 import { createRecordingLog } from '../../support/app/daily.ts';
 import { createTestApp } from '../../support/app/test-app.ts';
 import { allCommands } from '../../support/group/index.ts';
 import { getMoveButton, getPuzzleSolution } from '../../support/judge/daily-puzzles.ts';
+import { listMessages, press, waitForChange } from '../../support/platforms/guest-bot.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
-
-const listMessages = (user: TestChatUser) => user.waitForMessages(() => true);
-
-/** Returns the message with the expected text that an action adds or changes. */
-async function waitForChange(
-  user: TestChatUser,
-  expected: RegExp,
-  act: () => Promise<unknown>,
-): Promise<VisibleMessage> {
-  const before = new Map((await listMessages(user)).map(({ id, text }) => [id, text]));
-  const isMatch = ({ id, text }: VisibleMessage) => before.get(id) !== text && expected.test(text);
-  await act();
-  const seen = await user.waitForMessages((all) => all.some(isMatch));
-  return seen.findLast(isMatch)!;
-}
-
-const press = (user: TestChatUser, message: VisibleMessage, label: string, expected: RegExp) =>
-  waitForChange(user, expected, () => user.press(message, label));
 
 it.each(['Discord', 'Slack'])(
   'runs a group’s week on %s, with a restart during an attack',

@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import pg from 'pg';
 import type { Page } from 'playwright-core';
 import { startPrivatePostgres } from '../../support/database/postgres.ts';
 import { BotProcess, findFreePort } from '../../support/processes/process.ts';
+import { waitFor } from '../../support/runner/wait.ts';
 import { launchBrowser } from '../../support/web/browser.ts';
 import { openUserPage } from '../../support/web/web-driver.ts';
 import { startLoadBalancer } from './balancer.ts';
@@ -14,10 +14,8 @@ const WEB_TOKEN = 'open-sesame';
 /** A generous limit that only serves to end a hung test. */
 const TIMEOUT_MS = 90_000;
 
-export async function pollUntil(condition: () => unknown): Promise<void> {
-  for (const deadline = Date.now() + TIMEOUT_MS; !(await condition()); await sleep(25))
-    if (Date.now() > deadline) throw new Error(`never came true: ${condition}`);
-}
+export const pollUntil = (condition: () => unknown) =>
+  waitFor(String(condition), condition, { timeoutMs: TIMEOUT_MS });
 
 /** Starts Postgres, a load balancer and a browser, and prepares two bot processes without starting them. */
 export async function createBalancedCluster() {

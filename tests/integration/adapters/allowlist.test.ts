@@ -7,9 +7,9 @@ import type { Outbox } from '../../../src/chat/adapter.ts';
 import { reply, text } from '../../../src/chat/index.ts';
 import { readConfig } from '../../../src/lib/config.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { containsText, getMainDiscordChannel } from '../../support/discord/scripted-bot.ts';
+import { getMainDiscordChannel } from '../../support/discord/scripted-bot.ts';
 import { silentLog as log } from '../../support/runner/log.ts';
-import { waitFor } from '../../support/runner/wait.ts';
+import { containsText, waitFor } from '../../support/runner/wait.ts';
 import { getMainSlackChannel, startDistributedSlackApp } from '../../support/slack/distributed.ts';
 
 const allowedWorkspaces: string[] = [];

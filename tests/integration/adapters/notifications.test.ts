@@ -8,11 +8,11 @@ import type { TestChat } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import {
   closeOpenResources,
-  containsText,
   createScriptedDiscordBot,
   openResources,
 } from '../../support/discord/scripted-bot.ts';
 import { silentLog } from '../../support/runner/log.ts';
+import { containsText } from '../../support/runner/wait.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
 import { WEB_CLIENT_FOLDER } from '../../support/web/browser.ts';
 import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';

@@ -19,8 +19,8 @@ import { createStandaloneAppCluster } from '../../../src/infra/cluster/index.ts'
 import { createPrometheusMetrics } from '../../../src/infra/ops/metrics.ts';
 import type { TestChatUser } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
-import { containsText } from '../../support/discord/scripted-bot.ts';
 import { silentLog } from '../../support/runner/log.ts';
+import { containsText } from '../../support/runner/wait.ts';
 import { manifestScopes, startSlackOverSocket } from '../../support/slack/start.ts';
 import { joinWebAppOverHttp } from '../../support/web/web-http-user.ts';
 import { startTestWebApp } from '../../support/web/web-server.ts';

@@ -1,13 +1,13 @@
 import { createScenarioRegistry } from '@quorum/sim';
-import { expect } from 'vitest';
-import { createAppCore } from '../../../src/app/create-core.ts';
-import type { AppServices, FeatureServices } from '../../../src/app/services.ts';
-import type { Store } from '../../../src/app/store/index.ts';
+import { requireDefined } from '@quorum/util';
+import { type AppCoreOptions, createAppCore } from '../../../src/app/create-core.ts';
+import type { FeatureServices } from '../../../src/app/services.ts';
 import type { Command } from '../../../src/bot/command.ts';
-import type { Bot, Outbox } from '../../../src/chat/adapter.ts';
+import type { Outbox } from '../../../src/chat/adapter.ts';
 import {
   type Button,
   type ChatEvent,
+  type ChatUser,
   type Form,
   type Platform,
   type Reply,
@@ -16,27 +16,13 @@ import {
 import { createQuestionBank } from '../../../src/content/questions/bank.ts';
 import { NO_QUESTION_GENERATORS } from '../../../src/content/questions/generated.ts';
 import { parseQuestion } from '../../../src/content/questions/parse.ts';
-import type { LearningService } from '../../../src/features/practice/learning.ts';
-import type { ChartViews } from '../../../src/infra/render/index.ts';
 import { openStore } from '../database/engine.ts';
 import { createErrorCollectingLog } from '../runner/log.ts';
 import { createErrorList } from '../runner/unexpected-errors.ts';
 import { SAMPLE_QUESTION_SOURCES } from './questions.ts';
-import { createFakeWorkers, type FakeWorkers } from './workers.ts';
+import { createFakeWorkers } from './workers.ts';
 
-/**
- * The bot on a real store, for tests of commands. Charts are recorded as view data instead of being rendered.
- */
-export interface TestApp {
-  readonly bot: Bot;
-  readonly services: AppServices;
-  readonly store: Store;
-  readonly learning: LearningService;
-  readonly workers: FakeWorkers;
-  readonly charts: { [K in keyof ChartViews]: ChartViews[K][] };
-  /** The internal errors that were logged. Any that a test leaves here fails it. */
-  readonly errors: string[];
-}
+export type TestApp = Awaited<ReturnType<typeof createTestApp>>;
 
 export const sampleBank = createQuestionBank(
   Object.entries(SAMPLE_QUESTION_SOURCES).map(([kind, source]) =>
@@ -46,6 +32,18 @@ export const sampleBank = createQuestionBank(
 
 export const SAMPLE_CONTENT = { bank: sampleBank, generators: NO_QUESTION_GENERATORS, random: () => 0.5 };
 
+/**
+ * Builds the application in this process, with any parts replaced.
+ *
+ * @param errors Collects the internal errors that are logged. Any that a test leaves there fails it.
+ */
+export async function createTestCore(options: AppCoreOptions, errors = createErrorList()) {
+  // Given a store, this URL only chooses the cluster, which is a single process.
+  const core = await createAppCore('file::memory:', createErrorCollectingLog(errors), options);
+  return { ...core, store: core.services.store, learning: core.services.learning, errors };
+}
+
+/** Builds a bot with only these commands. Charts are recorded as view data instead of being rendered. */
 export async function createTestApp(
   url: string,
   commands: readonly Command<FeatureServices>[],
@@ -53,15 +51,12 @@ export async function createTestApp(
   outbox: (platform: Platform) => Outbox | undefined = () => undefined,
   /** Replaces the bot's wait for further messages. By default it does not wait. */
   sleep: (ms: number) => Promise<unknown> = async () => {},
-): Promise<TestApp> {
+) {
   const store = await openStore(url);
-  const errors = createErrorList();
   const scenarios = createScenarioRegistry([]);
   const workers = createFakeWorkers(scenarios);
   const parts = { ...SAMPLE_CONTENT, store, commands, scenarios, workers, now, outbox, sleep };
-  // This URL only chooses the cluster, which is a single process.
-  const { bot, services } = await createAppCore('file::memory:', createErrorCollectingLog(errors), parts);
-  return { bot, services, store, learning: services.learning, workers, charts: workers.charts, errors };
+  return { ...(await createTestCore(parts)), workers, charts: workers.charts };
 }
 
 let eventCount = 0;
@@ -86,8 +81,12 @@ export class TestUser {
     return this.platform === 'page' ? 'page' : 'g1';
   }
 
+  get user(): ChatUser {
+    return { platform: this.platform, workspaceId: this.space, id: this.name, name: this.name };
+  }
+
   async sendEvent(fields: object): Promise<string> {
-    const { platform, space, name, channel, direct, thread } = this;
+    const { platform, space, user, channel, direct, thread } = this;
     const channelRef = {
       platform,
       workspaceId: space,
@@ -95,7 +94,6 @@ export class TestUser {
       ...(direct && { isDirect: true }),
       ...(thread && { thread }),
     };
-    const user = { platform, workspaceId: space, id: name, name };
     this.lastEvent = { id: `p${++eventCount}`, channelRef, user, ...fields } as ChatEvent;
     this.reply = await this.site().bot.handle(this.lastEvent);
     return this.replyText;
@@ -154,12 +152,9 @@ export class TestUser {
 
   /** Chooses a value in the select that has the given placeholder. */
   choose(placeholder: string, value: string): Promise<string> {
-    return this.sendEvent({ kind: 'choose', action: this.findSelectAction(placeholder), values: [value] });
-  }
-
-  findSelectAction(placeholder: string): string {
     for (const block of this.reply?.blocks ?? [])
-      if (block.kind === 'select' && block.placeholder === placeholder) return block.action;
+      if (block.kind === 'select' && block.placeholder === placeholder)
+        return this.sendEvent({ kind: 'choose', action: block.action, values: [value] });
     throw new Error(`no list ${placeholder} in\n${this.replyText}`);
   }
 
@@ -185,10 +180,7 @@ export class TestUser {
   }
 
   async learner() {
-    const { platform, space, name } = this;
-    const found = await this.site().store.learners.find({ platform, workspaceId: space, id: name });
-    expect(found).toBeDefined();
-    return found!;
+    return requireDefined(await this.site().store.learners.find(this.user), `the learner ${this.name}`);
   }
 
   /** Answers the level 2 sample question. */

@@ -38,17 +38,10 @@ import {
 } from '../../../src/infra/render/overview/story-view.ts';
 import type { JobBudget, WorkerJobDescriptor } from '../../../src/infra/workers/job.ts';
 import type { WorkerPool } from '../../../src/infra/workers/pool.ts';
+import { PIXEL_PNG } from '../../contracts/echo.ts';
 import { replayOrCompute } from './recorded-outputs.ts';
 
-export const PIXEL_PICTURE: RenderedImage = {
-  bytes: Buffer.from(
-    'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==',
-    'base64',
-  ),
-  mime: 'image/png',
-  width: 1,
-  height: 1,
-};
+export const PIXEL_PICTURE: RenderedImage = { bytes: PIXEL_PNG, mime: 'image/png', width: 1, height: 1 };
 
 /** Reading text draws nothing, so these jobs need no stubs. */
 const TEXT_JOB_HANDLERS = [
@@ -131,9 +124,9 @@ export function createComparisonOutput(run: SimulationRun, changed: SimulationRu
 }
 
 /** Stubs every job so that simulations really run but each image is a single pixel. */
-function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWorkers {
+export function createFakeWorkers(scenarios: ScenarioRegistry): FakeWorkers {
   const picture = PIXEL_PICTURE;
-  return workers
+  return new FakeWorkers()
     .stub(runOverviewJob, ({ runConfig, step }) => createOverviewOutput(scenarios.run(runConfig), step))
     .stub(comparisonOverviewJob, ({ runConfig, against }) =>
       createComparisonOutput(scenarios.run(runConfig), scenarios.run(against)),
@@ -157,8 +150,4 @@ function stubAllJobs(workers: FakeWorkers, scenarios: ScenarioRegistry): FakeWor
     .stub(questionGenerationJob, ({ scenarioId, generatorId, seed }) =>
       generateRunQuestion(scenarios.get(scenarioId), generatorId, seed),
     );
-}
-
-export function createFakeWorkers(scenarios: ScenarioRegistry): FakeWorkers {
-  return stubAllJobs(new FakeWorkers(), scenarios);
 }

@@ -6,6 +6,7 @@ import type { ScheduleSettings } from '../../../src/features/daily/store/schedul
 import type { FsrsCardState } from '../../../src/features/practice/store/cards.ts';
 import type { AnswerGradeAndPoints } from '../../../src/features/practice/store/recording.ts';
 import type { NewAnswer } from '../../../src/features/practice/store/reviews.ts';
+import { createDailySchedule } from '../app/daily.ts';
 
 /** A database engine to run the store contract against. */
 
@@ -108,20 +109,13 @@ export const createFixedDecider =
   (points: number, overrides: Partial<AnswerGradeAndPoints> = {}) =>
   (): AnswerGradeAndPoints => ({ grade: 3, card: createCardState(), points, ...overrides });
 
-export const createScheduleSettings = (overrides: Partial<ScheduleSettings> = {}): ScheduleSettings => ({
-  kind: 'channel',
-  channelRef: { platform: 'page', workspaceId: 'page', channel: 'general' },
-  minuteOfDay: 540,
-  timezone: 'Europe/Lisbon',
-  weekdays: [1, 2, 3],
-  holidays: ['12-25'],
-  minLevel: 1,
-  maxLevel: 5,
-  isDifficultyRising: false,
-  generatedPercent: 25,
-  updatedAt: TEST_NOON_MS,
-  ...overrides,
-});
+export const createScheduleSettings = (overrides: Partial<ScheduleSettings> = {}): ScheduleSettings =>
+  createDailySchedule('general', 540, 'Europe/Lisbon', TEST_NOON_MS, {
+    weekdays: [1, 2, 3],
+    holidays: ['12-25'],
+    generatedPercent: 25,
+    ...overrides,
+  });
 
 export const createDailyPostClaim = (
   schedule: number,

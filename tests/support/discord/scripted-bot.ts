@@ -102,8 +102,6 @@ export async function setUpDiscordTest(
   return { server, bot, adapter, lines, ana: server.person('Ana'), ben: server.person('Ben') };
 }
 
-export const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
-  seen.some((m) => m.text.includes(content));
 export const filterByText = (seen: readonly VisibleMessage[], content: string) =>
   seen.filter((m) => m.text.includes(content));
 export const waitBriefly = () => new Promise((r) => setTimeout(r, 120));

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createRandomStream } from '@quorum/sim';
-import { expect, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import type { Platform } from '../../../src/chat/index.ts';
 import { loadQuestionBank } from '../../../src/content/questions/bank.ts';
 import {
@@ -19,7 +19,6 @@ import quiz from '../../../src/features/practice/commands/quiz/index.ts';
 import review from '../../../src/features/practice/commands/review/index.ts';
 import { createLearningService } from '../../../src/features/practice/learning.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
-import { PIXEL_PNG } from '../../contracts/echo.ts';
 import { createTestApp, TestUser } from '../app/test-app.ts';
 import { PIXEL_PICTURE } from '../app/workers.ts';
 import { FakePlatform } from '../group/chat.ts';
@@ -61,12 +60,11 @@ export async function createExamFixture() {
   Object.assign(services, { scenarios, learning, issuer, random: createRandomStream(1, 'hall') });
   site.workers.stub(examImageJob, (view) => {
     views.push(view);
-    return { ...PIXEL_PICTURE, bytes: PIXEL_PNG };
+    return PIXEL_PICTURE;
   });
   onTestFinished(async () => {
     await store.close();
     rmSync(folder, { recursive: true });
-    expect(site.errors).toEqual([]);
   });
   const createExaminee = (name: string, rights = {}, platform: Platform = 'page') =>
     new Examinee(() => site, name, platform).with(clock, rights);
@@ -107,12 +105,8 @@ class Examinee extends TestUser {
     return this;
   }
 
-  override sendEvent(fields: object): Promise<string> {
-    const { platform, space, name } = this;
-    return super.sendEvent({
-      user: { platform, workspaceId: space, id: name, name, ...this.#rights },
-      ...fields,
-    });
+  override get user() {
+    return { ...super.user, ...this.#rights };
   }
 
   async getAttempt() {

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type AppCoreOptions, createAppCore } from '../../../src/app/create-core.ts';
+import type { AppCoreOptions } from '../../../src/app/create-core.ts';
 import {
   CHAT_GRADING_LIMITS,
   type GradingLimits,
@@ -9,12 +9,10 @@ import {
   type SubmissionGrade,
 } from '../../../src/grader/index.ts';
 import { projectRoot } from '../../../src/infra/content-loader.ts';
-import { SAMPLE_CONTENT, type TestApp } from '../app/test-app.ts';
+import { createTestCore, SAMPLE_CONTENT, type TestApp } from '../app/test-app.ts';
 import { createFakeWorkers } from '../app/workers.ts';
 import { openStore } from '../database/engine.ts';
 import { allScenarios } from '../group/index.ts';
-import { createErrorCollectingLog } from '../runner/log.ts';
-import { createErrorList } from '../runner/unexpected-errors.ts';
 
 export type GradingTestApp = Awaited<ReturnType<typeof createGradingTestApp>>;
 
@@ -23,17 +21,15 @@ export async function createGradingTestApp(
   limits: Partial<GradingLimits> = {},
   parts: Partial<AppCoreOptions> = {},
 ) {
-  const errors = createErrorList();
-  const options = {
+  const core = await createTestCore({
     now: Date.now,
     outbox: () => undefined,
     gradingLimits: { ...CHAT_GRADING_LIMITS, ...limits },
     ...parts,
-  };
-  const { bot, services } = await createAppCore('file::memory:', createErrorCollectingLog(errors), options);
-  const { store, learning, workers, grading } = services;
+  });
+  const { store, workers, grading } = core.services;
   const close = () => Promise.all([grading.close(), workers.close(), store.close()]);
-  return { ...({ bot, services, store, learning, errors } as TestApp), grading, close };
+  return { ...(core as TestApp), grading, close };
 }
 
 /** Creates a bot with a real grader, sample questions and stubbed images, so that no rendering thread has to start. */

@@ -1,8 +1,12 @@
 /** A study group that plays against the whole bot. docs/contributing/testing.md shows how to use it. */
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { createRandomStream } from '@quorum/sim';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '@quorum/util';
 import { onTestFinished } from 'vitest';
-import { type AppCore, type AppCoreOptions, createAppCore } from '../../../src/app/create-core.ts';
+import type { AppCore, AppCoreOptions } from '../../../src/app/create-core.ts';
 import type { FeatureServices } from '../../../src/app/services.ts';
 import type { Store } from '../../../src/app/store/index.ts';
 import type { Command } from '../../../src/bot/command.ts';
@@ -13,10 +17,9 @@ import type { DailyScheduler } from '../../../src/features/daily/index.ts';
 import { getClosingTime } from '../../../src/features/interview/lobby/lifecycle.ts';
 import { loadCommands, loadScenarios, projectRoot } from '../../../src/infra/content-loader.ts';
 import { toPlatformIdentity } from '../../../src/infra/db/index.ts';
-import { SAMPLE_CONTENT } from '../app/test-app.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../app/test-app.ts';
 import { createFakeWorkers } from '../app/workers.ts';
 import { openStore } from '../database/engine.ts';
-import { createErrorCollectingLog } from '../runner/log.ts';
 import { createErrorList } from '../runner/unexpected-errors.ts';
 import { FakePlatform } from './chat.ts';
 import { Member } from './member.ts';
@@ -31,6 +34,8 @@ export const [allCommands, allScenarios, fullBank] = await Promise.all([
 ]);
 
 export interface GroupOptions extends Partial<Omit<AppCoreOptions, 'now'>> {
+  /** Keeps the database in a file, which `restart` closes and opens again as a new `store`. */
+  readonly isOnDisk?: boolean;
   /** Where members are by default. It is Discord unless this says otherwise. */
   readonly platform?: Platform;
   /** An ISO 8601 time. The default is 08:00 UTC on Monday, March 1, 2027. */
@@ -60,7 +65,7 @@ export class TestGroup {
   readonly chats: Readonly<Record<Platform, FakePlatform>>;
   /** The chat of the group's own platform. */
   readonly chat: FakePlatform;
-  readonly store: Store;
+  store!: Store;
   readonly workers = createFakeWorkers(allScenarios);
   /** The internal errors that were logged. Any that a test leaves here fails it. */
   readonly errors = createErrorList();
@@ -70,12 +75,13 @@ export class TestGroup {
   services!: AppCore['services'];
   #scheduler!: DailyScheduler;
   #options: AppCoreOptions & GroupOptions;
+  readonly #folder: string | undefined;
   #eventCount = 0;
   #eventCountAtTick = -1;
 
   /** Starts the bot on an empty database, which is closed when the test finishes. */
   static async open(options: GroupOptions = {}): Promise<TestGroup> {
-    const group = new TestGroup(options.store ?? (await openStore('file::memory:')), options);
+    const group = new TestGroup(options);
     onTestFinished(async () => {
       // This cache belongs to the process, which the next test shares.
       await clearFormDrafts(
@@ -83,22 +89,22 @@ export class TestGroup {
         {},
       );
       await Promise.all([group.services.grading.close(), group.store.close()]);
+      if (group.#folder) rmSync(group.#folder, { recursive: true });
     });
     await group.restart();
     return group;
   }
 
-  private constructor(store: Store, { platform, startsAt, timezone, seed, ...options }: GroupOptions) {
+  private constructor({ platform, startsAt, timezone, seed, ...options }: GroupOptions) {
     const now = () => this.now;
     const open = (name: Platform) => new FakePlatform(now, name);
     this.now = Date.parse(startsAt ?? '2027-03-01T08:00:00Z');
     this.timezone = timezone ?? 'UTC';
-    this.store = store;
+    this.#folder = options.isOnDisk ? mkdtempSync(join(tmpdir(), 'quorum-group-')) : undefined;
     this.chats = { discord: open('discord'), slack: open('slack'), page: open('page'), mcp: open('mcp') };
     this.chat = this.chats[platform ?? 'discord'];
     this.#options = {
       now,
-      store,
       sleep: async (ms) => (this.now += ms),
       random: createRandomStream(seed ?? 1, 'group'),
       outbox: (name) => this.chats[name],
@@ -115,7 +121,11 @@ export class TestGroup {
   async restart(changes: Partial<AppCoreOptions> = {}): Promise<void> {
     await this.services?.grading.close();
     this.#options = { ...this.#options, ...changes };
-    const core = await createAppCore('file::memory:', createErrorCollectingLog(this.errors), this.#options);
+    if (this.#folder) {
+      await this.store?.close();
+      this.store = await openStore(`file:${join(this.#folder, 'quorum.db')}`);
+    } else this.store ??= this.#options.store ?? (await openStore('file::memory:'));
+    const core = await createTestCore({ store: this.store, ...this.#options }, this.errors);
     this.bot = core.bot;
     this.services = core.services;
     this.#scheduler = core.createScheduler(() =>

@@ -1,6 +1,6 @@
 /** The whole bot as a guest of the local Discord or Slack server, through the real client. */
 
-import { expect, onTestFinished, vi } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
 import type { AppServices } from '../../../src/app/services.ts';
 import { createBot } from '../../../src/bot/index.ts';
@@ -12,15 +12,15 @@ import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { startFakeDiscord } from '../discord/index.ts';
 import { allCommands } from '../group/index.ts';
 import { createErrorCollectingLog } from '../runner/log.ts';
+import { createErrorList } from '../runner/unexpected-errors.ts';
 import { MAIN_SLACK_CHANNEL_ID } from '../slack/driver.ts';
 import { buildMemberJoinedEvent } from '../slack/payloads.ts';
 import { manifestScopes, startSlackOverSocket } from '../slack/start.ts';
 
 function createObservedBot(services: AppServices, getAdapter: () => PlatformAdapter) {
-  const errors: string[] = [];
   const notices: string[] = [];
   const log = {
-    ...createErrorCollectingLog(errors),
+    ...createErrorCollectingLog(createErrorList()),
     info: (_: object, line: string) => void notices.push(line),
   };
   const inner = withWelcomeMessage(
@@ -60,7 +60,6 @@ function createObservedBot(services: AppServices, getAdapter: () => PlatformAdap
     await shown;
     return outcomes[0];
   }
-  onTestFinished(() => expect(errors).toEqual([]));
   return { bot, log, inbox, notices, waitForOutcome };
 }
 

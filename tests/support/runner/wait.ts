@@ -61,3 +61,6 @@ const describeMessage = (message: VisibleMessage): string =>
   ]
     .filter(Boolean)
     .join(' ');
+
+export const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
+  seen.some(({ text }) => text.includes(content));

@@ -100,12 +100,9 @@ export function buildMentionEvent(
 ): SlackJson {
   return buildEventPayload('app_mention', origin, {
     client_msg_id: '5f1b3a0e-0000-4000-8000-000000000000',
+    ...buildMessageFields(message),
     type: 'app_mention',
-    text: message.text,
-    user: message.user,
-    ts: message.ts,
     team: getUserTeam(origin).id,
-    ...(message.thread && { thread_ts: message.thread }),
     channel: message.channel,
     event_ts: message.ts,
   });
@@ -119,12 +116,8 @@ export function buildMessageEvent(
 ): SlackJson {
   return buildEventPayload('message', origin, {
     client_msg_id: '5f1b3a0e-0000-4000-8000-000000000001',
-    type: 'message',
-    text: message.text,
-    user: message.user,
-    ts: message.ts,
+    ...buildMessageFields(message),
     team: getUserTeam(origin).id,
-    ...(message.thread && { thread_ts: message.thread }),
     channel: message.channel,
     event_ts: message.ts,
     channel_type: kind,
@@ -136,7 +129,7 @@ const buildMessageFields = ({ user, text, ts, thread }: FakeSlackMessage) => ({
   user,
   text,
   ts,
-  thread_ts: thread,
+  ...(thread && { thread_ts: thread }),
 });
 
 export const buildFileShareEvent = (

@@ -1,16 +1,12 @@
 import type { Bot } from '../../../src/chat/adapter.ts';
 import type { ChatEvent, Form, MessageBlock, Reply } from '../../../src/chat/index.ts';
-import type { VisibleMessage } from '../../contracts/adapter.ts';
+import { PIXEL_PNG } from '../../contracts/echo.ts';
 
-const PNG = Buffer.from(
-  'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==',
-  'base64',
-);
 /** Creates an image block. Pass a `salt` to make its bytes differ from those of other images. */
 export const createImageBlock = (alt: string, salt = ''): MessageBlock => ({
   kind: 'image',
   name: 'run.png',
-  bytes: Buffer.concat([PNG, Buffer.from(salt)]),
+  bytes: Buffer.concat([PIXEL_PNG, Buffer.from(salt)]),
   mime: 'image/png',
   alt,
 });
@@ -66,6 +62,3 @@ const FORM: Form = {
 export function createSelectOptions(count: number) {
   return Array.from({ length: count }, (_, i) => ({ value: `v${i}`, label: `Option ${i}` }));
 }
-
-export const containsText = (content: string) => (seen: readonly VisibleMessage[]) =>
-  seen.some((m) => m.text.includes(content));

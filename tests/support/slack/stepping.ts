@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { buttons, text } from '../../../src/chat/index.ts';
 import { waitFor } from '../runner/wait.ts';
 import { toVisibleSlackMessage } from './client.ts';
@@ -77,5 +78,3 @@ export async function stepThroughRuns(
     await chat.close();
   }
 }
-
-const sleep = (ms: number) => new Promise((r) => setTimeout(r, ms));

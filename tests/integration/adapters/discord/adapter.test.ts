@@ -16,7 +16,6 @@ import type { OpenInteraction } from '../../../support/discord/entities.ts';
 import { type FakeDiscordServer, startFakeDiscord } from '../../../support/discord/index.ts';
 import {
   closeOpenResources,
-  containsText,
   createLineLog,
   createScriptedDiscordBot,
   filterByText,
@@ -26,6 +25,7 @@ import {
   setUpDiscordTest,
   waitBriefly,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 
 afterEach(closeOpenResources);

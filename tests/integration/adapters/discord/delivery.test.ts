@@ -7,11 +7,11 @@ import type { DiscordRestCall } from '../../../support/discord/http.ts';
 import { createInvalidFormError, DiscordRejectionError } from '../../../support/discord/rules.ts';
 import {
   closeOpenResources,
-  containsText,
   getMainDiscordChannel,
   setUpDiscordTest,
   waitBriefly,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 
 afterEach(closeOpenResources);

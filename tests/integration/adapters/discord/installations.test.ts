@@ -5,13 +5,13 @@ import { buttons, reply, text } from '../../../../src/chat/index.ts';
 import { startFakeDiscord } from '../../../support/discord/index.ts';
 import {
   closeOpenResources,
-  containsText,
   createLineLog,
   createScriptedDiscordBot,
   filterByText,
   openResources,
   setUpDiscordTest,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 
 afterEach(closeOpenResources);
 

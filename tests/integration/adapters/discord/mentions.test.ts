@@ -5,7 +5,6 @@ import { privateReply, type Reply, reply, text } from '../../../../src/chat/inde
 import { type FakeDiscordServer, startFakeDiscord } from '../../../support/discord/index.ts';
 import {
   closeOpenResources,
-  containsText,
   createLineLog,
   createScriptedDiscordBot,
   filterByText,
@@ -13,6 +12,7 @@ import {
   openResources,
   setUpDiscordTest,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 
 afterEach(closeOpenResources);
 

@@ -15,13 +15,13 @@ import type { DiscordRateLimits } from '../../../support/discord/limits.ts';
 import {
   type BotScript,
   closeOpenResources,
-  containsText,
   createLineLog,
   createScriptedDiscordBot,
   filterByText,
   openResources,
 } from '../../../support/discord/scripted-bot.ts';
 import { silentLog } from '../../../support/runner/log.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 
 afterEach(closeOpenResources);
 

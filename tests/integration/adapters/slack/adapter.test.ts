@@ -15,10 +15,10 @@ import {
 import { createEchoBot, describeAdapterContract, type VisibleMessage } from '../../../contracts/adapter.ts';
 import { describeThreadContract, INTERVIEW_CONTRACTS } from '../../../contracts/threads.ts';
 import { silentLog } from '../../../support/runner/log.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import type { SlackTestChat, SlackTestUser } from '../../../support/slack/driver.ts';
 import manifestSchema from '../../../support/slack/manifest.schema.json' with { type: 'json' };
 import {
-  containsText,
   createImageBlock,
   createScriptedSlackBot,
   createSelectOptions,

@@ -5,6 +5,7 @@ import { openStore } from '../../../../src/app/store/index.ts';
 import { createNonDurableInbox } from '../../../../src/chat/inbox.ts';
 import { buttons, reply, text } from '../../../../src/chat/index.ts';
 import { silentLog } from '../../../support/runner/log.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import {
   getMainSlackChannel,
   PUBLIC_URL,
@@ -14,11 +15,7 @@ import {
 import { MAIN_SLACK_CHANNEL_ID } from '../../../support/slack/driver.ts';
 import { authorizeInBrowser, followOAuthRedirect } from '../../../support/slack/oauth.ts';
 import { buildMentionEvent } from '../../../support/slack/payloads.ts';
-import {
-  containsText,
-  createImageBlock,
-  createScriptedSlackBot,
-} from '../../../support/slack/scripted-bot.ts';
+import { createImageBlock, createScriptedSlackBot } from '../../../support/slack/scripted-bot.ts';
 import type { FakeSlackWorkspace } from '../../../support/slack/workspace.ts';
 
 let store: Store;

@@ -2,12 +2,9 @@ import { afterEach, describe, expect, it } from 'vitest';
 import { SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
 import { buttons, privateReply, type Reply, text } from '../../../../src/chat/index.ts';
 import type { VisibleMessage } from '../../../contracts/adapter.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import type { SlackTestChat } from '../../../support/slack/driver.ts';
-import {
-  containsText,
-  createImageBlock,
-  createScriptedSlackBot,
-} from '../../../support/slack/scripted-bot.ts';
+import { createImageBlock, createScriptedSlackBot } from '../../../support/slack/scripted-bot.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
 import { stepThroughRuns } from '../../../support/slack/stepping.ts';
 import type { FakeSlackMessage } from '../../../support/slack/workspace.ts';

@@ -6,11 +6,8 @@ import { createSlackRateLimiters } from '../../../../adapters/slack/rate-limiter
 import { toSlackErrorLogFields } from '../../../../adapters/slack/refusal.ts';
 import { buttons, privateReply, reply, table, text } from '../../../../src/chat/index.ts';
 import { redactLogFields } from '../../../../src/infra/ops/redact.ts';
-import {
-  containsText,
-  createImageBlock,
-  createScriptedSlackBot,
-} from '../../../support/slack/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
+import { createImageBlock, createScriptedSlackBot } from '../../../support/slack/scripted-bot.ts';
 import { startSlackOverSocket } from '../../../support/slack/start.ts';
 
 const buildRanking = (points: string) => [

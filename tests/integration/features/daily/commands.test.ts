@@ -1,5 +1,6 @@
 import { createScenarioRegistry } from '@quorum/sim';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { createWebChannelRef } from '../../../../adapters/web/message-writer.ts';
 import type { AppCoreOptions } from '../../../../src/app/create-core.ts';
 import type { Store } from '../../../../src/app/store/index.ts';
 import { type Button, type MessageBlock, toPlainText } from '../../../../src/chat/index.ts';
@@ -7,7 +8,6 @@ import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { NO_QUESTION_GENERATORS } from '../../../../src/content/questions/generated.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import { startPersonalSchedule } from '../../../../src/features/daily/personal.ts';
-import { createWebChannelRef } from '../../../support/app/daily.ts';
 import { getSampleOptionKeys, SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
 import { expectRejection, inOrder } from '../../../support/app/replies.ts';
 import { sampleBank } from '../../../support/app/test-app.ts';
@@ -28,13 +28,18 @@ let platform: FakePlatform;
 beforeEach(async () => {
   group = await openSampleGroup({
     platform: 'page',
+    isOnDisk: true,
     timezone: 'UTC',
     startsAt: new Date(NOON).toISOString(),
   });
   ({ store, chat: platform } = group);
 });
 
-const restart = (changes?: Partial<AppCoreOptions>) => group.restart(changes).then(() => group.tick());
+async function restart(changes?: Partial<AppCoreOptions>) {
+  await group.restart(changes);
+  store = group.store;
+  await group.tick();
+}
 
 /** Jumps to a time, because these tests include outages and changes of the clock. */
 const tickAt = async (time: number) => {

@@ -12,8 +12,10 @@ import { DAILY_POST_LEASE_MS } from '../../../../src/features/daily/post.ts';
 import { findNextUnclaimedOccurrence } from '../../../../src/features/daily/timing.ts';
 import { localTimeToEpochMs } from '../../../../src/lib/time/index.ts';
 import { createCrashInjector } from '../../../support/app/crash-injector.ts';
-import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/app/daily.ts';
+import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
+import { createTestCore, SAMPLE_CONTENT } from '../../../support/app/test-app.ts';
+import { createFakeWorkers } from '../../../support/app/workers.ts';
 import { openStore } from '../../../support/database/engine.ts';
 import { FakePlatform } from '../../../support/group/chat.ts';
 
@@ -52,7 +54,6 @@ async function runWithCrashes(
   let store = await openStore(url);
   let now = Date.UTC(2026, 2, 7, 0);
   const platform = new FakePlatform(() => now);
-  const log = createRecordingLog();
   const settings = createDailySchedule('general', 150, ZONE, now);
   await store.schedules.save(settings, findNextUnclaimedOccurrence(settings, now, new Set())?.at);
   // It takes two players for a post to get a thread.
@@ -65,16 +66,23 @@ async function runWithCrashes(
   const remainingCrashes = [...crashes];
   let incarnation = createCrashInjector(remainingCrashes.shift());
   const incarnations = [incarnation];
-  const start = () =>
-    createTestScheduler({
+  const start = async () => {
+    const outbox = incarnation.wrap(platform);
+    const parts = {
+      ...SAMPLE_CONTENT,
       store: incarnation.store(store, ['schedules', 'dailyPosts', 'practiceSessions', 'answers']),
-      platform: incarnation.wrap(platform),
+      outbox: () => outbox,
+      commands: [],
+      workers: createFakeWorkers(sims),
       bank,
       scenarios: sims,
-      log,
       now: () => now,
-    }).clock;
-  let clock = start();
+    };
+    // Every crash is logged as an error.
+    const core = await createTestCore(parts, []);
+    return core.createScheduler(() => ['page']);
+  };
+  let clock = await start();
   await clock.wake();
   /** Advances time in steps longer than a lease, and restarts a crashed process immediately. */
   const advanceTo = async (until: number) => {
@@ -87,7 +95,7 @@ async function runWithCrashes(
       }
       incarnation = createCrashInjector(remainingCrashes.shift());
       incarnations.push(incarnation);
-      clock = start();
+      clock = await start();
       await clock.wake();
     }
   };

@@ -1,22 +1,14 @@
-import { createScenarioRegistry } from '@quorum/sim';
-import { expect, it, onTestFinished, vi } from 'vitest';
-import { openStore } from '../../../../src/app/store/index.ts';
+import { expect, it, vi } from 'vitest';
 import type { Outbox } from '../../../../src/chat/adapter.ts';
-import { createDailySchedule, createTestScheduler } from '../../../support/app/daily.ts';
-import { sampleBank } from '../../../support/app/test-app.ts';
+import { createDailySchedule } from '../../../support/app/daily.ts';
 import { TEST_NOON_MS } from '../../../support/database/store.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
-import { createErrorCollectingLog } from '../../../support/runner/log.ts';
-import { createErrorList } from '../../../support/runner/unexpected-errors.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 
 /** Schedules a channel that is due at noon in each workspace. `beforePost` runs before every post. */
-async function setUpDueChannels(
-  workspaces: readonly string[],
-  now: () => number,
-  beforePost: (space: string) => Promise<void>,
-) {
-  const store = await openStore('file::memory:');
-  onTestFinished(() => store.close());
+async function setUpDueChannels(workspaces: readonly string[], beforePost: (space: string) => Promise<void>) {
+  const group = await openSampleGroup({ platform: 'page', startsAt: new Date(TEST_NOON_MS).toISOString() });
+  const { store, chat: platform } = group;
+  group.join('Ana');
   for (const [i, workspaceId] of workspaces.entries())
     await store.schedules.save(
       createDailySchedule('', 720, 'UTC', TEST_NOON_MS, {
@@ -24,21 +16,9 @@ async function setUpDueChannels(
       }),
       TEST_NOON_MS,
     );
-  const platform = new FakePlatform(now);
   const post: Outbox['post'] = platform.post.bind(platform);
   platform.post = (place, reply) => beforePost(place.workspaceId).then(() => post(place, reply));
-  return {
-    store,
-    platform,
-    ...createTestScheduler({
-      store,
-      platform,
-      bank: sampleBank,
-      scenarios: createScenarioRegistry([]),
-      log: createErrorCollectingLog(createErrorList()),
-      now,
-    }),
-  };
+  return { store, platform, group };
 }
 
 it('does not let a large, throttled workspace delay the others', async () => {
@@ -46,13 +26,12 @@ it('does not let a large, throttled workspace delay the others', async () => {
   const throttle = new Promise<void>((done) => {
     release = done;
   });
-  const { platform, clock } = await setUpDueChannels(
+  const { platform, group } = await setUpDueChannels(
     [...Array(150).fill('large'), 'a', 'b'],
-    () => TEST_NOON_MS,
     async (space) => (space === 'large' ? throttle : undefined),
   );
   Object.assign(platform, { maxPostsPerSecond: 1000, postLimitScope: 'workspace' });
-  const tick = clock.tick();
+  const tick = group.tick();
   await expect.poll(() => platform.posts.length, { timeout: 30_000 }).toBe(2);
   release();
   await tick;
@@ -62,12 +41,8 @@ it('does not let a large, throttled workspace delay the others', async () => {
 it('sends at most 64 posts at once', async () => {
   const throttle = Promise.withResolvers<void>();
   const beforePost = vi.fn(() => throttle.promise);
-  const { platform, clock, store } = await setUpDueChannels(
-    Array(90).fill('one'),
-    () => TEST_NOON_MS,
-    beforePost,
-  );
-  const tick = clock.tick();
+  const { platform, group, store } = await setUpDueChannels(Array(90).fill('one'), beforePost);
+  const tick = group.tick();
   await expect.poll(() => store.schedules.listDue('page', TEST_NOON_MS, 1), { timeout: 30_000 }).toEqual([]);
   await expect.poll(() => beforePost.mock.calls.length, { timeout: 30_000 }).toBeGreaterThanOrEqual(64);
   const concurrentPosts = beforePost.mock.calls.length;
@@ -80,16 +55,13 @@ it('sends at most 64 posts at once', async () => {
 it('sends every post that failed during an outage in the first minute after it', {
   tags: 'slow',
 }, async () => {
-  let now = TEST_NOON_MS;
-  const { platform, clock } = await setUpDueChannels(
-    Array(250).fill('one'),
-    () => now,
-    async () => {
-      if (now === TEST_NOON_MS) throw new Error('502');
-    },
-  );
-  await clock.tick();
-  now += 60_000;
-  await clock.tick();
+  let isDown = true;
+  const { platform, group } = await setUpDueChannels(Array(250).fill('one'), async () => {
+    if (isDown) throw new Error('502');
+  });
+  await group.tick();
+  isDown = false;
+  group.now += 60_000;
+  await group.tick();
   expect(platform.posts).toHaveLength(250);
 });

@@ -1,6 +1,4 @@
-import { createScenarioRegistry } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
-import { openStore } from '../../../../src/app/store/index.ts';
 import { createQuestionBank } from '../../../../src/content/questions/bank.ts';
 import { parseQuestion } from '../../../../src/content/questions/parse.ts';
 import type { ScheduleSettings } from '../../../../src/features/daily/store/schedules.ts';
@@ -16,9 +14,9 @@ import {
   toLocalTimeMs,
 } from '../../../../src/lib/time/index.ts';
 import { findOutdatedTimeZones } from '../../../../src/lib/time/outdated-zones.ts';
-import { createDailySchedule, createRecordingLog, createTestScheduler } from '../../../support/app/daily.ts';
+import { createDailySchedule } from '../../../support/app/daily.ts';
 import { SAMPLE_QUESTION_SOURCES } from '../../../support/app/questions.ts';
-import { FakePlatform } from '../../../support/group/chat.ts';
+import { openSampleGroup } from '../../../support/group/index.ts';
 import { chooseSweepSize } from '../../../support/runner/sweep.ts';
 
 const MINUTE_MS = 60_000;
@@ -199,32 +197,28 @@ async function runScheduler(
   until: number,
   onPost: (channel: string, at: number) => boolean,
 ): Promise<void> {
-  const store = await openStore('file::memory:');
-  // Nobody plays here, which would pause every schedule after a week.
-  store.dailyPosts.listLatestTurnout = async () => [];
   const bank = createQuestionBank([
     parseQuestion(SAMPLE_QUESTION_SOURCES.choice, 'q.md'),
     parseQuestion(SAMPLE_QUESTION_SOURCES.multi, 'q.md'),
   ]);
-  let now = FROM;
-  const platform = new FakePlatform(() => now);
-  const log = createRecordingLog();
-  const { clock } = createTestScheduler({
-    store,
-    platform,
+  const group = await openSampleGroup({
+    platform: 'page',
+    startsAt: new Date(FROM).toISOString(),
     bank,
-    scenarios: createScenarioRegistry([]),
-    log,
-    now: () => now,
+    commands: [],
   });
+  const { store, chat: platform } = group;
+  group.join('Ana');
+  // Nobody plays here, which would pause every schedule after a week.
+  store.dailyPosts.listLatestTurnout = async () => [];
   for (const s of schedules)
     await store.schedules.save(s, findNextUnclaimedOccurrence(s, s.updatedAt, new Set())?.at);
   for (let posted = 0; ; ) {
     const [first] = await store.schedules.listDue('page', Number.MAX_SAFE_INTEGER, 1);
     if (!first?.nextDueAt || first.nextDueAt >= until) break;
     // The scheduler ticks at the start of a minute.
-    now = Math.ceil(first.nextDueAt / MINUTE_MS) * MINUTE_MS;
-    await clock.tick();
+    group.now = Math.ceil(first.nextDueAt / MINUTE_MS) * MINUTE_MS;
+    await group.tick();
     for (; posted < platform.posts.length; posted++) {
       const { channelRef, at } = platform.posts[posted]!;
       if (!onPost(channelRef.channel, at)) continue;
@@ -232,8 +226,6 @@ async function runScheduler(
       await store.schedules.updateDueTimes([{ id: ended.id, nextDueAt: undefined }]);
     }
   }
-  expect(log.errors).toEqual([]);
-  await store.close();
 }
 
 describe(`time zone transitions from 2026 through ${2025 + YEARS}`, () => {

@@ -13,7 +13,7 @@ const DAY_MS = 86_400_000;
 const bank = sampleBank;
 let group: TestGroup;
 beforeEach(async () => {
-  group = await openSampleGroup({ platform: 'page', startsAt: new Date(NOON).toISOString() });
+  group = await openSampleGroup({ platform: 'page', isOnDisk: true, startsAt: new Date(NOON).toISOString() });
 });
 
 const createBankWithout = (...excludedIds: readonly string[]) =>

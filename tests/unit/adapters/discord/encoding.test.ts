@@ -8,11 +8,11 @@ import type { MessageBlock } from '../../../../src/chat/index.ts';
 import { buttons, code, footnote, heading, privateReply, reply, text } from '../../../../src/chat/index.ts';
 import {
   closeOpenResources,
-  containsText,
   filterByText,
   getMainDiscordChannel,
   setUpDiscordTest,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 
 afterEach(closeOpenResources);
 

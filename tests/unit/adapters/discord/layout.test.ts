@@ -16,10 +16,10 @@ import { flattenComponents } from '../../../support/discord/components.ts';
 import { checkDiscordMessage } from '../../../support/discord/rules.ts';
 import {
   closeOpenResources,
-  containsText,
   getMainDiscordChannel,
   setUpDiscordTest,
 } from '../../../support/discord/scripted-bot.ts';
+import { containsText } from '../../../support/runner/wait.ts';
 import { createImageBlock } from '../../../support/slack/scripted-bot.ts';
 
 afterEach(closeOpenResources);
