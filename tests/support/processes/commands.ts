@@ -35,29 +35,30 @@ export class CliRunner {
   readonly #files: readonly [out: string, err: string];
   readonly #descriptors: readonly number[];
   readonly #host: ChildProcess;
+  readonly #exited: Promise<unknown>;
 
   constructor(folder: string) {
     this.#files = [path.join(folder, 'stdout'), path.join(folder, 'stderr')];
     this.#descriptors = this.#files.map((file) => openSync(file, 'a'));
     const host = path.join(import.meta.dirname, 'command-host.ts');
     this.#host = fork(host, { stdio: ['ignore', ...this.#descriptors, 'ipc'], execArgv: [] });
+    this.#exited = once(this.#host, 'exit');
   }
 
   async run(command: string, ...args: readonly string[]): Promise<CliResult> {
     // Windows cannot truncate a file through a descriptor that is open for appending.
     for (const file of this.#files) truncateSync(file);
     this.#host.send({ file: QUORUM_MAIN, args: [command, ...args] });
-    const hostExited = once(this.#host, 'exit').then(() => {
-      throw new Error(`the process of the commands ended with ${readFileSync(this.#files[1], 'utf8')}`);
-    });
-    const [status] = (await Promise.race([once(this.#host, 'message'), hostExited])) as [number];
+    const [status] = await Promise.race([once(this.#host, 'message'), this.#exited.then(() => [])]);
+    if (status === undefined)
+      throw new Error(`The command process exited: ${readFileSync(this.#files[1], 'utf8')}`);
     const [out, err] = this.#files.map((file) => readFileSync(file));
     return createCliResult(status, out!, err!);
   }
 
   async close(): Promise<void> {
     this.#host.kill();
-    await once(this.#host, 'exit');
+    await this.#exited;
     for (const file of this.#descriptors) closeSync(file);
   }
 }
