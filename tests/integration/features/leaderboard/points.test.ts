@@ -15,6 +15,7 @@ import {
   linkAccounts,
   openUnit,
   play,
+  startInterview,
 } from '../../../support/group/steps.ts';
 
 const scope = 'slack:T1';
@@ -243,6 +244,37 @@ describe('practice', () => {
     await group.advance({ days: 2 });
     expect(await showRank(ana)).toContain('**1 day**');
     expect(await showRank(ben)).toContain('starts a streak');
+  });
+});
+
+describe('an interview', () => {
+  it('alone is practice, once for each problem', async () => {
+    for (const [problem, total] of [
+      ['chat', 10],
+      ['chat', 10],
+      ['payments', 20],
+    ] as const) {
+      await startInterview(ana, `problem=${problem}`);
+      for (let shown = ''; !shown.includes('[My debrief]'); ) {
+        await ana.say('I would partition the data by user, and keep a replica of each partition.');
+        shown = await ana.press(/^(Next topic|Finish)$/);
+      }
+      expect(await readPoints()).toEqual({ Ana: total });
+    }
+    expect((await ana.run('/mock history')).match(/^.*\*\*.* completed$/gm)).toHaveLength(3);
+  });
+
+  it('keeps an observer’s streak, and pays them nothing', async () => {
+    await earnPoints(cho);
+    await group.advance({ days: 1 });
+    await startInterview(ana, 'problem=chat', ben);
+    expect(await showRank(cho)).toContain('**1 day**');
+    await play(cho, 'More', 'Join as observer');
+    await group.advance({ minutes: 10 });
+    await ben.say('Thanks, that’s all.');
+    await ana.run('/mock end');
+    expect(await readPoints()).toEqual({ Ana: 30, Ben: 30, Cho: 2 });
+    expect(await showRank(cho)).toContain('**2 days**');
   });
 });
 
