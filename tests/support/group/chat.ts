@@ -11,6 +11,7 @@ import {
   text,
 } from '../../../src/chat/index.ts';
 import { ReplySeriesTracker } from '../../../src/chat/reply-series.ts';
+import { listMentions } from '../../../src/chat/mentions.ts';
 
 export interface ChatMessage extends PostedMessage {
   readonly at: number;
@@ -47,11 +48,6 @@ export const listControls = (message: ChatMessage): Control[] =>
       ? block.buttons.flatMap((button) => (button.disabled ? [] : { ...button, message }))
       : [];
   });
-
-export const listMentions = ({ blocks }: Reply): string[] =>
-  blocks.flatMap((block) =>
-    block.kind === 'mention' ? block.users.map(({ id }) => id).concat(block.group ?? []) : [],
-  );
 
 export const isSameChannel = (a: ChannelRef, b: ChannelRef): boolean =>
   a.workspaceId === b.workspaceId && a.channel === b.channel;
@@ -153,10 +149,8 @@ export class FakePlatform implements Outbox {
     if (isDiverted) await this.add(getDirectChannel(user), reply);
     if (isDiverted && this.platform === 'discord') return;
     const shown = isDiverted ? { blocks: [text('I sent you a direct message.')] } : reply;
-    // Discord's reply to an interaction arrives as an edit of its placeholder.
-    const isSilent = onlyFor || (this.platform === 'discord' && kind !== 'message');
     if (edited) await this.edit(edited, shown);
-    else await this.add(channelRef, shown, { onlyFor, ...(isSilent && { notified: [] }) });
+    else await this.add(channelRef, shown, { onlyFor, ...(onlyFor && { notified: [] }) });
     if (reply.replacesMessage && source) await this.delete(source);
     const latest = edited ?? this.messages.findLast((one) => one.reply === shown);
     const previous = latest && this.platform !== 'slack' && this.#series.swap(event, reply, latest);
