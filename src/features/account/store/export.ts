@@ -136,6 +136,8 @@ async function readRelatedRows(db: DatabaseConnection, id: number): Promise<Rows
       .select({
         id: lobbies.id,
         channelRef: lobbies.channelRef,
+        // It has a partner's own turn, and otherwise what the card shows.
+        setup: lobbies.setup,
         stage: lobbies.stage,
         startsAt: lobbies.startsAt,
         proposedAt: lobbies.proposedAt,

@@ -142,7 +142,7 @@ export async function startBehavioralRound(
     );
     await claimThread(created, context, formatThreadSubject(created.id));
     if (partner !== undefined) await store.behavioralRounds.addPartner(created.id, partner, now);
-    await recordPresence(created, context);
+    await recordPresence((await store.behavioralRounds.get(created.id)) ?? created, context);
     for (const { id } of await store.behavioralRounds.listActive(learner.id))
       if (id !== created.id) await closeRound(id, context);
     return created;

@@ -3,10 +3,17 @@
 import { mapValues } from 'es-toolkit';
 import type { BoundAction } from '../../../bot/command.ts';
 import { createOpenFormButtonReply } from '../../../chat/index.ts';
-import { findOwnParticipant, interviewCandidatePolicy } from '../access.ts';
+import {
+  feedbackPolicy,
+  findOwnParticipant,
+  interviewAnswerPolicy,
+  interviewCandidatePolicy,
+} from '../access.ts';
+import { roundAnswerPolicy, storyFeedbackPolicy } from '../behavioral/access.ts';
 import { recordAction } from '../credit/actions.ts';
-import { isKnownNonCandidate, type RoundIdArgs } from '../running/candidate-accounts.ts';
 import { getTimeLeft, recordActivity } from '../running/clock.ts';
+import type { FormAuthor } from '../running/form-authors.ts';
+import { isKnownNotToBe, type RoundIdArgs } from '../running/form-authors.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 
 type Actions = Record<string, BoundAction<InterviewServices>>;
@@ -42,23 +49,32 @@ export const recordPresses = (actions: Actions = {}): Actions =>
     },
   }));
 
-/** Opens the candidate's forms for nobody else, so that the policy refuses them before they have written anything. */
-export const guardCandidateForms = (actions: Actions): Actions =>
+const FORM_AUTHORS = new Map<unknown, FormAuthor>([
+  [interviewCandidatePolicy, 'candidate'],
+  [interviewAnswerPolicy, 'candidate'],
+  [roundAnswerPolicy, 'candidate'],
+  [feedbackPolicy, 'interviewer'],
+  [storyFeedbackPolicy, 'interviewer'],
+]);
+
+/** Opens a round's forms only for their authors, so that the policy refuses others before they have written anything. */
+export const guardForms = (actions: Actions): Actions =>
   mapValues(actions, (action): Actions[string] => {
     const { form, policy } = action;
-    if (!form || policy.audienceDescription !== interviewCandidatePolicy.audienceDescription) return action;
+    const author = FORM_AUTHORS.get(policy);
+    if (!form || !author) return action;
     return {
       ...action,
       form: (press, services, user, event) =>
-        isKnownNonCandidate(press.args as RoundIdArgs, user, services)
+        isKnownNotToBe(author, press.args as RoundIdArgs, user, services)
           ? undefined
           : form(press, services, user, event),
       async run(press, context) {
         const { user, chatEvent } = context;
         const args = press.args as RoundIdArgs;
-        if (chatEvent.kind !== 'press' || !isKnownNonCandidate(args, user, context))
+        if (chatEvent.kind !== 'press' || !isKnownNotToBe(author, args, user, context))
           return action.run(press, context);
-        // The policy has let them through, so this is an account that the candidate has just linked.
+        // The policy has let them through, so they have just joined, or linked this account.
         await recordPress(args, context);
         const withheld = form(press, context, user, chatEvent);
         return withheld

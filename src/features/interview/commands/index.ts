@@ -44,7 +44,7 @@ import type { InterviewControlAction } from '../running/state-machine.ts';
 import { tickActiveInterviews } from '../running/timekeeper.ts';
 import { MAX_INTERVIEW_ANSWER_LENGTH } from '../running/turn.ts';
 import type { InterviewServices } from '../services.ts';
-import { guardCandidateForms, recordPresses } from './activity.ts';
+import { guardForms, recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
   exportInterviewTranscript,
@@ -448,7 +448,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
 
 export default {
   ...mockCommand,
-  actions: guardCandidateForms(recordPresses(mockCommand.actions)),
+  actions: guardForms(recordPresses(mockCommand.actions)),
 } satisfies Command<InterviewServices>;
 
 function createMoveHandler(move: InterviewControlAction): ActionHandler<InterviewServices, InterviewIdArgs> {

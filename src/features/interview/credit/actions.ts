@@ -4,7 +4,7 @@ import { canSender } from '../../../bot/assistant-policy.ts';
 import { recordPractice } from '../../practice/index.ts';
 import { findOwnParticipant } from '../access.ts';
 import { getRoundRole } from '../behavioral/access.ts';
-import { rememberCandidate } from '../running/candidate-accounts.ts';
+import { rememberFormAuthors } from '../running/form-authors.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Attendance } from '../store/attendance.ts';
 import { getRoundKey, loadWholeRound, type Round, type RoundPart } from './round.ts';
@@ -35,7 +35,7 @@ async function saveAction(round: Round, context: InterviewContext, details: Part
  * round is dated at its end, so it can show that a call lasted, but can't lengthen one.
  */
 export async function recordPresence(part: RoundPart, context: InterviewContext): Promise<void> {
-  await rememberCandidate(part, context);
+  await rememberFormAuthors(part, context);
   await saveAction(await loadWholeRound(part, context), context);
 }
 
@@ -50,7 +50,7 @@ export const recordJoin = async (part: RoundPart, context: InterviewContext): Pr
  */
 export async function recordAction(part: RoundPart, context: InterviewContext): Promise<void> {
   const round = await loadWholeRound(part, context);
-  await rememberCandidate(part, context);
+  await rememberFormAuthors(part, context);
   if (round.isTeam && !round.isOver) await saveAction(round, context);
 }
 

@@ -2,6 +2,7 @@
 
 import { joinWithAnd } from '@quorum/util';
 import { compact, sortBy } from 'es-toolkit';
+import { splitActionId } from '../../../bot/action-id.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { Button, MessageBlock } from '../../../chat/index.ts';
 import { buttons, footnote, formatTimeTag, text } from '../../../chat/index.ts';
@@ -21,7 +22,7 @@ import { getClosingTime, isLongBeforeBooking, isOpenStage, listPeople, needsProb
 import { buildProblemNotes, listProblemButtons } from './problem-blocks.ts';
 import type { RoundKind } from './rounds.ts';
 import { ROUND_OPTIONS, ROUNDS } from './rounds.ts';
-import { putFirst } from './turns.ts';
+import { findPartner, putFirst } from './turns.ts';
 
 export const countSeats = (round: RoundKind): number => (round === 'behavioral' ? 1 : MAX_INTERVIEWERS);
 
@@ -47,7 +48,12 @@ const formatTitle = (setup: RoundSetup): string => `*${escapeDisplayName(formatL
 const formatTurn = (setup: RoundSetup): string =>
   `${formatTitle(setup)}, at the ${LEVEL_NAMES[setup.level]} level`;
 
-export async function buildLobbyCard(lobby: Lobby, services: InterviewServices): Promise<MessageBlock[]> {
+/** @param reader The learner who gets a private copy, which has only the controls that they may use. */
+export async function buildLobbyCard(
+  lobby: Lobby,
+  services: InterviewServices,
+  reader?: number,
+): Promise<MessageBlock[]> {
   if (lobby.stage === 'closed')
     return [footnote('This card has closed. Use `/mock start` to open a new one.')];
   if (!isOpenStage(lobby)) return [text(await describeRound(lobby, services))];
@@ -71,8 +77,31 @@ export async function buildLobbyCard(lobby: Lobby, services: InterviewServices):
     text([...describeSeats(lobby, names), ...times].join('\n')),
     ...(setup.nextTurn ? [] : buildProblemNotes(lobby)),
     footnote(notes.join(' ')),
-    buttons(...listCardButtons(lobby, services.now()), createLobbyButton(lobby, 'more')),
+    buttons(
+      ...listCardButtons(lobby, services.now()).filter(
+        (button) => reader === undefined || canUse(button, lobby, reader),
+      ),
+      createLobbyButton(lobby, 'more'),
+    ),
   ];
+}
+
+/** `member` is on the card. */
+function canUse({ action }: Button, lobby: Lobby, member: number): boolean {
+  const side = member === lobby.learner ? 'candidate' : 'interviewer';
+  const partner = findPartner(lobby);
+  switch (splitActionId(action).name) {
+    case 'lobby-join':
+      return false;
+    case 'lobby-time':
+      return true;
+    case 'lobby-accept':
+      return side !== lobby.proposedBy;
+    case 'lobby-sheet':
+      return side === 'interviewer' || partner !== undefined;
+    default:
+      return side === 'candidate' || member === partner;
+  }
 }
 
 function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly string[]): string[] {

@@ -114,7 +114,7 @@ export const changeLobby = (
     if (!lobby || (lobby.card && isPressOnCard(before, context))) return EMPTY_REPLY;
     if (lobby.card && showsSettings) return reply(...buildLobbySettings(lobby, learner.id, now()));
     if (lobby.card && !listPeople(lobby).includes(learner.id)) return reply(text(LEFT_TEXT));
-    return reply(...(await buildLobbyCard(lobby, context)));
+    return reply(...(await buildLobbyCard(lobby, context, lobby.card ? learner.id : undefined)));
   });
 
 export const LEFT_TEXT = 'You’ve left this interview, and I’ve told the others.';

@@ -175,7 +175,7 @@ const isWaitingForPartner = (lobby: Lobby): boolean =>
 
 /** The card may be days up the channel, so a copy saves the search for it. */
 const showCardPrivately = async (headline: string, lobby: Lobby, context: InterviewContext): Promise<Reply> =>
-  privateReply(text(headline), ...(await buildLobbyCard(lobby, context)));
+  privateReply(text(headline), ...(await buildLobbyCard(lobby, context, context.learner.id)));
 
 /** The participant who asks becomes the candidate. If the candidate asks, the first interviewer does. */
 export async function swapRoles(
@@ -212,6 +212,7 @@ export async function swapRoles(
       await store.lobbies.update(id, { ...reopenLobby(before, candidate.id, turn, now()), interviewers });
     await showLobbyChanges(id, context);
     const lobby = await loadLobby(id, context);
+    if (!listPeople(lobby).includes(learner.id)) throw new UserError(TURN_TAKEN_TEXT);
     if (!lobby.card) return reply(...(await buildLobbyCard(lobby, context)));
     return before.card?.prompt ? showCardPrivately('The next turn is ready.', lobby, context) : EMPTY_REPLY;
   });

@@ -115,6 +115,15 @@ describe('a pair', () => {
     expect(read(listCards())).toEqual([expect.stringMatching(/Ana\*\* took the next turn: .*in progress/)]);
   });
 
+  it('exports the question of whoever goes second', async () => {
+    await ana.press('More');
+    await ana.fill('Use my question', { question: 'Design online chess' });
+    await ben.press('Start');
+    expect(JSON.stringify(await group.store.learners.exportData(await ana.getLearnerId()))).toContain(
+      'online chess',
+    );
+  });
+
   it('keeps the card for whoever stays', async () => {
     await play(ana, 'More', 'Leave');
     expect(readMentions(ben)).toEqual([expect.stringContaining('**Ana** has left')]);

@@ -78,12 +78,24 @@ it.each(['payments', 'behavioral'])(
   },
 );
 
+it.each(['payments', 'behavioral'])(
+  'opens the feedback form only for an interviewer: %s',
+  async (options) => {
+    const [ana, ben] = await openPair();
+    await startInterview(ana, options, ben);
+    await ana.run('/mock end');
+    for (const member of [ana, ana.group.join('Cho')])
+      await expect(member.press('Give feedback')).rejects.toThrow(/Only|someone else’s/);
+    await ben.press('Give feedback');
+    expect(ben.hasOpenForm).toBe(true);
+  },
+);
+
 it('offers only the candidate to rate an interview that a command ended', async () => {
   const [ana, ben] = await openPair();
   await startInterview(ana, 'payments');
   await ana.run('/mock end');
-  for (const control of listControls(ben.findControl('My debrief', 'ended their').message))
-    await expect(ben.press(control)).rejects.toThrow('someone else’s');
-  await ana.press('More', 'ended their');
+  expect(ben.controls.filter(({ message }) => !message.channelRef.thread)).toEqual([]);
+  await expect(ben.press('More')).rejects.toThrow('someone else’s');
   expect(await play(ana, '5 (great)')).toContain('5 out of 5');
 });

@@ -450,6 +450,7 @@ it('holds a pair’s interview in a voice channel’s chat, with one opening and
   const [ada, bo] = [server.person('Ada'), server.person('Bo')];
   const at = server.world.channel('voice', server.world.home, ChannelType.GuildVoice);
   await ada.command(`${START} with=<@${getId('Bo')}>`, { at });
+  expect((await waitForMatch(bo, /is setting up/)).notified).toEqual([getId('Bo')]);
   await startFromLobby(ada, 'Ada');
   await bo.press(await waitForMatch(bo, OPENING), 'Next topic');
   await waitForMatch(ada, /Estimation/);
