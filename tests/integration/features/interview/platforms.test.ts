@@ -377,9 +377,11 @@ describe.each([
       if (topic === 'operations') platform.clock.offsetMs += 10 * 60_000;
       await bo.press(card, topic === 'operations' ? 'Finish' : 'Next topic');
     }
-    await cy.press(await see(/I’m waiting for/), 'Give feedback');
     for (const rater of [bo, cy]) {
-      await rater.press(await waitForMatch(rater, /How did they do/), 'Give feedback');
+      await rater.press(
+        await waitForMatch(rater, rater === bo ? /How did they do/ : /has arrived/),
+        'Give feedback',
+      );
       await rater.getOpenForm();
       await rater.submit({
         hire: 'yes',
@@ -428,9 +430,9 @@ it('ignores a press that opened a form, if Slack delivers it again after the for
   await startFromLobby(ada, 'Ada', bo);
   await waitForMatch(ada, /This is question 1/);
   await ada.command('/mock end');
-  await bo.press(await waitForMatch(bo, /I’m waiting for/), 'Give feedback');
+  const closing = await waitForMatch(bo, /I’m waiting for/);
   const deliver = vi.spyOn(server, 'deliver');
-  await bo.press(await waitForMatch(bo, /How did they do/), 'Give feedback');
+  await bo.press(closing, 'Give feedback');
   await bo.submit({ hire: 'yes', worked: 'She asked good questions.' });
   await waitForMatch(bo, /Your feedback is in/);
 
@@ -448,6 +450,7 @@ it('holds a pair’s interview in a voice channel’s chat, with one opening and
   const [ada, bo] = [server.person('Ada'), server.person('Bo')];
   const at = server.world.channel('voice', server.world.home, ChannelType.GuildVoice);
   await ada.command(`${START} with=<@${getId('Bo')}>`, { at });
+  expect((await waitForMatch(bo, /is setting up/)).notified).toEqual([getId('Bo')]);
   await startFromLobby(ada, 'Ada');
   await bo.press(await waitForMatch(bo, OPENING), 'Next topic');
   await waitForMatch(ada, /Estimation/);
