@@ -257,16 +257,17 @@ export async function startInterview(episode: Episode, problem: string): Promise
   return episode.awaitBotPost(opening);
 }
 
-export async function endInterview(episode: Episode, [user] = episode.people): Promise<void> {
+export async function endInterview(episode: Episode, [user] = episode.people): Promise<PostedBotMessage> {
   const end = createMatcher('its end', /end of the interview/);
-  await episode.actAndAwaitReply(
+  const receipt = await episode.actAndAwaitReply(
     user,
     typeCommand('/mock end'),
-    { ...createMatcher('its receipt', /Everyone can see the update.*/, user), isFollowUp: true },
+    { ...createMatcher('its receipt', /Everyone can see the update/, user), isFollowUp: true },
     createMatcher('it is over', /don’t have an interview in progress/, user),
   );
   // The delivery guarantees let a move stand without its post in the thread.
   episode.expect(end, 0, 1);
+  return receipt;
 }
 
 export const interview: UserFlow = async (episode, rng) => {

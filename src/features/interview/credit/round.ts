@@ -5,7 +5,7 @@ import { getElapsedMs, wasAbandoned } from '../running/clock.ts';
 import { isInterviewOver, isTeamInterview } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
-import type { InterviewRecord } from '../store/interviews.ts';
+import type { InterviewRecord, SeatFilter } from '../store/interviews.ts';
 
 export type RoundPart = InterviewRecord | BehavioralRound;
 
@@ -78,9 +78,13 @@ export async function loadRoundByKey(
 }
 
 /** Returns the learner IDs of those who have an interviewer's seat. */
-export async function listInterviewers(part: RoundPart, { store }: InterviewServices): Promise<number[]> {
+export async function listInterviewers(
+  part: RoundPart,
+  { store }: InterviewServices,
+  filter?: SeatFilter,
+): Promise<number[]> {
   if (!isDesign(part))
     return part.partner ? [part.partner.learner, ...(part.state.otherInterviewers ?? [])] : [];
-  const participants = await store.interviews.listParticipants(part.id);
+  const participants = await store.interviews.listParticipants(part.id, filter);
   return participants.filter(({ role }) => role === 'interviewer').map(({ learner }) => learner);
 }

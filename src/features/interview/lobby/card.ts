@@ -54,8 +54,12 @@ export async function buildLobbyCard(
   services: InterviewServices,
   reader?: number,
 ): Promise<MessageBlock[]> {
-  if (lobby.stage === 'closed')
-    return [footnote('This card has closed. Use `/mock start` to open a new one.')];
+  if (lobby.stage === 'closed') {
+    const what = lobby.setup.turnCount
+      ? 'This card has closed without another turn.'
+      : 'This card has closed.';
+    return [footnote(`${what} Use \`/mock start\` to open a new one.`)];
+  }
   if (!isOpenStage(lobby)) return [text(await describeRound(lobby, services))];
   const { channelRef, setup, startsAt, proposedAt } = lobby;
   const names = (await loadPeople(lobby, services)).map(formatBoldName);
@@ -136,7 +140,7 @@ function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly stri
 async function describeRound(lobby: Lobby, services: InterviewServices): Promise<string> {
   const { learner, setup, stage, roundKey } = lobby;
   const round = await loadRoundByKey(roundKey, services);
-  const seated = round ? await listInterviewers(round.last, services) : [];
+  const seated = round ? await listInterviewers(round.last, services, { includesFormer: round.isOver }) : [];
   const [candidate, ...interviewers] = (await loadPeople(lobby, services, [learner, ...seated])).map(
     formatBoldName,
   );

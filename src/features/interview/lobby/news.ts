@@ -58,12 +58,12 @@ function wordNews(
     case 'opened':
       return stage === 'called' ? { words: 'It’s time to start.', controls } : undefined;
     case 'next-turn':
-      return { words: 'It’s your turn as the candidate. Start when you’re both ready.', controls };
+      return { words: 'It’s your turn as the candidate. Start when you’re ready.', controls };
   }
 }
 
 /**
- * Tells everyone on the card but the actor, whose learner ID is null if the news is nobody's doing.
+ * Tells those on the card but the actor, whose learner ID is null if the news is nobody's doing.
  *
  * @returns A last step to take once the notice is deleted, and no retry will look for the message.
  */
@@ -80,8 +80,9 @@ export async function postNews(
 ): Promise<(() => Promise<void>) | undefined> {
   const { lobbies } = services.store;
   const { id, channelRef, card } = lobby;
-  const told =
-    kind === 'next-turn' ? [lobby.learner] : listPeople(lobby).filter((learner) => learner !== actor);
+  const everyone = listPeople(lobby).filter((learner) => learner !== actor);
+  // These two ask the candidate, who is listed first, to act.
+  const told = kind === 'joined' || kind === 'next-turn' ? everyone.slice(0, 1) : everyone;
   const people = await loadPeople(lobby, services, compact([...told, actor]));
   const [actors, others] = partition(people, ({ learner }) => learner === actor);
   const news = wordNews(kind, lobby, actors.map(formatBoldName)[0]);
