@@ -300,6 +300,8 @@ export const interview: UserFlow = async (episode, rng) => {
     (client) => client.mention('hint', opening.thread),
     matchTurn('a hint', /Hint:|That’s all I can tell you/),
   );
+  // A copy that the platform delivers after the end is taken for a question about the course.
+  episode.expect(createMatcher('a late request for a hint', /hinted handoff/), 0, hint.tries - 1);
   const burst = [generateSentence(), generateSentence()];
   const sendBurst: UserAction = async (client) => {
     for (const content of burst) await client.mention(content, opening.thread);
