@@ -255,9 +255,10 @@ describe('an interview', () => {
       ['payments', 20],
     ] as const) {
       await startInterview(ana, `problem=${problem}`);
-      for (let shown = ''; !shown.includes('[My debrief]'); ) {
+      for (let isLastTopic = false; !isLastTopic; ) {
         await ana.say('I would partition the data by user, and keep a replica of each partition.');
-        shown = await ana.press(/^(Next topic|Finish)$/);
+        isLastTopic = !(await ana.press('More')).includes('[Next topic]');
+        await ana.press(isLastTopic ? 'Finish' : 'Next topic');
       }
       expect(await readPoints()).toEqual({ Ana: total });
     }
