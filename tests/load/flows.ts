@@ -228,7 +228,7 @@ export async function startInterview(episode: Episode, problem: string): Promise
     user,
   );
   const opening = createMatcher('its problem', /interview takes/);
-  const receipt = { ...createMatcher('its receipt', /posted your card/, user), isFollowUp: true };
+  const receipt = { ...createMatcher('a card’s receipt', /posted your card/, user), isFollowUp: true };
   const findOpening = () => episode.listMessages().find(opening.matches);
   do {
     const earlierIds = episode.listMessages().map(({ id }) => id);

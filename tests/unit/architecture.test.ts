@@ -289,11 +289,11 @@ describe('platforms', () => {
   });
 
   // Otherwise the adapters would depend on the rest of the application through it.
-  it('src/chat imports only itself, Node, es-toolkit and the shared helpers', () => {
+  it('src/chat imports only itself, Node, two utility libraries and the shared helpers', () => {
     expect(
       findCode({
         in: /^src\/chat\//,
-        forbidden: /from '(?!\.\/|node:|es-toolkit\/|@quorum\/util'|\.\.\/lib\/)/,
+        forbidden: /from '(?!\.\/|node:|es-toolkit\/|lru-cache'|@quorum\/util'|\.\.\/lib\/)/,
       }),
     ).toEqual([]);
   });

@@ -355,7 +355,7 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
   },
   async 'mock:lobby-cancel'() {
     await studyGroupFlows['a booked interview']!(group, ana, ben);
-    return () => ana.press('Leave');
+    return () => ana.press('Cancel');
   },
   'privacy:erased': async () => () => ana.run('/privacy erase'),
   async 'settings:merge'() {

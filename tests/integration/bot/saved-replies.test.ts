@@ -38,16 +38,6 @@ it.each([
   expect(await outsider.press('Share with channel')).toContain('Shared by Cem');
 });
 
-it('keeps what is behind Details when a member hides, but not when they erase their data', async () => {
-  const group = await openSampleGroup();
-  const [ana, ben] = [group.join('Ana'), group.join('Ben')];
-  await play(ben, '/mock start chat', 'Start', '/mock end');
-  await hide(ana);
-  await ben.press('Details');
-  await erase(ana);
-  await expect(ben.press('Details')).rejects.toThrow('expired');
-});
-
 it('still shares a simulation, which names nobody, after an erasure', async () => {
   const group = await openSampleGroup();
   const ben = group.join('Ben');

@@ -18,6 +18,7 @@ import {
 } from '../../../chat/index.ts';
 import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { getSketchDraftName } from '../../../lib/drafts.ts';
+import { isDrawingEmpty } from '../../../lib/drawing.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { loadDraftDrawing } from '../drawing/load.ts';
 import { buildDrawingComparison } from '../drawing/views.ts';
@@ -123,7 +124,8 @@ export async function showSketchPoints(
   const testAction = mockInterviewActions['test-sketch'].id({ problemId });
   return privateReply(
     heading(`Check your sketch: ${problem.title}`),
-    ...(await buildDrawingComparison(drawing, problem, testAction, context)),
+    // On Slack, a picture would move the check to a direct message, and the answer has just shown its diagram.
+    ...(isDrawingEmpty(drawing) ? [] : await buildDrawingComparison(drawing, problem, testAction, context)),
     ...(await buildNotesBlocks(problem, context)),
     text(points.map((point, i) => `${i + 1}. **${upperFirst(point.term)}:** ${point.text}`).join('\n')),
     {

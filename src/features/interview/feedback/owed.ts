@@ -5,6 +5,7 @@ import { buttons, formatTimeTag, type MessageBlock, text } from '../../../chat/i
 import { findOwnParticipant } from '../access.ts';
 import { nameRound } from '../behavioral/round.ts';
 import { createStoryFeedbackButton } from '../behavioral/views.ts';
+import { rememberFormAuthors } from '../running/form-authors.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import { FEEDBACK_PERIOD_MS, isFeedbackClosed, owesFeedback } from '../running/participants.ts';
 import type { InterviewContext } from '../services.ts';
@@ -23,6 +24,7 @@ export async function buildOwedFeedbackBlocks(context: InterviewContext): Promis
     if (isFeedbackClosed(state, now())) continue;
     const own = await findOwnParticipant(id, context, { includesFormer: true });
     if (!own || !owesFeedback(own) || !(own.hasLeft || isInterviewOver(state))) continue;
+    await rememberFormAuthors(record, context);
     await prepareFeedbackForms(record, context);
     offers.push({
       at,

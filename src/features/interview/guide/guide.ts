@@ -51,7 +51,7 @@ const FACTS_PER_PAGE = 15;
 /** This is Slack's limit for an option's description. */
 const MAX_DESCRIPTION_LENGTH = 75;
 /** Beyond this many characters of points and pushback, a glance fits a phone only if its pushback is in small type. */
-const MAX_LARGE_TEXT_LENGTH = 520;
+const MAX_LARGE_TEXT_LENGTH = 470;
 
 /**
  * Returns the guide to a topic, by default the current one. It has the strong answers, so it counts as a look at the model
@@ -148,9 +148,14 @@ function listEssentials({ level }: InterviewState, problem: Problem, topic: stri
   const { points, answer } = getTopic(problem, topic);
   // These topics have the same point in every problem, so only the answer says what is right.
   if (answer && (topic === 'design-review' || topic === 'follow-up')) return [`**Listen for:** ${answer}`];
+  const listTerms = (id: string) =>
+    getTopic(problem, id).points.flatMap((point) => (point.level <= level ? point.term : []));
   const expected = points.flatMap((point) => (point.level <= level ? point.text : []));
   return compact([
     expected.length > 0 && `**Listen for**\n${formatList(expected)}`,
+    topic === 'hardest' &&
+      !problem.general &&
+      `**The hard parts here**\n${formatList(Object.keys(problem.rubric.agenda.deepDives).map((id) => listTerms(id).join(', ')))}`,
     topic === 'clarify' &&
       !problem.general &&
       `**Answer when asked, and tell them the rest before you move on:**\n${formatList(listKeyFacts(problem))}`,
@@ -265,7 +270,6 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     label,
   }));
   const isLong = [...essentials, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
-  const needsFacts = facts.length > 0 && (topic === 'clarify' || topic === 'estimate');
   const body = alert
     ? [text(alert)]
     : compact([
@@ -281,7 +285,7 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     buttons(
       ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
       ...cueButtons,
-      ...(needsFacts ? [createPageButton(interviewId, 1, 'Facts')] : []),
+      ...(facts.length > 0 ? [createPageButton(interviewId, 1, 'Facts')] : []),
       { action: mockInterviewActions.guide.id({ interviewId, page: 0, topic }), label: 'Full guide' },
     ),
   ];

@@ -1,7 +1,7 @@
 /** The prep sheet: what a partner reads in five minutes before leading an interview. */
 
 import { capitalize } from '@quorum/util';
-import { compact } from 'es-toolkit';
+import { compact, difference } from 'es-toolkit';
 import type { Button } from '../../../chat/index.ts';
 import type { InterviewLevel, Problem, Topic } from '../../../content/problems/index.ts';
 import { mockInterviewActions } from '../actions.ts';
@@ -15,6 +15,7 @@ import {
   getTopic,
   getTopicTitle,
   LEVEL_NAMES,
+  listAllTopicIds,
   listEstimates,
   listMisconceptions,
   listTopicIds,
@@ -54,7 +55,7 @@ function summarizeTopic(topic: Topic, problem: Problem, level: InterviewLevel): 
   return `**${isStandard ? getTopicTitle(topic) : question}**${terms.length > 0 ? `\nListen for: ${terms.join(', ')}` : ''}`;
 }
 
-/** Lists up to four pages on the questions that an interview plans to ask. They give away the solution. */
+/** Lists up to five pages on the questions that an interview plans to ask. They give away the solution. */
 export function listSheetPages(interview: InterviewState, problem: Problem): SheetPage[] {
   const { level, deepDives } = interview;
   const central = getTopic(problem, deepDives[0] ?? 'design');
@@ -78,6 +79,10 @@ export function listSheetPages(interview: InterviewState, problem: Problem): She
         listEstimates(problem).map(({ name, calculation }) => `${capitalize(name)}: ${calculation}`),
       ),
     ],
+    // A candidate's design covers every hard part, including those that this interview won't ask about.
+    'A strong design': ['design', ...difference(listAllTopicIds(interview), listTopicIds(interview))]
+      .map((id) => getTopic(problem, id))
+      .map(({ id, question, answer }) => answer && (id === 'design' ? answer : `**${question}**\n${answer}`)),
     'The questions': listTopicIds(interview).map((id) =>
       id === central.id
         ? '**The central question**\nSee the first page.'

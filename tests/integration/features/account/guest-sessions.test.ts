@@ -9,8 +9,8 @@ import {
   NETWORK_EVENT_RATE_LIMIT,
 } from '../../../../adapters/web/limits.ts';
 import { createBot } from '../../../../src/bot/index.ts';
-import type { ChannelAccess, Outbox } from '../../../../src/chat/adapter.ts';
-import type { ChatEvent, Reply } from '../../../../src/chat/index.ts';
+import type { ChannelAccess } from '../../../../src/chat/adapter.ts';
+import type { ChatEvent } from '../../../../src/chat/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import settings from '../../../../src/features/account/commands/settings/index.ts';
 import { createGuestSessions } from '../../../../src/features/account/index.ts';
@@ -24,6 +24,7 @@ import plan from '../../../../src/features/plan/commands/plan/index.ts';
 import quiz from '../../../../src/features/practice/commands/quiz/index.ts';
 import { skipToTopic, startMockInterview, startTeamInterview } from '../../../support/app/interviews.ts';
 import { createTestApp, type TestApp, TestUser } from '../../../support/app/test-app.ts';
+import { FakePlatform } from '../../../support/group/chat.ts';
 import { createErrorCollectingLog } from '../../../support/runner/log.ts';
 import { WEB_CLIENT_FOLDER } from '../../../support/web/browser.ts';
 import { startTestWebApp } from '../../../support/web/web-server.ts';
@@ -34,7 +35,7 @@ const COMMANDS = [settings, privacy, design, exercise, help, mock, plan, quiz, l
 let now: number;
 let access: ChannelAccess;
 /** What the bot has posted to Discord or Slack on its own initiative. */
-let posts: Reply[];
+let posts: FakePlatform['posts'];
 /** The bot without `PUBLIC_URL` and `WEB_TOKEN`. */
 let unconfigured: TestApp;
 let site: TestApp;
@@ -61,14 +62,10 @@ async function startProcess(accessToken: string) {
 beforeEach(async () => {
   now = 1_800_000_000_000;
   access = 'granted';
-  posts = [];
-  const outbox = {
+  const outbox = Object.assign(new FakePlatform(() => now, 'discord'), {
     getChannelAccess: async () => access,
-    checkCanPost: async () => undefined,
-    async edit() {},
-    findByDedupeKey: async () => undefined,
-    post: async (_channelRef: unknown, reply: Reply) => posts.push(reply),
-  } as unknown as Outbox;
+  });
+  ({ posts } = outbox);
   unconfigured = await createTestApp(
     'file::memory:',
     COMMANDS,
@@ -412,13 +409,14 @@ describe('a guest session', () => {
   it('posts nothing in the thread of a server that its owner has left [LINK-9]', async () => {
     await startMockInterview(ana, 'payments');
     await skipToTopic(ana, 'design');
+    const postCount = posts.length;
     const guest = await signInAsGuest();
     const submit = (text: string) => guest.call('mock/submit-design', { interviewId: 1, text });
     await submit('As a member');
-    expect(posts).toHaveLength(1);
+    expect(posts).toHaveLength(postCount + 1);
     access = 'departed';
     expect(await submit('As a former member')).toHaveProperty('message');
-    expect(posts).toHaveLength(1);
+    expect(posts).toHaveLength(postCount + 1);
   });
 
   it.each<[string, (guest: Visitor) => unknown]>([

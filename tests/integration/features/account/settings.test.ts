@@ -167,7 +167,7 @@ describe('/settings', () => {
     await ana.runCommand('/settings interview=in 4 weeks');
     expect(await ana.learner()).toMatchObject({
       interviewDate: '2026-12-20',
-      preferences: { goal: { level: 3, hoursPerWeek: 6, startedOn: '2026-11-22' } },
+      preferences: { goal: { level: 4, hoursPerWeek: 6, startedOn: '2026-11-22' } },
     });
     await ana.runCommand('/settings interview=off');
     expect((await ana.learner()).interviewDate).toBeUndefined();

@@ -161,7 +161,8 @@ it('gives the prep sheet only to a seated partner, who has then seen the problem
   for (const user of [cy, dee]) expect(await user.sendEvent(open)).not.toContain('The crux');
   await dee.sendEvent(join);
   expect(await dee.sendEvent(open)).toMatch(inOrder('The crux', 'A strong answer', 'The bar for Senior SDE'));
-  for (const title of ['The facts', 'The questions', 'Common mistakes']) await dee.press(`Next: ${title}`);
+  for (const title of ['The facts', 'A strong design', 'The questions', 'Common mistakes'])
+    await dee.press(`Next: ${title}`);
   expect(dee.reply?.private).toBe(true);
   expect(await site.store.designSubmissions.listViewedProblems((await dee.learner()).id)).toEqual(['chat']);
 });

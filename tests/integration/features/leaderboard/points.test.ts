@@ -100,10 +100,10 @@ describe('the board', () => {
   });
 
   it('answers an old button for a day and a topic with the week in that channel', async () => {
-    await earnPoints(ana);
-    await sketch(ana.visit({ channel: 'random' }));
+    await sketch(ana);
+    await earnPoints(ana.visit({ channel: 'random' }));
     expect(await ana.forgePress('leaderboard:period:yesterday:channel:clocks')).toMatch(
-      /this week in this channel.*Ana · 2\b/s,
+      /this week in this channel.*Ana · 10/s,
     );
   });
 

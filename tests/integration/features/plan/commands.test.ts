@@ -465,6 +465,7 @@ describe('following a plan', () => {
     expect(booked).toMatchObject({ kind: 'mock', bookedAt: Date.UTC(2027, 0, 7, 3) });
     await user.forge({ kind: 'choose', action: 'plan:skip', values: [getTaskKey(booked)] });
     expect(user.replyText).toContain('on its card');
+    await user.press('More', 'Booked for');
     await user.press('Cancel');
     await user.press('Cancel interview');
     expect(await user.run('/plan')).toContain('mock interview is planned for');

@@ -27,7 +27,7 @@ it.each(ids)('keeps the sheet of %s to five minutes, with one message for each p
       problem,
     );
     const words = pages.flatMap(({ paragraphs }) => paragraphs).join(' ');
-    expect(pages).toHaveLength(problem.general ? 2 : 4);
+    expect(pages).toHaveLength(problem.general ? 2 : 5);
     expect(countWords(words)).toBeLessThanOrEqual(1200);
     expect(words).not.toMatch(/\bundefined\b/);
     for (const { title, paragraphs } of pages) {
