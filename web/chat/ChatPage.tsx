@@ -140,7 +140,8 @@ function ThreadPane({ channel, thread }: Required<ConversationRef>) {
   );
 }
 
-const hasButtons = ({ blocks }: WebChatMessage) => blocks.some(({ kind }) => kind === 'buttons');
+const hasPrimaryButton = ({ blocks }: WebChatMessage) =>
+  blocks.some((block) => block.kind === 'buttons' && block.buttons.some(({ style }) => style === 'primary'));
 
 /** Opens a thread that the bot starts in reply to the user, such as an interview, unless another thread is open. */
 function useOpenOwnThreads({ channel, thread }: ConversationRef): void {
@@ -151,8 +152,8 @@ function useOpenOwnThreads({ channel, thread }: ConversationRef): void {
       const root = [...messages.values()].find((message) => {
         const earlier = before.messages.get(message.id);
         if (message.channel !== channel || !message.replies?.title) return false;
-        // A card may have had its thread for days. It loses its buttons when the activity moves there.
-        const hasStarted = earlier && hasButtons(earlier) && !hasButtons(message);
+        // A card may have had its thread for days. It loses its main button when the activity moves there.
+        const hasStarted = earlier && hasPrimaryButton(earlier) && !hasPrimaryButton(message);
         return (
           (hasStarted && wasPressedLast(message)) || (isReplyToOwnEvent(message) && !earlier?.replies?.title)
         );

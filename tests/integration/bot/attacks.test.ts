@@ -225,7 +225,7 @@ const ACTIONS: Record<Audience, readonly (readonly [string, string, string])[]> 
     ['mock', 'lobby-start lobby-alone lobby-problem', '1'],
     ['mock', 'lobby-question', '1'],
     ['mock', 'lobby-pick', '1:past-project'],
-    ['mock', 'lobby-leave lobby-keep lobby-time lobby-withdraw lobby-cancel', '1'],
+    ['mock', 'lobby-leave lobby-keep lobby-split lobby-time lobby-withdraw lobby-cancel', '1'],
     ['mock', 'lobby-zone', '1=Europe/Lisbon'],
     ['mock', 'lobby-propose', '1:UTC'],
     ['mock', 'lobby-accept', '1:1900000000000'],

@@ -31,6 +31,9 @@ async function tickRound(round: BehavioralRound, services: InterviewServices): P
     const blocks = [text('This round ended after a day without activity.'), ...buildEndBlocks(round)];
     return announce(round, 'end', blocks, outbox);
   }
+  // A card whose post failed has no message yet.
+  if (partner && state.cardPosts?.live?.messageId === undefined)
+    await syncCard(createRoundCardSource(id, services), services);
   // Nobody is cut off, and the design keeps all of its time.
   if (!state.amazon || now() < state.amazon.storiesEndAt || !isHoldingThread(state, now())) return;
   if (!state.amazon.isTimeAnnounced) {

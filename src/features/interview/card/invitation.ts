@@ -2,6 +2,7 @@
 
 import { listUserIds } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
+import type { Outbox } from '../../../chat/adapter.ts';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
 import type { ReplyThread } from '../../../chat/index.ts';
 import {
@@ -21,7 +22,14 @@ import { createInterviewNotFoundError } from '../access.ts';
 import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import { type CardSource, listCardBlocks, syncCard } from './live-card.ts';
-import { type InterviewThreadOptions, isSameConversation } from './thread.ts';
+import { findListeningLimit, type InterviewThreadOptions, isSameConversation } from './thread.ts';
+
+/** Discord can allow the bot to write in a channel's threads, as listening requires, but not in the channel. */
+async function canPostInThread(outbox: Outbox, context: InterviewContext): Promise<boolean> {
+  if (!(await outbox.checkCanPost(context.channelRef))) return true;
+  const limit = await findListeningLimit(context);
+  return limit ? limit.receivesMentions === true : outbox.checkCanListen !== undefined;
+}
 
 /** Builds the thread of a round that has a card. Opening it posts the first card. */
 export async function createCardThread(
@@ -33,7 +41,7 @@ export async function createCardThread(
   const snapshot = await source.load();
   if (!snapshot) throw createInterviewNotFoundError();
   const outbox = context.outbox(channelRef.platform);
-  const canPost = outbox && !channelRef.isBotAbsent && !(await outbox.checkCanPost(channelRef));
+  const canPost = outbox && !channelRef.isBotAbsent && (await canPostInThread(outbox, context));
   const firstCard = [...(snapshot.posts.opening ?? []), ...listCardBlocks(snapshot.card)];
   const thread = context.createThread(title, canPost ? [] : firstCard, subject);
   return {

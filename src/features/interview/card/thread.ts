@@ -18,7 +18,7 @@ import { retryOnDatabaseOutage } from '../../../chat/outage.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import { postOnce } from '../../../chat/post-once.ts';
 import { isHoldingThread, parseThreadSubject } from '../behavioral/round.ts';
-import { isSharedPlace } from '../lobby/access.ts';
+import { isSharedPlace } from '../lobby/places.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
@@ -33,10 +33,13 @@ export const isSameConversation = (one: ChannelRef, other: ChannelRef): boolean 
  * Checks that a new interview would not take the request's thread from another one. A thread has a single
  * listener, so the earlier candidate would no longer be heard.
  *
- * @param candidate The learner id of the new interview's candidate.
+ * @param candidate The learner id of a candidate whose own interview is no obstacle.
  * @throws UserError if someone else's interview is in progress in the thread.
  */
-export async function assertThreadIsFree(candidate: number, context: InterviewContext): Promise<void> {
+export async function assertThreadIsFree(
+  candidate: number | undefined,
+  context: InterviewContext,
+): Promise<void> {
   if (context.channelRef.thread === undefined) return;
   const current = await findCandidateInThread(context);
   if (current !== undefined && current !== candidate)

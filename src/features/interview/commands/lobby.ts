@@ -18,6 +18,7 @@ import { lobbyActions } from '../lobby/actions.ts';
 import { buildLobbyCard, buildLobbySettings } from '../lobby/card.ts';
 import { changeLobby, changeLobbySetup, joinLobby, LEFT_TEXT, lockOpenLobby } from '../lobby/change.ts';
 import { cancelLobby, isOpenStage, listPeople, unseatInterviewers } from '../lobby/lifecycle.ts';
+import { takeOwnTurn } from '../lobby/open.ts';
 import { findRoundKind } from '../lobby/rounds.ts';
 import { startFromLobby } from '../lobby/start.ts';
 import { acceptTime, buildTimeForm, proposeTime, showTimePrompt } from '../lobby/time.ts';
@@ -117,6 +118,11 @@ export const lobbyHandlers = {
     policy: lobbyMemberPolicy,
     ackMode: 'update',
     run: () => reply(text('I haven’t changed the booking.')),
+  },
+  'lobby-split': {
+    policy: lobbyMemberPolicy,
+    ackMode: 'reply',
+    run: ({ args }, context) => takeOwnTurn(args.lobbyId, context),
   },
   'lobby-join': {
     policy: lobbyJoinPolicy,

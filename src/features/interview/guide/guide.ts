@@ -270,6 +270,8 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     label,
   }));
   const isLong = [...essentials, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
+  // The full guide has this button too, so it gives way where a third row wouldn't fit.
+  const showsFacts = facts.length > 0 && (topic === 'clarify' || !isLong);
   const body = alert
     ? [text(alert)]
     : compact([
@@ -285,7 +287,7 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     buttons(
       ...(canLead ? [{ ...createNextButton(record, 'advance'), style: 'primary' as const }] : []),
       ...cueButtons,
-      ...(facts.length > 0 ? [createPageButton(interviewId, 1, 'Facts')] : []),
+      ...(showsFacts ? [createPageButton(interviewId, 1, 'Facts')] : []),
       { action: mockInterviewActions.guide.id({ interviewId, page: 0, topic }), label: 'Full guide' },
     ),
   ];

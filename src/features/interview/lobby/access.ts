@@ -1,18 +1,10 @@
 import { assertCanReadChannel, isRequestFromChannel } from '../../../bot/access.ts';
 import { type AuthorizationPolicy, UserError } from '../../../bot/command.ts';
-import type { ChannelRef } from '../../../chat/index.ts';
-import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby } from '../store/lobbies.ts';
 import { isLobbyOpen, isOpenStage, listPeople } from './lifecycle.ts';
+import { isSharedPlace } from './places.ts';
 import { findPartner } from './turns.ts';
-
-/** Whether the bot can post there by itself, as a booked card needs. */
-export const canBookIn = ({ platform, isBotAbsent }: ChannelRef): boolean =>
-  !isBotAbsent && !PLATFORM_TRAITS[platform].isSingleUser;
-
-export const isSharedPlace = (channelRef: ChannelRef): boolean =>
-  !channelRef.isDirect && canBookIn(channelRef);
 
 const createExpiredError = () => new UserError('This card has expired. Use `/mock start` to open a new one.');
 

@@ -19,6 +19,7 @@ export const lobbyActions = defineActions('mock', {
   'lobby-leave': lobbyArgs,
   'lobby-start': startArgs,
   'lobby-alone': startArgs,
+  'lobby-split': lobbyArgs,
   'lobby-keep': lobbyArgs,
   /** `lobby-time` asks for a time zone if it must, and then offers the form that `lobby-propose` opens and handles. */
   'lobby-time': lobbyArgs,
@@ -34,6 +35,7 @@ export const lobbyActions = defineActions('mock', {
 const BUTTON_LABELS = {
   start: 'Start',
   alone: 'Start alone',
+  split: 'Take my turn',
   join: 'Join',
   time: 'Propose a time',
   problem: 'Another problem',

@@ -15,10 +15,10 @@ import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, RoundSetup } from '../store/lobbies.ts';
 import { getProblemTitle, loadDisplayNames } from '../views/display-names.ts';
-import { canBookIn, isSharedPlace } from './access.ts';
 import type { LobbyButtonName } from './actions.ts';
 import { createAcceptButton, createLobbyButton, lobbyActions } from './actions.ts';
 import { getClosingTime, isLongBeforeBooking, isOpenStage, listPeople, needsProblem } from './lifecycle.ts';
+import { canBookIn, isSharedPlace } from './places.ts';
 import { buildProblemNotes, listProblemButtons } from './problem-blocks.ts';
 import type { RoundKind } from './rounds.ts';
 import { ROUND_OPTIONS, ROUNDS } from './rounds.ts';
@@ -60,7 +60,7 @@ export async function buildLobbyCard(
       : 'This card has closed.';
     return [footnote(`${what} Use \`/mock start\` to open a new one.`)];
   }
-  if (!isOpenStage(lobby)) return [text(await describeRound(lobby, services))];
+  if (!isOpenStage(lobby)) return buildStartedCard(lobby, services);
   const { channelRef, setup, startsAt, proposedAt } = lobby;
   const names = (await loadPeople(lobby, services)).map(formatBoldName);
   const acceptor =
@@ -137,7 +137,7 @@ function describeSeats(lobby: Lobby, [candidate, ...interviewers]: readonly stri
   return compact([`${candidate} ${opening}: ${formatTurn(setup)}.`, isSharedPlace(channelRef) && seating]);
 }
 
-async function describeRound(lobby: Lobby, services: InterviewServices): Promise<string> {
+async function buildStartedCard(lobby: Lobby, services: InterviewServices): Promise<MessageBlock[]> {
   const { learner, setup, stage, roundKey } = lobby;
   const round = await loadRoundByKey(roundKey, services);
   const seated = round ? await listInterviewers(round.last, services, { includesFormer: round.isOver }) : [];
@@ -147,7 +147,13 @@ async function describeRound(lobby: Lobby, services: InterviewServices): Promise
   const company = interviewers.length > 0 ? ` with ${joinWithAnd(interviewers)}` : '';
   const status = stage === 'ended' ? 'It has ended.' : 'It is in progress.';
   const kind = round?.stories ? nameRound(round.stories.state).withArticle : 'a mock interview';
-  return `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${formatTitle(setup)}. ${status}`;
+  const isPartnerWaiting = stage === 'started' && setup.nextTurn && !round?.isTeam;
+  return [
+    text(
+      `${candidate} ${setup.turnCount ? 'took the next turn' : `started ${kind}`}${company}: ${formatTitle(setup)}. ${status}`,
+    ),
+    ...(isPartnerWaiting ? [buttons(createLobbyButton(lobby, 'split'))] : []),
+  ];
 }
 
 /** Lists at most four buttons for the current stage. The first is highlighted, unless there is nothing to do but wait. */

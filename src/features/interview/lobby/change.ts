@@ -7,11 +7,12 @@ import { runExclusively } from '../card/live-card.ts';
 import { isSameConversation } from '../card/thread.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange, RoundSetup } from '../store/lobbies.ts';
-import { canBookIn, loadLobby, NOT_CANDIDATE_TEXT } from './access.ts';
+import { loadLobby, NOT_CANDIDATE_TEXT } from './access.ts';
 import { buildLobbyCard, buildLobbySettings, countSeats, hasFreeSeat } from './card.ts';
 import { deliverNotices } from './deliver.ts';
 import { announce, listPeople, seatInterviewer, unseatInterviewers } from './lifecycle.ts';
 import { retireOldPrompt } from './news.ts';
+import { canBookIn } from './places.ts';
 import { syncLobbyCard } from './post.ts';
 import { drawNextTurn, findPartner, putFirst } from './turns.ts';
 
@@ -144,14 +145,19 @@ export const changeLobbySetup = (
     { showsSettings: true },
   );
 
-/** Whether a seat would show the requester the answers to their own running interview. */
-export const isInterviewedOn = async (
-  { round, problem }: RoundSetup,
+/** Whether a seat would show the requester the answers to their own running interview, or to one that a partner awaits. */
+export async function isInterviewedOn(
+  { id, setup }: Lobby,
   { store, learner }: InterviewContext,
-): Promise<boolean> =>
-  round !== 'behavioral' &&
-  !isGeneralProblem(problem) &&
-  (await store.interviews.findActive(learner.id))?.state.problem === problem;
+): Promise<boolean> {
+  const { round, problem } = setup;
+  if (round === 'behavioral' || isGeneralProblem(problem)) return false;
+  if ((await store.interviews.findActive(learner.id))?.state.problem === problem) return true;
+  return (await store.lobbies.listUnfinished(learner.id))
+    .filter((other) => other.id !== id && other.interviewers.length > 0 && other.setup.round !== 'behavioral')
+    .map((other) => ({ ...other, ...putFirst(other, learner.id) }))
+    .some((own) => own.learner === learner.id && own.setup.problem === problem);
+}
 
 /**
  * Joining twice changes nothing, but it is news when someone who was only named joins.
@@ -167,14 +173,15 @@ export const joinLobby = (id: number, context: InterviewContext, wantsTurn = fal
         if (await store.lobbies.hasJoined(id, learner.id)) return {};
       } else if (!hasFreeSeat(lobby))
         throw new UserError('This interview is full. You can watch in its thread once it starts.');
-      if (await isInterviewedOn(lobby.setup, context))
+      if (await isInterviewedOn(lobby, context))
         throw new UserError(
-          'You are being interviewed on this problem. Finish that interview before you join.',
+          'You are being interviewed on this problem, or soon will be. Finish that interview before you join.',
         );
-      const isPair = wantsTurn && lobby.interviewers.length === 0;
+      const { setup, interviewers } = lobby;
+      const isMutual = wantsTurn || setup.isMutual;
       return {
         ...seatInterviewer(lobby, learner.id, now()),
-        ...(isPair && { setup: { ...lobby.setup, isMutual: true } }),
+        ...(isMutual && interviewers.length === 0 && { setup: { ...setup, isMutual, nextTurn: undefined } }),
       };
     },
     context,

@@ -15,7 +15,7 @@ import type { Lobby, LobbyChange } from '../store/lobbies.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
 import { lockLobby, showLobbyChanges } from './change.ts';
 import { cancelLobby, isOpenStage, listPeople } from './lifecycle.ts';
-import { findPartner } from './turns.ts';
+import { findPartner, reopenLobby } from './turns.ts';
 
 const GONE_TEXT = 'This interview has closed, because its candidate has left.';
 /** Older rounds have no feedback left to ask for. */
@@ -25,13 +25,6 @@ const MAX_RECENT_ROUNDS = 5;
 export async function withdrawFromInterviews(learner: number, services: InterviewServices): Promise<void> {
   const { interviews, behavioralRounds, lobbies } = services.store;
   await creditPartners(learner, services);
-  for (const { id } of await lobbies.listUnfinished(learner))
-    await lockLobby(id, services, async () => {
-      const lobby = await lobbies.get(id);
-      if (lobby) await lobbies.update(id, removeErasedMember(lobby, learner, services.now()));
-      await showLobbyChanges(id, services);
-    });
-
   const own = [
     ...(await interviews.listByLearner(learner, MAX_RECENT_ROUNDS)),
     ...(await behavioralRounds.listByLearner(learner, MAX_RECENT_ROUNDS)),
@@ -41,6 +34,13 @@ export async function withdrawFromInterviews(learner: number, services: Intervie
   for (const round of running)
     if ((await listInterviewers(round, services)).includes(learner))
       await tellCandidate(round, services).catch(() => undefined);
+
+  for (const { id } of await lobbies.listUnfinished(learner))
+    await lockLobby(id, services, async () => {
+      const lobby = await lobbies.get(id);
+      if (lobby) await lobbies.update(id, removeErasedMember(lobby, learner, services.now()));
+      await showLobbyChanges(id, services);
+    });
 }
 
 function removeErasedMember(lobby: Lobby, learner: number, now: number): LobbyChange {
@@ -51,6 +51,8 @@ function removeErasedMember(lobby: Lobby, learner: number, now: number): LobbyCh
     return { leaving: [learner], notices: [{ kind: 'left', learner: null }] };
 
   const [heir, ...interviewers] = listPeople(lobby).filter((one) => one !== learner);
+  if (heir && setup.nextTurn && !isOpenStage(lobby))
+    return { ...reopenLobby(lobby, heir, setup.nextTurn, now), interviewers };
   const change: LobbyChange = isOpenStage(lobby)
     ? cancelLobby(lobby, now, learner)
     : { stage: 'closed', activeAt: now };

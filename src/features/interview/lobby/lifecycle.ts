@@ -3,6 +3,7 @@
 import { DAY_MS, HOUR_MS } from '@quorum/util';
 import type { NewsKind } from '../store/lobbies.ts';
 import { type Lobby, type LobbyChange, type LobbyNotice, OPEN_STAGES } from '../store/lobbies.ts';
+import { isSharedPlace } from './places.ts';
 
 const REMINDER_LEAD_MS = HOUR_MS;
 const MAX_START_DELAY_MS = 2 * HOUR_MS;
@@ -110,7 +111,7 @@ export function getDueChange(lobby: Lobby, now: number): LobbyChange | undefined
   if (!isOpenStage(lobby)) return undefined;
   if (!isLobbyOpen(lobby, now)) {
     // Nobody was waiting on a private card that had no time.
-    const wasAwaited = startsAt !== null || (lobby.card !== null && !lobby.channelRef.isDirect);
+    const wasAwaited = startsAt !== null || isSharedPlace(lobby.channelRef);
     const isRecent = now - getClosingTime(lobby) <= DAY_MS;
     return {
       stage: 'closed',

@@ -12,7 +12,7 @@ import type { Lobby, LobbyCard, LobbyNotice, NewsKind } from '../store/lobbies.t
 import { NEWS_KINDS } from '../store/lobbies.ts';
 import { createAcceptButton, createLobbyButton } from './actions.ts';
 import { formatBoldName, highlightFirst, loadPeople } from './card.ts';
-import { isOpenStage, listPeople } from './lifecycle.ts';
+import { cancelLobby, isOpenStage, listPeople } from './lifecycle.ts';
 import { openLobbyThread } from './post.ts';
 
 export const isNews = (kind: LobbyNotice['kind']): kind is NewsKind => NEWS_KINDS.some((one) => one === kind);
@@ -30,7 +30,9 @@ function wordNews(
   const { id: lobbyId, setup, stage, startsAt, proposedAt, interviewers } = lobby;
   if (kind === 'started-alone')
     return stage === 'started'
-      ? { words: `${actor} is taking their turn alone. Yours comes next.` }
+      ? {
+          words: `${actor} is taking their turn alone. Yours comes next, or you can press *Take my turn* on the card.`,
+        }
       : undefined;
   if (!isOpenStage(lobby)) return undefined;
   const time = createLobbyButton(lobby, 'time');
@@ -103,7 +105,8 @@ export async function postNews(
       await replacePrompt(id, { message, words, kind }, services);
   } catch (error) {
     if (!(await outbox.checkCanPost(channelRef))) throw error;
-    await lobbies.update(id, { card: null });
+    // Other news can be done without, but an interview can't be held where nobody can be called to it.
+    if (kind === 'opened') await lobbies.update(id, cancelLobby(lobby, services.now()));
   }
   return undefined;
 }

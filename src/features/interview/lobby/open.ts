@@ -1,6 +1,7 @@
 /** The ways into a lobby: `/mock start`, the buttons that stand for it, Interview each other and Swap roles. */
 
 import { joinWithAnd } from '@quorum/util';
+import { partition } from 'es-toolkit';
 import { type ActionInteraction, UserError } from '../../../bot/command.ts';
 import {
   EMPTY_REPLY,
@@ -25,16 +26,17 @@ import { getTargetLevel } from '../preparation/level.ts';
 import { buildAlreadyRunningReply } from '../preparation/start.ts';
 import type { InterviewContext } from '../services.ts';
 import type { Lobby, RoundSetup } from '../store/lobbies.ts';
-import { canBookIn, isSharedPlace, loadLobby } from './access.ts';
+import { loadLobby } from './access.ts';
 import { beginRound } from './begin.ts';
 import { buildLobbyCard, countSeats, formatBoldName, loadPeople } from './card.ts';
 import { isInterviewedOn, joinLobby, lockLobby, showLobbyChanges } from './change.ts';
 import { drawProblem } from './choose-problem.ts';
 import { isLobbyOpen, listPeople, needsProblem } from './lifecycle.ts';
 import { parseStartOptions, type StartOptions } from './options.ts';
+import { canBookIn, isSharedPlace } from './places.ts';
 import { syncLobbyCard } from './post.ts';
 import { finishTurnIfOver } from './tick.ts';
-import { drawNextTurn, reopenLobby } from './turns.ts';
+import { drawNextTurn, findPartner, reopenLobby } from './turns.ts';
 
 const TURN_TAKEN_TEXT = 'The next turn already has a candidate. Use its card to take part.';
 
@@ -151,10 +153,20 @@ export function interviewEachOther(
         (lobby) =>
           lobby.card && isLobbyOpen(lobby, now()) && isSameConversation(lobby.channelRef, channelRef),
       );
-      const own = cards.find((lobby) => lobby.setup.isMutual && listPeople(lobby).includes(learner.id));
-      if (own) return showCardPrivately('You already have a card in this channel.', own, context);
-      for (const lobby of cards.filter(isWaitingForPartner)) {
-        if (lobby.learner === learner.id || (await isInterviewedOn(lobby.setup, context))) continue;
+      const showOwn = (lobby: Lobby) =>
+        showCardPrivately('You already have a card in this channel.', lobby, context);
+      const paired = cards.find((lobby) =>
+        lobby.setup.isMutual
+          ? listPeople(lobby).includes(learner.id)
+          : lobby.setup.turnCount && lobby.learner === learner.id,
+      );
+      if (paired) return showOwn(paired);
+      const [[own], others] = partition(
+        cards.filter(isWaitingForPartner),
+        (lobby) => lobby.learner === learner.id,
+      );
+      for (const lobby of others) {
+        if (await isInterviewedOn(lobby, context)) continue;
         await joinLobby(lobby.id, context, true);
         return showCardPrivately(
           'You have a partner, and I’ve told them.',
@@ -162,7 +174,7 @@ export function interviewEachOther(
           context,
         );
       }
-      return openLobby({ round, isMutual: true }, context, { preferredId });
+      return own ? showOwn(own) : openLobby({ round, isMutual: true }, context, { preferredId });
     },
   );
 }
@@ -177,6 +189,21 @@ const isWaitingForPartner = (lobby: Lobby): boolean =>
 const showCardPrivately = async (headline: string, lobby: Lobby, context: InterviewContext): Promise<Reply> =>
   privateReply(text(headline), ...(await buildLobbyCard(lobby, context, context.learner.id)));
 
+/** A solo interview can be paused for days, so a partner who turns up during one can move their turn to a card of its own. */
+export const takeOwnTurn = (id: number, context: InterviewContext): Promise<Reply> =>
+  lockLobby(id, context, async () => {
+    const { store, learner } = context;
+    const lobby = await loadLobby(id, context);
+    const { nextTurn, ...setup } = lobby.setup;
+    if (lobby.stage !== 'started' || !nextTurn || findPartner(lobby) !== learner.id)
+      throw new UserError('Only a partner whose turn is waiting behind a running interview can do that.');
+    if (await store.interviews.findActive(learner.id)) return buildAlreadyRunningReply(context);
+    const response = await openLobby({ ...nextTurn, round: setup.round }, context);
+    await store.lobbies.update(id, { setup, leaving: [learner.id] });
+    await showLobbyChanges(id, context);
+    return response;
+  });
+
 /** The participant who asks becomes the candidate. If the candidate asks, the first interviewer does. */
 export async function swapRoles(
   { args }: ActionInteraction<InterviewIdArgs>,
@@ -186,6 +213,7 @@ export async function swapRoles(
   const record = await loadFinishedInterview(args.interviewId, context);
   if (!isSameConversation(record.channelRef, channelRef))
     throw new UserError('Press *Swap roles* in the interview’s thread.');
+  await assertThreadIsFree(undefined, context);
   const panel = await listInterviewers(record, context);
   const candidateId = learner.id === record.learner ? panel[0] : learner.id;
   const candidate = candidateId === undefined ? undefined : await store.learners.get(candidateId);
@@ -208,8 +236,10 @@ export async function swapRoles(
     await finishTurnIfOver(id, context);
     const before = await store.lobbies.get(id);
     if (!before || before.stage === 'started') throw new UserError(TURN_TAKEN_TEXT);
+    // The interviewers may have prepared a turn that was canceled or expired.
+    const kept = before.stage !== 'ended' && before.learner === candidate.id ? before.setup : turn;
     if (!isLobbyOpen(before, now()))
-      await store.lobbies.update(id, { ...reopenLobby(before, candidate.id, turn, now()), interviewers });
+      await store.lobbies.update(id, { ...reopenLobby(before, candidate.id, kept, now()), interviewers });
     await showLobbyChanges(id, context);
     const lobby = await loadLobby(id, context);
     if (!listPeople(lobby).includes(learner.id)) throw new UserError(TURN_TAKEN_TEXT);

@@ -10,7 +10,7 @@ import type { Lobby, LobbyCard } from '../store/lobbies.ts';
 import { buildLobbyCard, formatLobbyTitle, loadPeople } from './card.ts';
 import { isOpenStage } from './lifecycle.ts';
 
-/** A card that can't be edited this many times in a row has probably been deleted. */
+/** A card that can't be edited this many times in a row may have been deleted. */
 const MAX_FAILED_EDITS = 3;
 
 /** A confirmed post needs its key no more. On Slack, clearing a reply's would also erase the nonce that a retry looks for. */
@@ -42,9 +42,10 @@ export async function syncLobbyCard(
 
   const blocks = await buildLobbyCard(lobby, services);
   const contentHash = hashBlocks(blocks);
-  if (card.message) {
+  const { message: shown } = card;
+  if (shown) {
     if (card.contentHash === contentHash) return;
-    const isEdited = await outbox.edit(card.message, { blocks, dedupeKey: getKeyForEdit(card) }).then(
+    const isEdited = await outbox.edit(shown, { blocks, dedupeKey: getKeyForEdit(card) }).then(
       () => true,
       () => false,
     );
@@ -52,8 +53,9 @@ export async function syncLobbyCard(
     await save({ ...card, failedEditCount, ...(isEdited && { contentHash }) });
     if (failedEditCount < MAX_FAILED_EDITS) return;
   }
-  // Only a card with controls is worth replacing.
-  if (!isOpenStage(lobby)) return save({ ...card, contentHash, isPosting: undefined });
+  // Only a card with controls is worth replacing, and only if they are really gone.
+  if (!isOpenStage(lobby)) return;
+  if (shown && (await outbox.listActions?.(shown).catch(() => []))?.length) return;
 
   const mentions = await buildMentionBlocks(
     await loadPeople(lobby, services, [...invited]),
@@ -66,7 +68,7 @@ export async function syncLobbyCard(
     await save({ prompt: card.prompt, postCount, message, contentHash });
   } catch (error) {
     if (!(await outbox.checkCanPost(channelRef))) throw error;
-    await services.store.lobbies.update(id, { card: null });
+    await services.store.lobbies.update(id, { card: shown ? { ...card, isPosting: undefined } : null });
   }
 }
 
@@ -98,5 +100,9 @@ export async function openLobbyThread(
       },
     });
   }
-  return thread && !(await outbox.checkCanPost(thread)) ? thread : channelRef;
+  if (!thread) return channelRef;
+  // The channel is no better if it lacks a permission too.
+  return (await outbox.checkCanPost(thread)) && !(await outbox.checkCanPost(channelRef))
+    ? channelRef
+    : thread;
 }

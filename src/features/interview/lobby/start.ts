@@ -4,7 +4,8 @@ import { requireDefined } from '@quorum/util';
 import { compact } from 'es-toolkit';
 import { isRequestFromChannel } from '../../../bot/access.ts';
 import { UserError } from '../../../bot/command.ts';
-import type { ChannelRef, MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
+import type { Outbox } from '../../../chat/adapter.ts';
+import type { MessageBlock, Reply, ReplyThread } from '../../../chat/index.ts';
 import { buttons, EMPTY_REPLY, formatTimeTag, privateReply, reply, text } from '../../../chat/index.ts';
 import { postOnce } from '../../../chat/post-once.ts';
 import { createInterviewCardSource } from '../card/interview-card.ts';
@@ -14,12 +15,12 @@ import type { RoundPart } from '../credit/round.ts';
 import { getRoundKey, isDesign } from '../credit/round.ts';
 import { isTeamInterview } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
-import { isSharedPlace } from './access.ts';
 import { lobbyActions } from './actions.ts';
 import { beginRound } from './begin.ts';
 import { countSeats } from './card.ts';
 import { isPressOnCard, lockOpenLobby, showLobbyChanges, takeCandidateSeat } from './change.ts';
 import { isLongBeforeBooking, markStarted, needsProblem } from './lifecycle.ts';
+import { isSharedPlace } from './places.ts';
 import { openLobbyThread } from './post.ts';
 
 /**
@@ -46,32 +47,24 @@ export const startFromLobby = (
     const place = outbox ? await openLobbyThread(lobby, outbox, context) : context.channelRef;
     // The turn is the idempotency key, so that if a later step fails, the next press gets the same round.
     const turnKey = compact(['lobby', lobbyId, setup.turnCount]).join(' ');
-    const pressedAt = now();
     const interviewers = isAlone ? [] : lobby.interviewers.slice(0, countSeats(setup.round));
-    const response = await beginRound(setup, interviewers, {
-      ...context,
-      channelRef: place,
-      eventKey: turnKey,
-    });
+    const roundContext = { ...context, channelRef: place, eventKey: turnKey };
+    const response = await beginRound(setup, interviewers, roundContext);
     if (!response.thread) return response;
 
     const rounds = setup.round === 'design' ? store.interviews : store.behavioralRounds;
     const round = requireDefined((await rounds.listByLearner(lobby.learner, 1))[0], 'the new round');
-    if (outbox) {
-      const blocks = await openRound(round, response.thread, place, context);
-      const isRetry = round.at < pressedAt || Boolean(context.chatEvent.crashedAttemptCount);
-      if (blocks.length > 0) await postOnce(outbox, place, { blocks, dedupeKey: turnKey }, isRetry);
-    }
     if (stage !== 'started')
       await store.lobbies.update(lobbyId, {
         ...markStarted(lobby, isAlone, now()),
         startEvent: eventKey,
         roundKey: getRoundKey(round),
       });
+    const unposted = outbox ? await postOpening(round, response.thread, outbox, roundContext) : [];
     await showLobbyChanges(lobbyId, context);
     if (!outbox) return response;
     // The card says what the first block does.
-    const notes = response.blocks.slice(1);
+    const notes = [...response.blocks.slice(1), ...unposted];
     if (isPressOnCard(lobby, context)) return notes.length > 0 ? privateReply(...notes) : EMPTY_REPLY;
     return reply(text(`The interview has started${place.thread ? ' in the card’s thread' : ''}.`), ...notes);
   });
@@ -90,19 +83,35 @@ const askBeforeStarting = (lobbyId: number, confirmedAt: number, isAlone: boolea
     ),
   );
 
-/** Does what an adapter does with a reply's thread, and returns the opening if that is still to be posted. */
-async function openRound(
+/**
+ * Does what an adapter does with a reply's thread. The timer is running by now, so if that fails, it returns the opening
+ * for the reply to carry. The next tick posts a team's.
+ */
+async function postOpening(
   round: RoundPart,
   { onOpened, firstMessage, firstMessageWithoutThread = firstMessage }: ReplyThread,
-  place: ChannelRef,
+  outbox: Outbox,
   context: InterviewContext,
 ): Promise<readonly MessageBlock[]> {
-  if (place.thread !== undefined || place.isDirect) {
-    await onOpened?.(place);
-    return firstMessage;
+  const { channelRef, eventKey, chatEvent } = context;
+  const hasThread = channelRef.thread !== undefined || channelRef.isDirect;
+  const hasCard = isDesign(round) ? isTeamInterview(round.state) : round.state.cardPosts !== undefined;
+  const blocks = hasThread && !hasCard ? firstMessage : firstMessageWithoutThread;
+  try {
+    if (hasThread) await onOpened?.(channelRef);
+    if (hasCard)
+      return await syncCard(
+        (isDesign(round) ? createInterviewCardSource : createRoundCardSource)(round.id, context),
+        context,
+      );
+    await postOnce(
+      outbox,
+      channelRef,
+      { blocks, dedupeKey: eventKey },
+      Boolean(chatEvent.crashedAttemptCount),
+    );
+    return [];
+  } catch {
+    return [text('The interview has started, but I couldn’t post its opening just now.'), ...blocks];
   }
-  if (!isDesign(round)) return syncCard(createRoundCardSource(round.id, context), context);
-  return isTeamInterview(round.state)
-    ? syncCard(createInterviewCardSource(round.id, context), context)
-    : firstMessageWithoutThread;
 }

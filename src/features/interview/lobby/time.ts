@@ -18,10 +18,11 @@ import {
 import { parseIsoDate, parseTimeOfDay } from '../../../lib/time/parse-and-format.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { Lobby, LobbySide } from '../store/lobbies.ts';
-import { canBookIn, loadLobby } from './access.ts';
+import { loadLobby } from './access.ts';
 import { lobbyActions } from './actions.ts';
 import { changeLobby, lockOpenLobby } from './change.ts';
 import { announce, bookTime, needsProblem } from './lifecycle.ts';
+import { canBookIn } from './places.ts';
 import { findPartner } from './turns.ts';
 
 type Proposal = ActionInteraction<{ readonly lobbyId: number; readonly timezone: string }>;

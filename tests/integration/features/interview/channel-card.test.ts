@@ -124,6 +124,54 @@ describe('a pair', () => {
     );
   });
 
+  it('doesn’t make a partner wait behind a paused solo interview', async () => {
+    await play(ben, 'Start alone', 'More', 'Pause');
+    await expect(ben.press('Take my turn')).rejects.toThrow('Only a partner');
+    await ana.press('Take my turn');
+    expect(await ana.press('Start', 'is setting up')).toContain(getProblem('autocomplete').prompt);
+    await ben.run('/mock end');
+    expect(read(listCards())[0]).toMatch(/has ended\.$/);
+  });
+
+  it('keeps a waiting turn when its partner erases their data', async () => {
+    await ben.press('Start alone');
+    await erase(ben);
+    expect(readMentions(ana).at(-1)).toContain('your turn');
+    expect(readCard()).not.toContain('Ben');
+    expect(await ana.press('Start')).toContain(getProblem('autocomplete').prompt);
+  });
+
+  it('seats nobody as the interviewer on the problem of their own next turn', async () => {
+    await play(ben, 'Start', '/mock end');
+    await pairUp(group.join('Cho'), ana);
+    expect(ana.replyText).toContain('already have a card');
+    await expect(ana.press('Join', 'Cho')).rejects.toThrow('being interviewed');
+  });
+
+  it('swaps no roles during the second turn', async () => {
+    await play(ana, 'Start', '/mock end');
+    await ben.press('Start');
+    await expect(ana.press('Swap roles')).rejects.toThrow('in progress');
+  });
+
+  it.each(['design', 'amazon'])('starts a %s round whose opening fails to post', async (round) => {
+    await ana.press('More');
+    await ana.choose(/^Round/, round);
+    vi.spyOn(group.chat, 'post').mockRejectedValueOnce(new Error('Bad Gateway'));
+    expect(await ana.press('Start')).toContain('couldn’t post');
+    expect(readCard()).toContain('in progress');
+    await group.advance({ minutes: 1 });
+    expect(readMentions(ben).at(-1)).toContain('is interviewing');
+  });
+
+  it('keeps a booking through a brief loss of permission', async () => {
+    group.chat.blockedChannels.set('general', 'I may not post here.');
+    await book();
+    group.chat.blockedChannels.clear();
+    await group.advance({ hours: 26 });
+    expect(readMentions(ben).at(-1)).toContain('time to start');
+  });
+
   it('keeps the card for whoever stays', async () => {
     await play(ana, 'More', 'Leave');
     expect(readMentions(ben)).toEqual([expect.stringContaining('**Ana** has left')]);
@@ -167,12 +215,16 @@ it.each(['chat', 'amazon', 'behavioral', 'question=Design chess'])(
   },
 );
 
-it('survives a failed edit, and replaces a card that was deleted', async () => {
+it('survives failed edits, and replaces a card that was deleted', async () => {
   await ana.run('/mock start chat');
-  vi.spyOn(group.chat, 'edit').mockRejectedValueOnce(new Error('Timed out'));
   await ben.press('Join');
   await ana.press('More');
-  expect(read(listCards())).toEqual([expect.stringContaining('**Ben** will')]);
+  const edit = vi.spyOn(group.chat, 'edit').mockRejectedValue(new Error('Timed out'));
+  await ana.choose(/^Level/, /Principal/);
+  for (let i = 0; i < 4; i++) await group.advance({ minutes: 1 });
+  edit.mockRestore();
+  await group.advance({ minutes: 1 });
+  expect(read(listCards())).toEqual([expect.stringContaining('Principal')]);
   group.chat.delete(listCards()[0]!);
   await ana.choose(/^Level/, 'SDE II');
   for (let i = 0; i < 3; i++) await group.advance({ minutes: 1 });
