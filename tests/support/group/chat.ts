@@ -10,8 +10,8 @@ import {
   type SelectOption,
   text,
 } from '../../../src/chat/index.ts';
-import { ReplySeriesTracker } from '../../../src/chat/reply-series.ts';
 import { listMentions } from '../../../src/chat/mentions.ts';
+import { ReplySeriesTracker } from '../../../src/chat/reply-series.ts';
 
 export interface ChatMessage extends PostedMessage {
   readonly at: number;

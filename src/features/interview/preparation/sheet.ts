@@ -82,7 +82,6 @@ export function listSheetPages(interview: InterviewState, problem: Problem): She
     // A candidate's design covers every hard part, including those that this interview won't ask about.
     'A strong design': ['design', ...difference(listAllTopicIds(interview), listTopicIds(interview))]
       .map((id) => getTopic(problem, id))
-      .filter(({ id }) => id !== 'follow-up')
       .map(({ id, question, answer }) => answer && (id === 'design' ? answer : `**${question}**\n${answer}`)),
     'The questions': listTopicIds(interview).map((id) =>
       id === central.id

@@ -220,11 +220,11 @@ it('survives failed edits, and replaces a card that was deleted', async () => {
   await ben.press('Join');
   await ana.press('More');
   const edit = vi.spyOn(group.chat, 'edit').mockRejectedValue(new Error('Timed out'));
-  await ana.choose(/^Level/, /Principal/);
+  await group.join('Cho').press('Join');
   for (let i = 0; i < 4; i++) await group.advance({ minutes: 1 });
   edit.mockRestore();
   await group.advance({ minutes: 1 });
-  expect(read(listCards())).toEqual([expect.stringContaining('Principal')]);
+  expect(read(listCards())).toEqual([expect.stringContaining('Cho')]);
   group.chat.delete(listCards()[0]!);
   await ana.choose(/^Level/, 'SDE II');
   for (let i = 0; i < 3; i++) await group.advance({ minutes: 1 });

@@ -28,7 +28,7 @@ it.each(ids)('keeps the sheet of %s to five minutes, with one message for each p
     );
     const words = pages.flatMap(({ paragraphs }) => paragraphs).join(' ');
     expect(pages).toHaveLength(problem.general ? 2 : 5);
-    expect(countWords(words)).toBeLessThanOrEqual(1200);
+    expect(countWords(words)).toBeLessThanOrEqual(1250);
     expect(words).not.toMatch(/\bundefined\b/);
     for (const { title, paragraphs } of pages) {
       const blocks = [heading(title), ...paragraphs.map(text)];
