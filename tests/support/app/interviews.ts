@@ -46,7 +46,7 @@ export async function startTeamInterview(
 }
 
 /** Without a platform, the lobby's card and the opening are replies. With one, the bot posts them. */
-export async function joinAndStart(candidate: TestUser, interviewers: TestUser[]): Promise<void> {
+async function joinAndStart(candidate: TestUser, interviewers: TestUser[]): Promise<void> {
   const card = getLiveCard(candidate, /^lobby-/) ?? candidate.reply;
   for (const user of interviewers) await Object.assign(user, { reply: card }).press('Join');
   await Object.assign(candidate, { reply: card }).press('Start');

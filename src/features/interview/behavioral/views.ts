@@ -153,7 +153,7 @@ function createAnswerButton({ id: roundId, state }: BehavioralRound): Button {
   };
 }
 
-export const createJoinButton = (roundId: number): Button => ({
+const createJoinButton = (roundId: number): Button => ({
   action: behavioralActions['star-join'].id({ roundId }),
   label: 'Join as partner',
 });
