@@ -101,6 +101,11 @@ async function updateMessages(
     await source.save({ ...posts, live });
     const { messageId } = await outbox.post(channelRef, { blocks, dedupeKey: getDedupeKey(source, posts) });
     posts = confirmPost(posts, live, messageId);
+    // With no button to hide it in, Discord shows the key below the text until an edit removes it.
+    if (blocks.every(({ kind }) => kind !== 'buttons')) {
+      await source.save(posts);
+      await editMessage({ channelRef, messageId }, blocks, outbox);
+    }
   }
   // The old controls go last, so that the thread is never without any.
   const retired = await Promise.all(
