@@ -2,9 +2,10 @@
 
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type AppCore, createAppCore } from '../../../src/app/create-core.ts';
+import type { Outbox } from '../../../src/chat/adapter.ts';
 import { listJudgedTitles } from '../../../src/content/problems/judged-targets.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
-import { getListedDesign, startFromLobby } from '../../support/app/interviews.ts';
+import { getListedDesign } from '../../support/app/interviews.ts';
 import { platformStarters } from '../../support/platforms/platforms.ts';
 import { createErrorCollectingLog } from '../../support/runner/log.ts';
 
@@ -12,10 +13,11 @@ const errors: string[] = [];
 /** The clock starts in the morning, so that the number of days left can't change during a test. */
 const clockOffsetMs = Date.parse('2027-01-05T10:00:00Z') - Date.now();
 let core: AppCore;
+let outbox: Outbox | undefined;
 beforeAll(async () => {
   core = await createAppCore('file::memory:', createErrorCollectingLog(errors), {
     now: () => Date.now() + clockOffsetMs,
-    outbox: () => undefined,
+    outbox: () => outbox,
   });
 });
 afterAll(async () => {
@@ -28,6 +30,7 @@ it.each(['the web app', 'Discord', 'Slack'])(
   'takes a newcomer on %s to a plan, a lesson and a booked mock interview without a command, and through a tutorial',
   async (platform) => {
     const chat = await platformStarters[platform]!(core.bot);
+    outbox = chat.adapter;
     onTestFinished(() => chat.close());
     const ana = chat.person('Ana');
     const waitFor = async (isMatch: (message: VisibleMessage) => boolean) =>
@@ -59,7 +62,8 @@ it.each(['the web app', 'Discord', 'Slack'])(
     await waitForText('Your next mock interview is booked for');
     await press('Start the next task');
     await waitForText('page 1 of');
-    await startFromLobby(ana, 'Ana');
+    await ana.press(await waitForText('has scheduled'), 'Start');
+    await ana.press(await waitForText('Start it now instead?'), 'Start now');
     expect((await waitForText('This Senior SDE interview takes')).text).not.toContain('open a thread');
 
     // The plan has a button only for its next task, which is still the lesson.

@@ -386,8 +386,8 @@ async function createVictim(): Promise<Record<string, string>> {
   await ana.forge({ kind: 'message', text: '/simulate lock', private: true });
   await play(ana, '/daily post at=23:59 runs=0 content=season', '/daily now', '/quiz level=5');
   await ana.fill('Answer', words);
-  // This lobby stays open, because one that has started refuses everyone.
-  await ana.run('/mock start chat');
+  // This lobby stays open, because one that has started refuses everyone. Without Ben, any member could pair up with her.
+  await ana.run('/mock start chat @Ben');
   await startInterview(ana, 'behavioral');
   await fay.press('Join as partner');
   await ana.fill('Answer', words);

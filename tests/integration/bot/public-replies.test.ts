@@ -31,8 +31,6 @@ beforeEach(async () => {
 
 const MAX_PUBLIC_CHARACTERS = 600;
 const MAX_PUBLIC_CONTROLS = 5;
-/** An interview's card also arranges its time. */
-const MAX_LOBBY_CONTROLS = 6;
 
 const measure = (blocks: readonly MessageBlock[]) => ({
   characters: sumBy(
@@ -78,14 +76,16 @@ it('keeps every public reply short', { tags: 'slow', timeout: 600_000 }, async (
   expect(Object.keys(inputsByCommand).sort()).toEqual(publicCommands.sort());
 
   for (const input of Object.values(inputsByCommand).flat()) {
-    const reply = await ana.forge(input);
+    const response = await ana.forge(input);
+    // What the channel sees of an interview is its card, which the bot posts itself.
+    const reply = /^"\/mock|mock:/.test(JSON.stringify(input))
+      ? { blocks: group.chat.posts[0]!.blocks }
+      : response;
     const label = `${JSON.stringify(input)}: ${toPlainText(reply?.blocks ?? [])}`;
     expect(reply?.private, label).toBeFalsy();
     const size = measure(reply!.blocks);
     expect.soft(size.characters, label).toBeLessThanOrEqual(MAX_PUBLIC_CHARACTERS);
-    expect
-      .soft(size.controls, label)
-      .toBeLessThanOrEqual(label.includes('[Propose a time]') ? MAX_LOBBY_CONTROLS : MAX_PUBLIC_CONTROLS);
+    expect.soft(size.controls, label).toBeLessThanOrEqual(MAX_PUBLIC_CONTROLS);
   }
   expect(group.errors).toEqual([]);
 });

@@ -130,6 +130,7 @@ const SCRIPTS: Readonly<Record<string, Script>> = {
   async 'a pair that the interviewer joins and ends'(ana, ben) {
     await startTeamInterview(ana, 'payments', ben);
     await ben.press('Interviewer guide');
+    await ben.press('Full guide');
     await ben.press('Missed the rest');
     await writeInThread(ben, 'What would you like to know?');
     await ben.sendEvent({ kind: 'press', action: `mock:end:${(await loadOwnInterview(ana)).id}` });

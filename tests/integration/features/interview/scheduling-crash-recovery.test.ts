@@ -70,7 +70,7 @@ async function runWithCrash(crash?: { readonly at: number; readonly after: boole
 
 it('sends every notification exactly once, whichever step the process crashes at', async () => {
   const baseline = await runWithCrash();
-  expect(baseline.told).toHaveLength(9);
+  expect(baseline.told).toHaveLength(8);
   const crashSteps = Array.from({ length: baseline.steps }, (_, at) => at);
   for (const at of crashSteps)
     for (const after of [false, true])
