@@ -2,6 +2,7 @@
 import { capitalize } from '@quorum/util';
 import type { CommandOptionSpec } from '../chat/adapter.ts';
 import { isClickableCommand } from '../chat/command-links.ts';
+import type { ChatEvent } from '../chat/index.ts';
 import {
   type Button,
   buttons,
@@ -84,11 +85,14 @@ export function buildCommandButtons(
 export function appendCommandButtons(
   reply: Reply,
   commands: readonly Command<never>[],
-  platform: Platform,
+  { user, channelRef }: Pick<ChatEvent, 'user' | 'channelRef'>,
 ): Reply {
   const { blocks } = reply;
   if (blocks.some(({ kind }) => kind === 'buttons' || kind === 'select')) return reply;
   const markdown = toPlainText(blocks.filter(({ kind }) => kind === 'text' || kind === 'footnote'));
-  const row = buildCommandButtons(markdown, commands, platform);
+  const usable = commands.filter(
+    ({ isForManagers }) => !isForManagers || user.isManager || channelRef.isDirect,
+  );
+  const row = buildCommandButtons(markdown, usable, channelRef.platform);
   return row.length === 0 ? reply : { ...reply, blocks: [...blocks, ...row] };
 }

@@ -211,7 +211,7 @@ export function createBot<Services extends BotServices>(
       }),
     async handle(event, onProgress = () => {}) {
       const reply = await handle(event, onProgress);
-      return reply && appendCommandButtons(reply, commands, event.channelRef.platform);
+      return reply && appendCommandButtons(reply, commands, event);
     },
     assistantEndpoints: commands
       .flatMap(({ endpoints = {} }) => Object.entries(endpoints))

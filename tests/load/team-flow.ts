@@ -36,7 +36,8 @@ export const teamInterview: UserFlow = async (episode) => {
     /seat|already/,
   );
   episode.expect(createMatcher('an earlier lobby', /is setting up/), 0, lobby.tries - 1);
-  episode.expect(createMatcher('the news', /has joined/), 1);
+  // News that is still unsent at the start is dropped, because it would tell the candidate to press Start.
+  episode.expect(createMatcher('the news', /has joined/), 0, 1);
   await advance(
     'the start',
     candidate,

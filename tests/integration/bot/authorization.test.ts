@@ -129,6 +129,11 @@ it.each(Object.keys(studyGroupFlows))(
   },
 );
 
+it('offers a manager’s command as a button only to managers', async () => {
+  expect(await group.join('Max').run('/help setup')).not.toContain('setup schedules]');
+  expect(await group.join('Olga', { isManager: true }).run('/help setup')).toContain('setup schedules]');
+});
+
 it('detects a breach when one policy is removed [AUTH-1]', { tags: 'slow' }, async () => {
   const mock = allCommands.find(({ name }) => name === 'mock')!;
   const transcript = { ...mock.actions!.transcript!, policy: allowAll };

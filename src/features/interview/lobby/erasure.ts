@@ -9,6 +9,7 @@ import { createRoundCardSource } from '../card/round-card.ts';
 import { creditPartners } from '../credit/conclude.ts';
 import type { RoundPart } from '../credit/round.ts';
 import { isDesign, listInterviewers } from '../credit/round.ts';
+import { forgetFormAuthor } from '../running/form-authors.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyChange } from '../store/lobbies.ts';
@@ -25,6 +26,7 @@ const MAX_RECENT_ROUNDS = 5;
 export async function withdrawFromInterviews(learner: number, services: InterviewServices): Promise<void> {
   const { interviews, behavioralRounds, lobbies } = services.store;
   await creditPartners(learner, services);
+  await forgetFormAuthor(learner, services);
   const own = [
     ...(await interviews.listByLearner(learner, MAX_RECENT_ROUNDS)),
     ...(await behavioralRounds.listByLearner(learner, MAX_RECENT_ROUNDS)),

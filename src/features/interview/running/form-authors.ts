@@ -60,3 +60,12 @@ export async function rememberFormAuthors(part: RoundPart, context: InterviewCon
     interviewer: await listAccounts(interviewers),
   });
 }
+
+/** Drops the accounts of a learner who is being erased, and who loses every seat with that. */
+export async function forgetFormAuthor(learner: number, { store }: InterviewServices): Promise<void> {
+  const erased = await store.learners.listIdentities(learner);
+  const isKept = ({ platform, userId }: PlatformIdentity) =>
+    !erased.some((one) => one.platform === platform && one.userId === userId);
+  for (const accounts of caches.get(store)?.values() ?? [])
+    for (const role of ['candidate', 'interviewer'] as const) accounts[role] = accounts[role].filter(isKept);
+}

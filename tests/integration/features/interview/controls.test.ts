@@ -88,6 +88,9 @@ it.each(['payments', 'behavioral'])(
       await expect(member.press('Give feedback')).rejects.toThrow(/Only|someone else’s/);
     await ben.press('Give feedback');
     expect(ben.hasOpenForm).toBe(true);
+    const button = ben.findControl('Give feedback');
+    await play(ben, '/privacy erase', 'Erase everything');
+    await expect(ben.press(button)).rejects.toThrow(/Only|someone else’s/);
   },
 );
 
