@@ -360,7 +360,7 @@ const WARNINGS: Record<string, () => Promise<() => Promise<unknown>>> = {
   },
   async 'mock:lobby-cancel'() {
     await studyGroupFlows['a booked interview']!(group, ana, ben);
-    return () => ana.press('Cancel');
+    return () => ana.press('More').then(() => ana.press('Cancel'));
   },
   'privacy:erased': async () => () => ana.run('/privacy erase'),
   async 'settings:merge'() {
