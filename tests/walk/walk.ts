@@ -111,7 +111,8 @@ export class Walk {
 
   /** Everyone leaves, for longer than any booking or time limit lasts. */
   async finish(): Promise<void> {
-    await this.#wait(9 * 1440);
+    // A pair's first turn can be paused for a week, and their second then waits for three days.
+    await this.#wait(11 * 1440);
     await this.#properties.checkStandings();
     await this.#properties.checkClosed();
   }
