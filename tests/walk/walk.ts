@@ -146,9 +146,12 @@ export class Walk {
     const another = this.#roll(0.2) ? this.#pick(this.#members) : this.#shuffleMembers()[0]!;
     const last = this.#lastStep.member;
     const member = last && !this.#properties.erased.has(last) && this.#roll(0.7) ? last : another;
-    const twin = this.#members.find((one) => one !== member && one.user.id === member.user.id);
-    if (twin && this.#roll(0.02))
-      return this.#perform('links accounts', () => linkAccounts(twin, member), { member, action: 'merge' });
+    const otherAccount = this.#members.find((one) => one !== member && one.user.id === member.user.id);
+    if (otherAccount && this.#roll(0.02))
+      return this.#perform('links accounts', () => linkAccounts(otherAccount, member), {
+        member,
+        action: 'merge',
+      });
     if (member.hasOpenForm || this.#roll(0.45)) return this.#follow(member);
     if (this.#roll(0.3)) return this.#runAnyCommand(member);
     if (this.#roll(0.15)) return this.#say(member);

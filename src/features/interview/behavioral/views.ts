@@ -22,6 +22,7 @@ import { formatBlockquote } from '../../practice/index.ts';
 import { formatHowToAnswer } from '../card/thread.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { buildEndQuestion } from '../views/end-confirmation.ts';
+import { highlightFirst } from '../views/highlight.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
 import { findQuestion, type Principle } from './question-bank.ts';
@@ -204,7 +205,7 @@ export function buildRoundButtons(round: BehavioralRound, { showsAll = false } =
   };
   const isShared = !channelRef.isDirect;
   const row = buttons(
-    ...main.map((button, index): Button => (index === 0 ? { ...button, style: 'primary' } : button)),
+    ...highlightFirst(...main),
     ...(isShared && story.phase === 'asked' ? [createPrivateButton(id)] : []),
     ...(isShared && !showsAll && canPartnerJoin(state) ? [createJoinButton(id)] : []),
     ...(showsAll ? [...rest, control('end', 'End round')] : [more]),

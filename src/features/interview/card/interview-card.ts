@@ -45,6 +45,7 @@ import { isBriefRevealed } from '../running/transitions.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { loadInterviewDisplayNames } from '../views/display-names.ts';
+import { highlightFirst } from '../views/highlight.ts';
 import {
   createAnswerButton,
   createButtonFactory,
@@ -201,9 +202,7 @@ export function listTeamControls(team: TeamInterview): Button[] {
       },
     ],
   }[state.clock.status];
-  return [...new Set(controls.flatMap((button) => button || []))].map((button, i) =>
-    i === 0 ? { ...button, style: 'primary' } : button,
-  );
+  return highlightFirst(...new Set(controls));
 }
 
 const buildControls = (team: TeamInterview): MessageBlock =>

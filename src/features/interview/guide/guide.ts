@@ -270,7 +270,7 @@ function buildGlance(record: InterviewRecord, guide: InterviewerGuide): MessageB
     label,
   }));
   const isLong = [...essentials, pushback?.text].join('').length > MAX_LARGE_TEXT_LENGTH;
-  // The full guide has this button too, so it gives way where a third row wouldn't fit.
+  // The full guide has this button too, so it is left out where a third row wouldn't fit.
   const showsFacts = facts.length > 0 && (topic === 'clarify' || !isLong);
   const body = alert
     ? [text(alert)]

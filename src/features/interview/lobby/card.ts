@@ -15,6 +15,7 @@ import { MAX_INTERVIEWERS } from '../running/participants.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, RoundSetup } from '../store/lobbies.ts';
 import { getProblemTitle, loadDisplayNames } from '../views/display-names.ts';
+import { highlightFirst } from '../views/highlight.ts';
 import type { LobbyButtonName } from './actions.ts';
 import { createAcceptButton, createLobbyButton, lobbyActions } from './actions.ts';
 import { getClosingTime, isLongBeforeBooking, isOpenStage, listPeople, needsProblem } from './lifecycle.ts';
@@ -174,9 +175,6 @@ function listCardButtons(lobby: Lobby, now: number): Button[] {
   const problem = setup.round !== 'behavioral' && create('problem');
   return highlightFirst(...(setup.isMutual ? [join, start] : [start, join]), time, problem);
 }
-
-export const highlightFirst = (...list: readonly (Button | false)[]): Button[] =>
-  compact(list).map((button, i) => (i === 0 ? { ...button, style: 'primary' } : button));
 
 /** Builds what More shows: the controls that a learner may use, and that the card has no room for. */
 export function buildLobbySettings(stored: Lobby, learner: number, now: number): MessageBlock[] {

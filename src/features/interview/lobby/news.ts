@@ -10,8 +10,9 @@ import { createSheetButton } from '../preparation/sheet.ts';
 import type { InterviewServices } from '../services.ts';
 import type { Lobby, LobbyCard, LobbyNotice, NewsKind } from '../store/lobbies.ts';
 import { NEWS_KINDS } from '../store/lobbies.ts';
+import { highlightFirst } from '../views/highlight.ts';
 import { createAcceptButton, createLobbyButton } from './actions.ts';
-import { formatBoldName, highlightFirst, loadPeople } from './card.ts';
+import { formatBoldName, loadPeople } from './card.ts';
 import { cancelLobby, isOpenStage, listPeople } from './lifecycle.ts';
 import { openLobbyThread } from './post.ts';
 
