@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import type { MessageBlock } from '../../src/chat/index.ts';
+import type { MarkGrid, MessageBlock } from '../../src/chat/index.ts';
 import type { StoredWebFile } from '../../src/chat/web-store.ts';
 import { parseMarkdownToRichText } from './rich-text.ts';
 import type { RichTextNode, WebMessageBlock } from './wire.ts';
@@ -20,20 +20,17 @@ type BlockOfKind<K extends MessageBlock['kind']> = Extract<MessageBlock, { kind:
 const BLOCK_ENCODERS: {
   [K in MessageBlock['kind']]: (block: BlockOfKind<K>, context: BlockEncodingContext) => WebMessageBlock;
 } = {
-  text: (b) => ({ kind: 'text', words: parseMarkdownToRichText(b.markdown) }),
+  text: (b) => ({
+    kind: 'text',
+    words: b.grid ? [encodeTable(b.grid, 'th')] : parseMarkdownToRichText(b.markdown),
+  }),
   footnote: (b) => ({ kind: 'aside', words: parseMarkdownToRichText(b.markdown) }),
   heading: (b) => ({ kind: 'heading', text: b.text }),
   code: (b) => ({ kind: 'code', source: b.source, ...(b.language && { language: b.language }) }),
-  table: ({ columns, rows }) => {
-    const encodeRow = (tag: 'th' | 'td', cells: readonly string[]): RichTextNode => ({
-      tag: 'tr',
-      has: cells.map((cell) => ({ tag, has: [cell] })),
-    });
-    const titles = columns.map(({ title }) => title);
-    const head: RichTextNode = { tag: 'thead', has: [encodeRow('th', titles)] };
-    const body: RichTextNode = { tag: 'tbody', has: rows.map((row) => encodeRow('td', row)) };
-    return { kind: 'text', words: [{ tag: 'table', has: [head, body] }] };
-  },
+  table: ({ columns, rows }) => ({
+    kind: 'text',
+    words: [encodeTable({ columns: columns.map(({ title }) => title), rows }, 'td')],
+  }),
   image: ({ name, bytes, mime, alt, title }, context) => {
     const url = registerFile(name, bytes, mime, context);
     return { kind: 'image', name, url, alt, ...(title && { title }), ...readImageSize(bytes) };
@@ -55,6 +52,26 @@ const BLOCK_ENCODERS: {
     ]),
   }),
 };
+
+function encodeTable({ columns, rows }: MarkGrid, firstCellTag: 'th' | 'td'): RichTextNode {
+  const head: RichTextNode = { tag: 'tr', has: columns.map((title) => ({ tag: 'th', has: [title] })) };
+  const body = rows.map(
+    (cells): RichTextNode => ({
+      tag: 'tr',
+      has: cells.map((cell, index) => ({
+        tag: index === 0 ? firstCellTag : 'td',
+        has: [typeof cell === 'string' ? cell : { tag: 'symbol', label: cell.label, has: [cell.symbol] }],
+      })),
+    }),
+  );
+  return {
+    tag: 'table',
+    has: [
+      { tag: 'thead', has: [head] },
+      { tag: 'tbody', has: body },
+    ],
+  };
+}
 
 export function encodeWebBlocks(
   blocks: readonly MessageBlock[],

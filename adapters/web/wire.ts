@@ -29,6 +29,7 @@ export interface RichTextElement {
     | 'td'
     | 'a'
     | 'br'
+    | 'symbol'
     | 'time';
   /** The element's children. */
   readonly has?: readonly RichTextNode[];
@@ -36,6 +37,8 @@ export interface RichTextElement {
   readonly href?: string;
   /** The time of a `time` element in epoch milliseconds. It is displayed in the reader's time zone. */
   readonly at?: number;
+  /** What a screen reader says in place of a `symbol` element. */
+  readonly label?: string;
   /** The first number of an `ol` element. */
   readonly start?: number;
 }

@@ -14,6 +14,8 @@ const LEASED_CLAIM_MS = 1000;
 /** This is under a minute, so that the next tick makes the first retry. */
 const FIRST_RETRY_DELAY_MS = 30_000;
 const MAX_RETRY_DELAY_MS = 30 * MINUTE_MS;
+/** With these delays, this many attempts span about a day. */
+const DEFAULT_MAX_ATTEMPTS = 54;
 
 /**
  * Returns how long to wait after a failed attempt. The first seven attempts span about half an hour, and each further
@@ -29,7 +31,8 @@ interface DueMessage<Row> {
   readonly leaseName?: string;
   /** The number of attempts before this one. */
   readonly attemptCount: number;
-  readonly maxAttempts: number;
+  /** By default, a message is retried for about a day. */
+  readonly maxAttempts?: number;
   /** Counts the attempt and postpones the row. It returns undefined if another attempt got there first. */
   claim(until: number): Promise<Row | undefined>;
   /** Sends the message and marks the row as done. A retry must look for the message first, as `postOnce` does. */
@@ -48,7 +51,7 @@ export async function sendDurably<Row>(
   { cluster, now }: { readonly cluster?: ClusterCoordination | undefined; now(): number },
   message: DueMessage<Row>,
 ): Promise<void> {
-  const { leaseName, attemptCount, maxAttempts } = message;
+  const { leaseName, attemptCount, maxAttempts = DEFAULT_MAX_ATTEMPTS } = message;
   const claimAndSend = async (claimMs: number) => {
     const claimed = await message.claim(now() + claimMs);
     if (claimed === undefined) return;

@@ -222,6 +222,12 @@ export interface ReplyThread {
 
 export type MessageBlock = BlockContent & { readonly role?: BlockRole };
 
+/** A table of plain text and marks. Each row starts with its heading, and a screen reader says a mark's `label`. */
+export interface MarkGrid {
+  readonly columns: readonly string[];
+  readonly rows: readonly (readonly (string | { readonly symbol: string; readonly label: string })[])[];
+}
+
 type BlockContent =
   /**
    * Markdown text with paragraphs, **bold**, *italic*, `code`, lists, > quotes and [links](https://…), but no
@@ -229,7 +235,12 @@ type BlockContent =
    * time zone (see `formatTimeTag`). `{channel:123}` shows the name of the channel with that id (see
    * `formatChannelTag`).
    */
-  | { readonly kind: 'text'; readonly markdown: string }
+  | {
+      readonly kind: 'text';
+      readonly markdown: string;
+      /** The same content as a table, which the web app draws instead. */
+      readonly grid?: MarkGrid;
+    }
   | { readonly kind: 'heading'; readonly text: string }
   | { readonly kind: 'code'; readonly source: string; readonly language?: string }
   /**

@@ -42,6 +42,7 @@ async function finishJourney(name: string, ...outcomes: Outcome[]): Promise<void
   }
 }
 
+const SAY = 'Say it in two sentences';
 const INTERVIEWED = { points: 30, interviewCount: 1 };
 
 it('plays a season’s week', async () => {
@@ -54,7 +55,17 @@ it('plays a season’s week', async () => {
     await answerPost(mia);
     if (day !== 'Wed') await answerPost(ben, day !== 'Mon');
     // Monday's miss comes back under Tuesday's verdict.
-    if (day === 'Tue') await answerQuestion(ben);
+    if (day === 'Tue') {
+      await answerQuestion(ben);
+      await mia.fill(SAY, { answer: 'Ten times the average, because everyone orders at noon.' });
+      await ben.fill(SAY, { answer: 'Five times, and I’d scale up before lunch.' });
+      await ben.fill('Ask the group', { question: 'How do you estimate a peak with no data?' });
+    }
+    if (day === 'Wed') {
+      await mia.press('Previous');
+      await mia.press(SAY, 'asks the group');
+      await mia.submit({ answer: 'I’d guess the busiest hour’s share, and say that it’s a guess.' });
+    }
     await group.advance({ days: 1 });
   }
   expect(await ben.press('Study this unit')).toContain('4 of 5 answered, 3 right');

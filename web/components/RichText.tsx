@@ -55,6 +55,12 @@ function Element({ node, dir }: { readonly node: RichTextElement; readonly dir?:
   if (node.tag === 'br') return <br />;
   if (node.tag === 'time') return <LocalTime epochMs={node.at ?? 0} />;
   const children = renderNodes(node.has);
+  if (node.tag === 'symbol')
+    return (
+      <span role="img" aria-label={node.label}>
+        {children}
+      </span>
+    );
   if (node.tag === 'a' && /^https?:\/\//i.test(node.href ?? ''))
     return (
       <a href={node.href} target="_blank" rel="noopener noreferrer nofollow">

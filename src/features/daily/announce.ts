@@ -18,8 +18,6 @@ import { isTooLateToPostOccurrence } from './timing.ts';
 
 /** A question waits for a failed announcement only if it could still be posted this much later. */
 const RETRY_MARGIN_MS = 90 * MINUTE_MS;
-/** The attempts are limited because the message may have been deleted. These span about a day. */
-const MAX_REFRESH_ATTEMPTS = 54;
 
 const BUILDERS = {
   opening: buildOpening,
@@ -126,7 +124,6 @@ export async function refreshAnnouncement(
     { now },
     {
       attemptCount: announcement.attemptCount,
-      maxAttempts: MAX_REFRESH_ATTEMPTS,
       // An edit is safe to repeat, so the attempt does not need to be recorded.
       claim: async () => announcement,
       async send({ id, kind, messageId }) {

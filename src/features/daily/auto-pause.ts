@@ -10,8 +10,6 @@ import type { DailyPostingServices } from './services.ts';
 import type { DailySchedule } from './store/schedules.ts';
 
 const MAX_UNPLAYED_POSTS = 7;
-/** These attempts span about a day. */
-const MAX_NOTICE_ATTEMPTS = 54;
 /** The rest wait for the next minute, so that notices can't hold up its questions. */
 const MAX_NOTICES_PER_TICK = 20;
 
@@ -56,7 +54,6 @@ export async function sendDuePauseNotices(platform: Platform, services: DailyPos
       { now },
       {
         attemptCount,
-        maxAttempts: MAX_NOTICE_ATTEMPTS,
         claim: (until) => store.schedules.updatePauseNotice(schedule, until, attemptCount + 1),
         async send(claimed) {
           await postOnce(outbox, channelRef, notice, attemptCount > 0);

@@ -11,7 +11,7 @@ import { canSender } from '../../bot/assistant-policy.ts';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions, fitButtonLabel } from '../../bot/links.ts';
 import { type Button, buttons, type MessageBlock, type Platform, text } from '../../chat/index.ts';
-import { listUnits } from '../../content/syllabus.ts';
+import { findUnit } from '../../content/syllabus.ts';
 import type { Learner, LearnerRepository } from '../../infra/db/index.ts';
 import { countDaysBetween } from '../../lib/time/index.ts';
 import { formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
@@ -88,7 +88,7 @@ async function findPostToBring(
 }
 
 function introducePost({ puzzle, season }: DailyPost): string {
-  const unit = listUnits().find(({ id }) => id === season?.unitId);
+  const unit = season && findUnit(season.unitId);
   return `**You haven’t played your group’s ${puzzle ? 'puzzle' : 'question'} yet.**${unit ? ` It’s from the unit “${unit.title}.”` : ''}`;
 }
 

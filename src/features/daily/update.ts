@@ -6,7 +6,8 @@
 import { MINUTE_MS } from '@quorum/util';
 import { sendDurably } from '../../bot/durable-sender.ts';
 import { buttons, getDatabaseUnwritableReason, text } from '../../chat/index.ts';
-import { editAndOpenThread, planThread } from './discussion/thread.ts';
+import { openThreadOnce } from '../../chat/post-once.ts';
+import { planThread } from './discussion/thread.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
 import { buildChannelPost } from './post.ts';
 import { buildClosedPost } from './post-content.ts';
@@ -58,7 +59,12 @@ export async function closeDailyPost(post: DailyPost, services: DailyPostingServ
   const editClosedPost = async () => {
     const blocks = (await buildEnding(post, schedule, services)) ?? (await buildClosedPost(post, services));
     const closed = { blocks, dedupeKey: getPostDedupeKey(post) };
-    await (thread ? editAndOpenThread(post, thread, posted, closed, outbox) : outbox.edit(posted, closed));
+    if (thread) {
+      const keyedThread = { ...thread, dedupeKey: `t${post.day}-${post.id}` };
+      await openThreadOnce(outbox, keyedThread, post.attemptCount > 0, (emptyThread) =>
+        outbox.edit(posted, { ...closed, thread: emptyThread }),
+      );
+    } else await outbox.edit(posted, closed);
     // The decision is final, or a redraw weeks later could open a thread for a late answer.
     if (canOpenThread) await store.dailyPosts.markThreadOpened(post.id, now());
   };

@@ -20,8 +20,12 @@ interface Week {
 }
 
 const MAX_ROWS = 10;
-/** These are equally wide, so they form columns at the start of a line. */
-const SYMBOLS: Readonly<Record<DayMark, string>> = { wrote: '⭐', played: '🟦', absent: '➖' };
+/** The symbols are equally wide, so they form columns at the start of a line. */
+const MARKS = {
+  wrote: { symbol: '⭐', label: 'shared an answer' },
+  played: { symbol: '🟦', label: 'played' },
+  absent: { symbol: '➖', label: 'didn’t play' },
+} satisfies Record<DayMark, unknown>;
 
 /**
  * Returns the `days` of a week's board that had a post, such as `Mon`, and the rows with a mark for each of them. A row
@@ -59,17 +63,31 @@ export async function buildMarkedRows(
   const { days, rows: marked } = await loadMarks(board, rows, store);
   // Early in the week, crowns would single out everyone who was right.
   const isOver = board.to !== undefined && board.to <= now();
-  const lines = marked.map(({ marks, points, name, rank, learner }) => {
-    const member = learner === viewer ? '**You**' : escapeDisplayName(shortenDisplayName(name));
+  const members = marked.map(({ marks, points, name, rank, learner }) => {
     const crown = isOver && rank === 1 ? ' 👑' : '';
-    // Without marks before it, a number would read as a rank.
-    if (days.length === 0) return `${member} · ${formatCountWithNoun(points, 'point')}${crown}`;
-    return `${marks.map((mark) => SYMBOLS[mark]).join('')} **${formatThousands(points)}** ${member}${crown}`;
+    const shortName = shortenDisplayName(name);
+    return {
+      name: (learner === viewer ? 'You' : shortName) + crown,
+      markdown: (learner === viewer ? '**You**' : escapeDisplayName(shortName)) + crown,
+      marks: marks.map((mark) => MARKS[mark]),
+      points,
+    };
   });
-  const legend = `${formatDays(days)} · ${SYMBOLS.played} played · ${SYMBOLS.wrote} shared an answer`;
+  const lines = members.map(({ markdown, marks, points }) =>
+    // Without marks before it, a number would read as a rank.
+    days.length === 0
+      ? `${markdown} · ${formatCountWithNoun(points, 'point')}`
+      : `${marks.map(({ symbol }) => symbol).join('')} **${formatThousands(points)}** ${markdown}`,
+  );
+  const grid = {
+    columns: ['Member', ...days, 'Points'],
+    rows: members.map(({ name, marks, points }) => [name, ...marks, formatThousands(points)]),
+  };
+  const legend = [MARKS.played, MARKS.wrote].map(({ symbol, label }) => `${symbol} ${label}`);
   return [
-    text([...lines, ...(rest ? [rest] : [])].join('\n')),
-    ...(days.length > 0 ? [footnote(legend)] : []),
+    { kind: 'text', markdown: lines.join('\n'), grid },
+    ...(rest ? [text(rest)] : []),
+    ...(days.length > 0 ? [footnote([formatDays(days), ...legend].join(' · '))] : []),
   ];
 }
 

@@ -1,5 +1,6 @@
 import { createRandomStream } from '@quorum/sim';
 import { requireDefined } from '@quorum/util';
+import { once } from 'es-toolkit';
 import { getLearnerStudyDate } from '../../bot/learner-days.ts';
 import { createContinueButton } from '../../bot/links.ts';
 import {
@@ -163,11 +164,15 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
    * Returns whichever of a pair the learner didn't answer last, so that remembering that answer isn't enough. If their
    * season is about to post one of the two, it returns the other.
    */
-  const chooseFromPair = async (learner: Learner, card: string, now: number): Promise<string> => {
+  const chooseFromPair = async (
+    learner: Learner,
+    card: string,
+    getExposure: () => ReturnType<typeof loadExposure>,
+  ): Promise<string> => {
     const twin = bank.getTwin(card);
     const latest = twin && (await store.answers.findLatest(learner.id, card));
     if (!twin || !latest || (await store.questionReports.listSetAside(learner.id)).has(twin.id)) return card;
-    const { scheduledQuestionIds } = await loadExposure({ learner }, { store, learning: { bank } }, now);
+    const { scheduledQuestionIds } = await getExposure();
     if (scheduledQuestionIds.has(card)) return twin.id;
     if (scheduledQuestionIds.has(twin.id)) return card;
     const { session, position = 0 } = latest;
@@ -181,10 +186,11 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
     now: number,
     random: () => number,
   ): Promise<string[]> => {
+    const getExposure = once(() => loadExposure({ learner }, { store, learning: { bank } }, now));
     const found = await Promise.all(
       cards.map(async (card) => {
         if (isGeneratedQuestionId(card)) return generators.createInstanceId(card, random);
-        if (!isDeepDiveId(card)) return chooseFromPair(learner, card, now);
+        if (!isDeepDiveId(card)) return chooseFromPair(learner, card, getExposure);
         const latest = await store.answers.findLatest(learner.id, card);
         return latest && `${card}#${latest.level}`;
       }),
@@ -288,7 +294,13 @@ export function createPracticeSessionService(dependencies: QuizDependencies): Pr
       } as const;
       return (
         card &&
-        openSession(learner, 'review', [await chooseFromPair(learner, card.question, now)], filter, now)
+        openSession(
+          learner,
+          'review',
+          await instantiateQuestions(learner, [card.question], now, createSeedStream(learner, now)),
+          filter,
+          now,
+        )
       );
     },
     async startDrill(learner, questions, now, filter = {}) {

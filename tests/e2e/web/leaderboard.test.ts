@@ -9,7 +9,7 @@ import { TestGroup } from '../../support/group/index.ts';
 import { answerPost, play } from '../../support/group/steps.ts';
 import { auditView, startWorkspace } from '../../support/web/workspace.ts';
 
-it('draws a week of seven posts as a table whose marks have names', async () => {
+it('draws a week of seven posts as a table whose marks have names, on its page and in the chat', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'quorum-board-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const DATABASE_URL = `file:${join(folder, 'quorum.db')}`;
@@ -47,4 +47,11 @@ it('draws a week of seven posts as a table whose marks have names', async () => 
     '25',
   ]);
   expect(await auditView(page, 'leaderboard-week')).toEqual([]);
+
+  await page.goto('/chat');
+  await page.locator('textarea').fill('/leaderboard week');
+  await page.keyboard.press('Enter');
+  const row = page.getByRole('row', { name: /^Ana shared an answer played (didn’t play ){5}25$/ });
+  await row.getByRole('rowheader').waitFor();
+  expect(await auditView(page, 'leaderboard-in-chat')).toEqual([]);
 });

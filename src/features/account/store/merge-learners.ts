@@ -14,8 +14,7 @@ import {
   type TableGroup,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
-import { markGroupQuestionsForRedraw } from '../../daily/store/discussions.ts';
+import { markLearnerPostsForRerender } from '../../daily/store/stale-messages.ts';
 import { mergeBugHuntSolutions } from '../../exercises/store/bug-hunt-solutions.ts';
 import { mergeWithinLimits, reducePoints } from '../../leaderboard/store/merge.ts';
 import { reviewTables } from '../../leaderboard/store/review-tables.ts';
@@ -63,7 +62,6 @@ export async function mergeLearners(
     if (learner.timezone === null && timezone !== null)
       await recomputeAnswerDates(tx, learner.id, (at) => toLocalDate(timezone, at));
     await markLearnerPostsForRerender(tx, learner.id);
-    await markGroupQuestionsForRedraw(tx, learner.id);
   }
 
   // A session or token from before the merge must not open the other account's history.

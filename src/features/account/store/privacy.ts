@@ -12,8 +12,8 @@ import {
   lockRowsForDelete,
   type TableGroup,
 } from '../../../infra/db/sql/index.ts';
-import { markLearnerPostsForRerender } from '../../daily/store/daily-answers.ts';
-import { markGroupQuestionsForRedraw, removeGroupQuestions } from '../../daily/store/discussions.ts';
+import { removeGroupQuestions } from '../../daily/store/discussions.ts';
+import { markLearnerPostsForRerender } from '../../daily/store/stale-messages.ts';
 import { holdExamWaitingPeriod } from '../../exam/store/exams.ts';
 import { exportLearnerData, selectLearnerUnansweredEvents } from './export.ts';
 import { deleteRepliesThatMayName } from './saved-replies.ts';
@@ -35,7 +35,6 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
         await updateLearner(tx, id, { hidden });
         if (hidden) await deleteRepliesThatMayName(tx, id, ['share']);
         await markLearnerPostsForRerender(tx, id);
-        await markGroupQuestionsForRedraw(tx, id);
       }),
     /** Returns every row stored about the learner, grouped by table. */
     exportData: (id: number): Promise<Readonly<Record<string, readonly object[]>>> =>
@@ -53,7 +52,6 @@ export function createPrivacyRepository(database: Database, allTables: TableGrou
       database.transaction(async (tx) => {
         await lockRowsForDelete(tx, learners.id, [id]);
         await markLearnerPostsForRerender(tx, id);
-        await markGroupQuestionsForRedraw(tx, id);
         await removeGroupQuestions(tx, 'learner', id);
         for (const { key } of await selectLearnerUnansweredEvents(tx, id))
           if (key !== requestEventKey) await tx.delete(inbox).where(eq(inbox.key, key));

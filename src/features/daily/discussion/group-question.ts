@@ -8,8 +8,6 @@ import type { GroupQuestion } from '../store/discussions.ts';
 import { type Discussion, loadDiscussion } from './discussion.ts';
 import { createReadButton, createSayButton } from './present.ts';
 
-/** These attempts span about a day. */
-const MAX_ATTEMPTS = 54;
 /** The rest wait for the next minute, so that they can't hold up its daily questions. */
 const MAX_QUESTIONS_PER_TICK = 20;
 
@@ -63,7 +61,6 @@ export function drawGroupQuestion(
     { now },
     {
       attemptCount,
-      maxAttempts: MAX_ATTEMPTS,
       claim: (until) => store.discussions.claimQuestion(id, now(), until),
       send: (claimed) => sendMessage(claimed, services),
       postpone: store.discussions.releaseQuestion,

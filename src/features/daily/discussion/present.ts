@@ -3,6 +3,7 @@
 import { formatCountWithNoun, truncateAtWord } from '@quorum/util';
 import { chunk, compact } from 'es-toolkit';
 import { cacheFormText } from '../../../bot/form-drafts.ts';
+import { getLocalDate } from '../../../bot/learner-days.ts';
 import { createContinueButton } from '../../../bot/links.ts';
 import { disambiguateNames, escapeDisplayName } from '../../../chat/display-names.ts';
 import {
@@ -16,10 +17,11 @@ import {
 import type { Question } from '../../../content/questions/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { buildComparisonBlocks, escapeMemberText, SAY_IT_LABEL } from '../../practice/index.ts';
-import { dailyActions } from '../actions.ts';
+import { createAskGroupButton, dailyActions } from '../actions.ts';
 import { assertNotOpenAgain } from '../post-content.ts';
 import { buildOwnAnswerButton } from '../present.ts';
 import type { DailyContext } from '../services.ts';
+import { isStopped } from '../setup/settings.ts';
 import type { DailyPost } from '../store/daily-posts.ts';
 import type { DiscussionKey } from '../store/discussions.ts';
 import { type Discussion, loadAccess, loadDiscussion } from './discussion.ts';
@@ -53,6 +55,17 @@ export async function offerFollowUp(
   return (await store.discussions.findAnswer(key, learner.id))
     ? { ...createReadButton(key), style: 'primary' }
     : createSayButton(key, question);
+}
+
+/** The week's first message soon scrolls away, so a member who has written is offered its button, if they could use it. */
+async function offerAskGroup(
+  post: DailyPost,
+  { store, learner, now }: DailyContext,
+): Promise<Button | undefined> {
+  const schedule = await store.schedules.get(post.schedule);
+  if (!schedule || isStopped(schedule) || learner.hidden) return undefined;
+  const isTaken = await store.discussions.hasQuestion(schedule.id, getLocalDate(schedule.timezone, now()));
+  return isTaken ? undefined : createAskGroupButton(schedule.id);
 }
 
 /**
@@ -124,6 +137,7 @@ export async function buildDiscussionBlocks(
         label: 'Edit mine',
       },
     ownAnswer && { action: dailyActions['delete-answer'].id({ kind, id }), label: 'Delete mine' },
+    post && isOpen && ownAnswer && (await offerAskGroup(post, context)),
     kind === 'group' &&
       (isAsker || isOrganizer) && {
         action: dailyActions.withdraw.id({ kind, id }),

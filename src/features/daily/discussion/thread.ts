@@ -1,17 +1,7 @@
 /** The thread under a post. It waits until the post closes, because a preview of its messages could give away the key. */
 
 import { listUserIds } from '../../../bot/access.ts';
-import type { Outbox, PostedMessage } from '../../../chat/adapter.ts';
-import {
-  buttons,
-  type ChannelRef,
-  type MessageBlock,
-  type NamedUser,
-  type Reply,
-  type ReplyThread,
-  text,
-} from '../../../chat/index.ts';
-import { postOnce } from '../../../chat/post-once.ts';
+import { buttons, type MessageBlock, type NamedUser, type ReplyThread, text } from '../../../chat/index.ts';
 import { getWorkspaceScope } from '../../../infra/db/index.ts';
 import { takeCurrentMembers } from '../../leaderboard/index.ts';
 import { hasGroup } from '../group.ts';
@@ -62,26 +52,4 @@ export async function planThread(
   // A mention adds the writers to the thread. A lone writer has nothing new to read.
   if (writers.length > 1 && users.length > 0) firstMessage.unshift({ kind: 'mention', users });
   return { title, firstMessage };
-}
-
-/** The first message is posted separately, so that a retry can find it and so that it never lands in the channel itself. */
-export async function editAndOpenThread(
-  post: DailyPost,
-  { title, firstMessage: blocks }: ReplyThread,
-  posted: PostedMessage,
-  closed: Reply,
-  outbox: Outbox,
-): Promise<void> {
-  let threadRef: ChannelRef | undefined;
-  const onOpened = async (opened: ChannelRef) => {
-    threadRef = opened;
-  };
-  await outbox.edit(posted, { ...closed, thread: { title, firstMessage: [], onOpened } });
-  if (threadRef)
-    await postOnce(
-      outbox,
-      threadRef,
-      { blocks, dedupeKey: `t${post.day}-${post.id}` },
-      post.attemptCount > 0,
-    );
 }

@@ -11,7 +11,6 @@ import {
   isNotNull,
   isNull,
   lte,
-  not,
   or,
   sql,
 } from 'drizzle-orm';
@@ -30,10 +29,14 @@ import {
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
-import { type AnswerSplit, dailyAnswerTables, dailyPostTables } from '../../season/store/post-tables.ts';
+import {
+  type AnswerSplit,
+  dailyAnswerTables,
+  dailyPostTables,
+  IS_PLAYABLE_POST,
+} from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
-import { NAMING_KINDS } from './announcements.ts';
-import { IS_PLAYABLE_POST } from './schedules.ts';
+import { REFRESH_DUE } from './stale-messages.ts';
 
 export interface DailyAnswer {
   readonly postId: number;
@@ -43,45 +46,6 @@ export interface DailyAnswer {
   /** The date in the learner's own time zone. */
   readonly day: string;
   readonly session?: number;
-}
-
-/** The value moves back by a millisecond with every change, so that an edit that is under way doesn't clear it. */
-export const REFRESH_DUE = { refreshAt: sql`coalesce("refreshAt", at) - 1` };
-
-export const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules."workspaceId"`;
-
-/** Marks every post and announcement that may name or count the learner to be rendered again. */
-export async function markLearnerPostsForRerender(tx: Transaction, learner: number): Promise<void> {
-  const { dailyPosts, announcements } = dailyPostTables(tx);
-  const { dailyAnswers } = dailyAnswerTables(tx);
-  const answeredPosts = tx
-    .select({ id: dailyAnswers.postId })
-    .from(dailyAnswers)
-    .where(eq(dailyAnswers.learner, learner));
-  // A board covers its whole workspace. In version 4.0, open posts and a season's ending named its leaders too.
-  const isInLearnersGroup = sql`schedule in (
-    select id from schedules where kind = 'channel' and ${SCHEDULE_SCOPE} in (
-      select scope from reviews where learner = ${learner}
-      union select ${SCHEDULE_SCOPE} from daily_answers
-        join daily_posts played on played.id = daily_answers."postId"
-        join schedules on schedules.id = played.schedule
-        where daily_answers.learner = ${learner}))`;
-  await tx
-    .update(announcements)
-    .set(REFRESH_DUE)
-    .where(and(isInLearnersGroup, inArray(announcements.kind, NAMING_KINDS)));
-  for (const condition of [
-    inArray(dailyPosts.id, answeredPosts),
-    and(isInLearnersGroup, not(IS_PLAYABLE_POST)),
-  ])
-    await tx
-      .update(dailyPosts)
-      .set({ revealedAt: null })
-      .where(and(isNotNull(dailyPosts.revealedAt), condition));
-  await tx
-    .update(dailyPosts)
-    .set(REFRESH_DUE)
-    .where(and(isInLearnersGroup, isNull(dailyPosts.revealedAt), isNull(dailyPosts.dropReason)));
 }
 
 export type DailyAnswerRepository = ReturnType<typeof createDailyAnswerRepository>;

@@ -20,10 +20,10 @@ import {
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonPost } from '../../season/index.ts';
-import { type AnswerSplit, dailyPostTables } from '../../season/store/post-tables.ts';
+import { type AnswerSplit, dailyPostTables, IS_PLAYABLE_POST } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { recordSeasonPost } from '../../season/store/seasons.ts';
-import { IS_PLAYABLE_POST, type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
+import { type QuestionUsage, setScheduleDueTimes } from './schedules.ts';
 
 export interface NewDailyPost {
   readonly schedule: number;
@@ -59,7 +59,7 @@ export interface DailyPost extends Omit<NewDailyPost, 'usageId'> {
   readonly split?: AnswerSplit;
 }
 
-/** It is false only for the post with which version 4.0 ended a season. */
+/** Applies `IS_PLAYABLE_POST` to a post that is already loaded. */
 export const isPlayable = ({ season, question, puzzle }: DailyPost): boolean =>
   !season?.ending || (question ?? puzzle) !== undefined;
 

@@ -22,14 +22,15 @@ import {
   equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
+  hasRows,
   placeholderFor,
   prepareQuery,
   type RowOf,
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import { dailyPostTables, discussionTables } from '../../season/store/post-tables.ts';
-import { scheduleTables } from '../../season/store/schedule-tables.ts';
-import { REFRESH_DUE, SCHEDULE_SCOPE } from './daily-answers.ts';
+import { SCHEDULE_SCOPE, scheduleTables } from '../../season/store/schedule-tables.ts';
+import { REDRAW_DUE, REFRESH_DUE } from './stale-messages.ts';
 
 /** Identifies what answers belong to: the follow-up of one post, or a member's question to the group. */
 export interface DiscussionKey {
@@ -38,22 +39,6 @@ export interface DiscussionKey {
 }
 
 export type GroupQuestion = RowOf<typeof discussionTables, 'groupQuestions'>;
-
-/** An attempt that is under way keeps its claim, and learns from the altered time that it must be repeated. */
-const REDRAW_DUE = { dueAt: sql`case when "attemptCount" > 0 then "dueAt" - 1 else at end` };
-
-/** Marks the questions that the learner asked or answered to be drawn again. */
-export async function markGroupQuestionsForRedraw(tx: Transaction, learner: number): Promise<void> {
-  const { groupQuestions, writtenAnswers } = discussionTables(tx);
-  const answered = tx
-    .select({ id: writtenAnswers.groupQuestionId })
-    .from(writtenAnswers)
-    .where(eq(writtenAnswers.learner, learner));
-  await tx
-    .update(groupQuestions)
-    .set(REDRAW_DUE)
-    .where(or(eq(groupQuestions.learner, learner), inArray(groupQuestions.id, answered)));
-}
 
 /** Deletes the text and the answers of one question, or of all that a learner asked. */
 export async function removeGroupQuestions(
@@ -205,6 +190,16 @@ export function createDiscussionRepository(database: Database) {
       }));
     },
 
+    /** Returns whether a member has asked a question on a local date, even if it has since been removed. */
+    hasQuestion: (schedule: number, day: string): Promise<boolean> =>
+      database.read((db) =>
+        hasRows(
+          db
+            .select({ id: questions.id })
+            .from(questions)
+            .where(and(eq(questions.schedule, schedule), eq(questions.day, day))),
+        ),
+      ),
     /** Returns the day's question, which is this one unless the channel already had one. */
     addQuestion: (question: {
       schedule: number;

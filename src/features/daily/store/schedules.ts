@@ -26,6 +26,7 @@ import {
   type Transaction,
 } from '../../../infra/db/sql/index.ts';
 import type { SeasonChoice } from '../../season/index.ts';
+import { IS_PLAYABLE_POST } from '../../season/store/post-tables.ts';
 import {
   type DailyContent,
   type DailyQuestionOrReminderKind,
@@ -119,9 +120,6 @@ export async function setScheduleDueTimes(
 }
 
 const NOT_AUTO_PAUSED = { autoPausedAt: null, pauseNoticeDueAt: null, pauseNoticeAttemptCount: null };
-
-/** Matches every row of `daily_posts` but a season's ending, which nobody can play. */
-export const IS_PLAYABLE_POST = sql`(daily_posts.season is null or coalesce(daily_posts.question, daily_posts.puzzle) is not null)`;
 
 const matchLatestPost = (id: number) =>
   sql`schedule = ${id} and day = (select max(day) from daily_posts where schedule = ${id} and ${IS_PLAYABLE_POST})`;

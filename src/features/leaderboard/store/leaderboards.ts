@@ -1,24 +1,16 @@
 /** Sums the points in the answer log, and reads who took part in a workspace's posts. */
 
-import {
-  and,
-  countDistinct,
-  desc,
-  eq,
-  exists,
-  gte,
-  inArray,
-  isNotNull,
-  isNull,
-  lt,
-  or,
-  sql,
-} from 'drizzle-orm';
+import { and, countDistinct, desc, eq, exists, gte, inArray, isNotNull, isNull, lt, sql } from 'drizzle-orm';
 import { takeWhile } from 'es-toolkit';
 import { learnerTables, selectNameInWorkspace } from '../../../infra/db/repositories/learners.ts';
 import { parseWorkspaceScope } from '../../../infra/db/scope.ts';
 import { type Database, fetchFirstRowOrThrow } from '../../../infra/db/sql/index.ts';
-import { dailyAnswerTables, dailyPostTables, discussionTables } from '../../season/store/post-tables.ts';
+import {
+  dailyAnswerTables,
+  dailyPostTables,
+  discussionTables,
+  IS_PLAYABLE_POST,
+} from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import { reviewTables } from './review-tables.ts';
 
@@ -73,14 +65,14 @@ export function createLeaderboardRepository(database: Database) {
       channel === undefined ? undefined : eq(reviews.channel, channel),
     );
 
-  function isPlayablePost({ scope, from = 0, to = Number.MAX_SAFE_INTEGER }: Omit<Board, 'channel'>) {
+  function isPostOnBoard({ scope, from = 0, to = Number.MAX_SAFE_INTEGER }: Omit<Board, 'channel'>) {
     const { platform, workspaceId } = parseWorkspaceScope(scope);
     return and(
       eq(schedules.platform, platform),
       eq(schedules.workspaceId, workspaceId),
       eq(schedules.kind, 'channel'),
       isNotNull(dailyPosts.messageId),
-      or(isNotNull(dailyPosts.question), isNotNull(dailyPosts.puzzle)),
+      IS_PLAYABLE_POST,
       gte(dailyPosts.at, from),
       lt(dailyPosts.at, to),
     );
@@ -93,7 +85,7 @@ export function createLeaderboardRepository(database: Database) {
         .select({ id: dailyPosts.id, at: dailyPosts.at, channelRef: schedules.channelRef })
         .from(dailyPosts)
         .innerJoin(schedules, isPostsSchedule)
-        .where(isPlayablePost(board))
+        .where(isPostOnBoard(board))
         .orderBy(dailyPosts.at),
     );
     return posts.filter(
@@ -191,7 +183,7 @@ export function createLeaderboardRepository(database: Database) {
           .select({ playedCount: sql`count(*) filter (where ${exists(players)})`.mapWith(Number) })
           .from(dailyPosts)
           .innerJoin(schedules, isPostsSchedule)
-          .where(isPlayablePost({ scope, to }))
+          .where(isPostOnBoard({ scope, to }))
           .groupBy(dailyPosts.day)
           .orderBy(desc(dailyPosts.day));
         return takeWhile(days, ({ playedCount }) => playedCount > 0).length;

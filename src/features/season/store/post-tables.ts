@@ -14,6 +14,9 @@ export interface AnswerSplit {
   readonly wrongByOption: Readonly<Record<string, number>>;
 }
 
+/** Matches every row of `daily_posts` but the one with which version 4.0 ended a season, which nobody can play. */
+export const IS_PLAYABLE_POST = sql`(daily_posts.season is null or coalesce(daily_posts.question, daily_posts.puzzle) is not null)`;
+
 export const dailyPostTables = defineTables((schema) => {
   const { table, id, integer, text, json, index, uniqueIndex } = schema;
   const { schedules } = scheduleTables(schema);

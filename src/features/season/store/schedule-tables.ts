@@ -1,5 +1,6 @@
 /** The tables of schedules. `daily/` writes them, and they are defined here so that a season can read its calendar. */
 
+import { sql } from 'drizzle-orm';
 import type { ChannelRef, ChatUser } from '../../../chat/index.ts';
 import { defineLearnerForeignKey, learnerTables } from '../../../infra/db/repositories/learners.ts';
 import { defineTables } from '../../../infra/db/sql/index.ts';
@@ -12,6 +13,9 @@ export type DailyQuestionOrReminderKind = 'channel' | 'personal' | 'reminder';
 
 export const DAILY_CONTENTS = ['season', 'questions', 'puzzles', 'alternate'] as const;
 export type DailyContent = (typeof DAILY_CONTENTS)[number];
+
+/** The workspace of a row of `schedules`, in the format of `getWorkspaceScope`. */
+export const SCHEDULE_SCOPE = sql`schedules.platform || ':' || schedules."workspaceId"`;
 
 export const scheduleTables = defineTables((schema) => {
   const { table, id, integer, text, json, boolean, primaryKey, index, uniqueIndex } = schema;

@@ -141,7 +141,7 @@ describe('the second unit’s opening', () => {
 
   it.each([
     ['stays ahead of the question if it fails once', KINDS.opening, 1, 'opening Q'],
-    ['gives way to the question if it keeps failing', KINDS.opening, 99, 'Q'],
+    ['is skipped if it keeps failing', KINDS.opening, 99, 'Q'],
     ['is not repeated when the question is retried', KINDS.Q, 1, 'opening Q'],
   ])('%s', async (_title, pattern, count, expected) => {
     refuse(pattern, count);

@@ -213,6 +213,16 @@ describe('a member’s question', () => {
     expect(await exportData(ben)).not.toMatch(/"(reviews|cards)"/);
   });
 
+  it('is offered under a written answer, to a visible member, until someone has asked that day', async () => {
+    await olga.run('/settings public=off');
+    expect(await write(olga, 'Wait.')).not.toContain('[Ask the group]');
+    expect(await write(ana, 'Fail over.')).toContain('[Ask the group]');
+    await ask(ana);
+    expect(await play(ana, '/daily', READ)).not.toContain('[Ask the group]');
+    await group.advance({ hours: 14 });
+    expect(await play(ana, '/daily', READ)).toContain('[Ask the group]');
+  });
+
   it('is the channel’s only one that day, and needs words and a visible author', async () => {
     await expect(ask(ana, ' ')).rejects.toThrow('Write a question');
     await expect(ask(ana, '\u2060 \u3164\u2800')).rejects.toThrow('Write a question');

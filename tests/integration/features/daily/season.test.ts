@@ -356,7 +356,7 @@ describe('the ending', { tags: 'slow' }, () => {
   });
 
   it('names the season’s winners once, and drops one who hides or is erased', async () => {
-    await passDays(2, ana, ben, cem);
+    await passDays(2, ana, ben, cem, group.join('Dev'));
     await passDays(5, ana);
     // The last question is open until Monday's post, but Monday's practice is too late.
     await group.advance({ hours: 22 });
@@ -367,7 +367,7 @@ describe('the ending', { tags: 'slow' }, () => {
     group.errors.length = 0;
     await group.advance({ minutes: 5 });
     expect(readOpenings().slice(1)).toEqual([
-      expect.stringContaining('Ana (100 points) · Ben (60) · Cem (40)'),
+      expect.stringContaining('Ana (100 points) · Ben (60) · Cem, Dev (40 each)'),
     ]);
     expect(readOpenings()[1]!.match(/(?<=\[).*?(?=])/g)).toEqual([
       'Interview each other',

@@ -67,3 +67,12 @@ it('tells the old channel once where the season went', async () => {
     ana.messages.map(({ blocks }) => toPlainText(blocks)).filter((text) => text.includes('has moved')),
   ).toEqual([expect.stringContaining('study')]);
 });
+
+it('brings the season back to the channel in which it is restarted', async () => {
+  await mia.press('Next unit or restart');
+  await play(mia.visit({ channel: 'study' }), '/daily post at=09:00', 'Move the season here');
+  await play(mia, 'Restart the season', 'Restart from unit 1');
+  await group.advance({ days: 1 });
+  expect(ana.read().at(-2)).toContain('Unit 1 of');
+  expect(ana.visit({ channel: 'study' }).read().at(-1)).toContain('has moved');
+});

@@ -142,6 +142,24 @@ describe.each(['SQLite', 'Postgres'])('a 4.0 database on %s', (engine) => {
     });
   });
 
+  it('carries out a pending restart in place of an ending that was never sent', async () => {
+    const { url } = await createUsedDatabase(engine, 'played');
+    const at = Date.parse('2026-12-21');
+    const season = { unitId: 'consensus', number: 12, slot: 0, ending: { from: 0, to: at } };
+    await query(
+      url,
+      `update seasons set "endedAt" = ${at}`,
+      `update schedules set "seasonChoice" = '{}' where id = 1`,
+      `insert into daily_posts (schedule, day, at, "leaseExpiresAt", season) values (1, '2026-12-22', ${at}, 0, '${JSON.stringify(season)}')`,
+    );
+    const store = await openStore(url);
+    const { services } = await TestGroup.open({ store, platform: 'slack', startsAt: '2026-12-22T08:59Z' });
+    expect((await prepareDailyPost((await store.schedules.get(1))!, services, true)).post).toMatchObject({
+      day: '2026-12-22',
+      season: { number: 1, isFirst: true, usesTwins: true },
+    });
+  });
+
   it('goes ahead with a running interview and a booking, on the cards that they had', async () => {
     const store = await openStore((await createUsedDatabase(engine, 'played')).url);
     const group = await TestGroup.open({ store, platform: 'slack', startsAt: played.stoppedAt });
