@@ -6,12 +6,17 @@ import { formatIsoDate, getIsoWeekday, localTimeToEpochMs, toLocalTimeMs } from 
 export const getLocalDate = (timezone: string | undefined, at: number): string =>
   formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at));
 
+export type ZonedLearner = Pick<Learner, 'timezone' | 'preferences'>;
+
+/** Returns the learner's own IANA time zone, or else their group's, or else UTC. */
+export const getLearnerTimezone = ({ timezone, preferences }: ZonedLearner): string =>
+  timezone ?? preferences?.groupTimezone ?? 'UTC';
+
 /** Returns the learner's date, which rolls over at their chosen time or else at midnight. */
-export const getLearnerStudyDate = (
-  { timezone, preferences }: Pick<Learner, 'timezone' | 'preferences'>,
-  at: number,
-): string =>
-  formatIsoDate(toLocalTimeMs(timezone ?? 'UTC', at) - (preferences?.dayEndMinute ?? 0) * MINUTE_MS);
+export const getLearnerStudyDate = (learner: ZonedLearner, at: number): string =>
+  formatIsoDate(
+    toLocalTimeMs(getLearnerTimezone(learner), at) - (learner.preferences?.dayEndMinute ?? 0) * MINUTE_MS,
+  );
 
 /** Whether a date is a rest day or holiday under the settings that were in effect on that date. */
 export function isRestDay(rests: readonly StudyDaysOffSchedule[] | undefined, day: string): boolean {

@@ -60,14 +60,14 @@ const MAX_SELECT_OPTIONS = 25;
 
 /**
  * Asks the user for their local time. The select triggers `action` with the matching time zone as its value.
- * @param groupZone The IANA time zone of the user's group, which is offered first. It is never saved as theirs, because
- *   members can live anywhere.
+ * Their group's time is offered first.
  */
 export function buildTimezonePrompt(
+  learner: Pick<Learner, 'preferences'>,
   now: number,
   action = crossFeatureActions.settings.hour.id(),
-  groupZone?: string,
 ): MessageBlock[] {
+  const groupZone = learner.preferences?.groupTimezone;
   const offeredZones = new Set<string>([...(groupZone ? [groupZone] : []), ...COMMON_TIME_ZONES]);
   const zonesByLocalTime = Map.groupBy(offeredZones, (zone) => toLocalTimeMs(zone, now));
   const options = [...zonesByLocalTime]

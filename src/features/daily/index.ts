@@ -19,7 +19,7 @@
 
 export { SET_UP_BUTTON } from './actions.ts';
 export { buildResumeButton } from './auto-pause.ts';
-export { findGroupTimezone } from './own-group.ts';
+export { followGroupTimezone } from './own-group.ts';
 export {
   movePersonalScheduleToZone,
   type PersonalScheduleKind,

@@ -1,12 +1,12 @@
 /** Finds the group that a member studies with, even from a direct message, which on Discord belongs to no server. */
 
 import type { RequestContext } from '../../bot/command.ts';
-import { getWorkspaceScope, type WorkspaceIdentity } from '../../infra/db/index.ts';
+import { getWorkspaceScope, type Learner, type WorkspaceIdentity } from '../../infra/db/index.ts';
 import type { DailyStore } from './services.ts';
 
 /** The sender of a request, or the owner of a personal schedule. */
 export type GroupMember = Pick<RequestContext, 'learner' | 'user' | 'channelRef'>;
-export type OwnGroupStore = Pick<DailyStore, 'schedules' | 'seasons' | 'answers'>;
+export type OwnGroupStore = Pick<DailyStore, 'schedules' | 'seasons' | 'answers' | 'learners'>;
 
 /** Returns the first of these that has a daily post: the account's workspace, the one that gets its points, and their season's. */
 export async function findOwnGroup(
@@ -21,11 +21,16 @@ export async function findOwnGroup(
   return (await store.seasons.listByLearner(learner.id))[0]?.channelRef;
 }
 
-/** Returns the IANA time zone of the member's group, if they have a group. */
-export async function findGroupTimezone(
-  member: GroupMember,
-  store: OwnGroupStore,
-): Promise<string | undefined> {
-  const workspace = await findOwnGroup(member, store);
-  return workspace && (await store.seasons.getGroup(getWorkspaceScope(workspace))).timezone;
+/**
+ * Saves the group's time zone for a member who has none, and returns the updated learner. It is kept apart from a zone
+ * of their own, so that they are still asked for one, and so that their streak doesn't depend on a guess.
+ */
+export async function followGroupTimezone(member: GroupMember, store: OwnGroupStore): Promise<Learner> {
+  const { learner } = member;
+  const workspace = learner.timezone === undefined && (await findOwnGroup(member, store));
+  if (!workspace) return learner;
+  const { timezone: groupTimezone } = await store.seasons.getGroup(getWorkspaceScope(workspace));
+  if (groupTimezone !== learner.preferences?.groupTimezone)
+    await store.learners.updatePreferences(learner.id, { groupTimezone });
+  return { ...learner, preferences: { ...learner.preferences, groupTimezone } };
 }

@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { pick } from 'es-toolkit';
-import { getLocalDate } from '../../bot/learner-days.ts';
+import { getLearnerTimezone, getLocalDate } from '../../bot/learner-days.ts';
 import { crossFeatureActions } from '../../bot/links.ts';
 import type { Outbox } from '../../chat/adapter.ts';
 import { isGuest } from '../../chat/guest-sessions.ts';
@@ -19,7 +19,7 @@ import {
 import type { Learner } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { ALL_DAYS_OF_WEEK, formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
-import { findGroupTimezone, type OwnGroupStore } from './own-group.ts';
+import { followGroupTimezone, type OwnGroupStore } from './own-group.ts';
 import { computeNextDueTime } from './post.ts';
 import type { DailyStore } from './services.ts';
 import type { DailySchedule, ScheduleSettings } from './store/schedules.ts';
@@ -88,9 +88,7 @@ export async function preparePersonalSchedule(
   const timezone =
     options.timezone ??
     chosenZone ??
-    learner.timezone ??
-    (await findGroupTimezone({ ...recipient, learner }, store)) ??
-    'UTC';
+    getLearnerTimezone(await followGroupTimezone({ ...recipient, learner }, store));
   const greeting = {
     blocks: [
       text(`I’ll send your ${KIND_LABELS[kind]} here at ${formatTimeOfDay(minuteOfDay)} (${timezone}).`),

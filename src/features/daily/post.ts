@@ -14,7 +14,7 @@ import { type LearningService, renderQuizItem } from '../practice/index.ts';
 import { sendAnnouncements } from './announce.ts';
 import { reportBlockedChannel, stopIfChannelIsGone } from './blocked-channel.ts';
 import { gradeLeftoverAnswers } from './grading.ts';
-import { findGroupTimezone } from './own-group.ts';
+import { followGroupTimezone } from './own-group.ts';
 import { pickQuestion } from './pick.ts';
 import { buildOpenPost, getPostedQuestion } from './post-content.ts';
 import { getPostDedupeKey } from './present.ts';
@@ -137,8 +137,8 @@ async function moveReminderToOwnerZone(
   if (schedule.kind !== 'reminder' || schedule.owner === undefined) return schedule;
   const { user, channelRef } = schedule;
   const learner = await store.learners.get(schedule.owner);
-  const timezone =
-    learner?.timezone ?? (learner && user && (await findGroupTimezone({ learner, user, channelRef }, store)));
+  const owner = learner && user ? await followGroupTimezone({ learner, user, channelRef }, store) : learner;
+  const timezone = owner?.timezone ?? owner?.preferences?.groupTimezone;
   if (timezone === undefined || timezone === schedule.timezone) return schedule;
   await store.schedules.setTimezone(schedule.id, timezone);
   return { ...schedule, timezone };
@@ -242,10 +242,7 @@ async function buildPostContent(
   if (isQuietHoursInTimezone(schedule.timezone, now()) && now() > post.at + DAILY_POST_LEASE_MS)
     return 'it was delayed into quiet hours';
   // A plan's days end when the learner's study day does, which can be after midnight.
-  const day =
-    kind === 'reminder'
-      ? getLearnerStudyDate({ ...learner, timezone: schedule.timezone }, post.at)
-      : post.day;
+  const day = kind === 'reminder' ? getLearnerStudyDate(learner, post.at) : post.day;
   if (isRestDay(learner.preferences?.daysOffSchedules, day)) return 'it is a rest day';
   if (kind === 'reminder') return buildReminder(learner, schedule, post.day, services);
   const item = post.session === undefined ? undefined : await learning.findItem(post.session, 0, now());

@@ -2,7 +2,13 @@
 
 import { getUnitSeconds, SECONDS_PER_DAY, stripMarkdown } from '@quorum/util';
 import { UserError } from '../../bot/command.ts';
-import { getLearnerStudyDate, getLocalDate, getStudyDayStart } from '../../bot/learner-days.ts';
+import {
+  getLearnerStudyDate,
+  getLearnerTimezone,
+  getLocalDate,
+  getStudyDayStart,
+  type ZonedLearner,
+} from '../../bot/learner-days.ts';
 import { INTERVIEW_LEVELS } from '../../content/problems/index.ts';
 import type { Learner, LearnerRepository, StudyGoal, TransactionalStore } from '../../infra/db/index.ts';
 import { addDays, countDaysBetween } from '../../lib/time/index.ts';
@@ -78,7 +84,7 @@ export async function saveStudyGoal(
     );
     await store.learners.setStudyPlan(learner.id, { interviewDate });
     if (interviewDate !== null)
-      await store.cards.capDueDates(learner.id, getStudyDayStart(learner.timezone, interviewDate));
+      await store.cards.capDueDates(learner.id, getStudyDayStart(getLearnerTimezone(learner), interviewDate));
   });
 }
 
@@ -89,8 +95,8 @@ export async function saveStudyGoal(
  * @returns The date as `YYYY-MM-DD`.
  * @throws UserError unless the date is valid, after today and within a year.
  */
-export function parseInterviewDate(input: string, learner: Pick<Learner, 'timezone'>, now: number): string {
-  const today = getLocalDate(learner.timezone, now);
+export function parseInterviewDate(input: string, learner: ZonedLearner, now: number): string {
+  const today = getLocalDate(getLearnerTimezone(learner), now);
   const words = input.trim().toLowerCase();
   const parsed = parseIsoDate(parseRelativeDate(words, today) ?? parseMonthAndDay(words, today) ?? words);
   if (typeof parsed === 'string')

@@ -116,12 +116,7 @@ const buildSkipMenu = (tasks: readonly StudyTask[]) =>
 export const buildRestoreMenu = (skippedTasks: readonly StudyTask[]): MessageBlock[] =>
   buildMenu(planActions.restore.id(), 'Bring back a skipped task', skippedTasks.map(toChoice));
 
-export function buildTodayBlocks(
-  plan: StudyPlan,
-  learner: Learner,
-  now: number,
-  groupTimezone?: string,
-): MessageBlock[] {
+export function buildTodayBlocks(plan: StudyPlan, learner: Learner, now: number): MessageBlock[] {
   const { goal, days, completedToday, openToday } = plan;
   const [next] = openToday;
   const upcoming = days.slice(1).find(({ tasks }) => tasks.length > 0);
@@ -186,7 +181,7 @@ export function buildTodayBlocks(
       createEditButton(plan),
     ),
     footnote(`${describeGoal(goal)}. Tasks are checked off when you do them, wherever you start them.`),
-    ...(learner.timezone === undefined ? buildTimezonePrompt(now, planActions.zone.id(), groupTimezone) : []),
+    ...(learner.timezone === undefined ? buildTimezonePrompt(learner, now, planActions.zone.id()) : []),
   ];
 }
 

@@ -130,7 +130,7 @@ async function buildSetupOffers(
   if (offeredInSession === undefined)
     await store.learners.updatePreferences(learner.id, { planOfferedSessionId: id });
   else if (offeredInSession !== id) return [];
-  const zoneBlocks = learner.timezone === undefined ? buildTimezonePrompt(now()) : [];
+  const zoneBlocks = learner.timezone === undefined ? buildTimezonePrompt(learner, now()) : [];
   if (learner.interviewDate) return zoneBlocks;
   return [
     text('I can plan each day until your interview and send you a daily reminder.'),

@@ -2,7 +2,14 @@
 
 import { and, eq, isNotNull, isNull, lte, sql } from 'drizzle-orm';
 import type { Platform } from '../../../chat/index.ts';
-import { type Database, fetchFirstRow, hasRows, type RowOf } from '../../../infra/db/sql/index.ts';
+import {
+  type Database,
+  fetchFirstRow,
+  hasRows,
+  placeholderFor,
+  prepareQuery,
+  type RowOf,
+} from '../../../infra/db/sql/index.ts';
 import { dailyPostTables } from '../../season/store/post-tables.ts';
 import { scheduleTables } from '../../season/store/schedule-tables.ts';
 import type { DailyPost } from './daily-posts.ts';
@@ -18,6 +25,21 @@ export type AnnouncementRepository = ReturnType<typeof createAnnouncementReposit
 export function createAnnouncementRepository(database: Database) {
   const { schedules } = scheduleTables(database);
   const { announcements } = dailyPostTables(database);
+
+  const ownPlatform = sql`(select ${schedules.platform} from ${schedules} where ${schedules.id} = ${announcements.schedule})`;
+  const selectDue = prepareQuery((db) =>
+    db
+      .select()
+      .from(announcements)
+      .where(
+        and(
+          lte(announcements.refreshAt, placeholderFor(announcements.refreshAt, 'now')),
+          eq(ownPlatform, placeholderFor(schedules.platform)),
+        ),
+      )
+      .orderBy(announcements.refreshAt)
+      .limit(sql.placeholder('limit')),
+  );
 
   return {
     /**
@@ -66,17 +88,8 @@ export function createAnnouncementRepository(database: Database) {
         ),
       ),
     /** Returns a platform's announcements that are out of date or unconfirmed, most overdue first. */
-    listDueToRefresh(platform: Platform, now: number, limit: number): Promise<readonly Announcement[]> {
-      const ownPlatform = sql`(select ${schedules.platform} from ${schedules} where ${schedules.id} = ${announcements.schedule})`;
-      return database.read((db) =>
-        db
-          .select()
-          .from(announcements)
-          .where(and(lte(announcements.refreshAt, now), eq(ownPlatform, platform)))
-          .orderBy(announcements.refreshAt)
-          .limit(limit),
-      );
-    },
+    listDueToRefresh: (platform: Platform, now: number, limit: number): Promise<readonly Announcement[]> =>
+      database.read((db) => selectDue(db, { platform, now, limit })),
     /** Marks an announcement as up to date, or as due again at `retryAt`, unless it has changed since it was read. */
     async finishRefresh({ id, refreshAt, attemptCount }: Announcement, retryAt?: number): Promise<void> {
       await database.write((db) =>

@@ -160,6 +160,14 @@ export function createExamRepository(database: Database) {
       return { ...attempt, ...changes };
     });
 
+  const selectUnfinished = prepareQuery((db) =>
+    db
+      .select()
+      .from(examAttempts)
+      .where(isNull(examAttempts.endedAt))
+      .orderBy(examAttempts.at, examAttempts.id),
+  );
+
   return {
     /**
      * Starts an attempt, with any extra time that the learner has been granted. If the learner has one that is
@@ -244,14 +252,7 @@ export function createExamRepository(database: Database) {
           .orderBy(desc(examAttempts.id))
           .limit(limit),
       ),
-    listUnfinished: (): Promise<readonly ExamAttempt[]> =>
-      database.read((db) =>
-        db
-          .select()
-          .from(examAttempts)
-          .where(isNull(examAttempts.endedAt))
-          .orderBy(examAttempts.at, examAttempts.id),
-      ),
+    listUnfinished: (): Promise<readonly ExamAttempt[]> => database.read(selectUnfinished),
     /**
      * Finds members of a workspace by learner id, or by name regardless of case. A member has answered a
      * question or started an exam there, or has an account that belongs to the workspace.

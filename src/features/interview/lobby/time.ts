@@ -52,7 +52,9 @@ export const showTimePrompt = (
   lockOpenLobby(lobbyId, context, async (lobby) => {
     await assertCanBook(lobby, context);
     if (timezone === undefined)
-      return privateReply(...buildTimezonePrompt(context.now(), lobbyActions['lobby-zone'].id({ lobbyId })));
+      return privateReply(
+        ...buildTimezonePrompt(context.learner, context.now(), lobbyActions['lobby-zone'].id({ lobbyId })),
+      );
     return privateReply(
       text(
         `Enter the time in your time zone (${formatTimezoneCity(timezone)}). Everyone else will see it in theirs.`,

@@ -12,6 +12,7 @@ import {
   fetchFirstRow,
   fetchFirstRowOrThrow,
   lockRows,
+  prepareQuery,
 } from '../../../infra/db/sql/index.ts';
 import type { BehavioralRoundState } from '../behavioral/round.ts';
 
@@ -77,8 +78,8 @@ export function createBehavioralRoundRepository(database: Database) {
   const { behavioralRounds: rounds, behavioralPartners: partners } = behavioralTables(database);
   const { learners } = learnerTables(database);
 
-  async function selectRounds(db: DatabaseConnection, condition: SQL | undefined, limit?: number) {
-    const query = db
+  const queryRounds = (db: DatabaseConnection, condition: SQL | undefined) =>
+    db
       .select({
         round: {
           id: rounds.id,
@@ -96,13 +97,21 @@ export function createBehavioralRoundRepository(database: Database) {
       .leftJoin(learners, eq(learners.id, partners.learner))
       .where(condition)
       .orderBy(desc(rounds.at), desc(rounds.id));
-    return (await (limit === undefined ? query : query.limit(limit))).map(
+  const toRounds = (rows: Awaited<ReturnType<typeof queryRounds>>) =>
+    rows.map(
       ({ round, learner, name, feedback }): BehavioralRound =>
         learner === null || name === null
           ? round
           : { ...round, [round.state.isSolo ? 'formerPartner' : 'partner']: { learner, name, feedback } },
     );
+
+  async function selectRounds(db: DatabaseConnection, condition: SQL | undefined, limit?: number) {
+    const query = queryRounds(db, condition);
+    return toRounds(await (limit === undefined ? query : query.limit(limit)));
   }
+
+  const isActive = gte(rounds.activeAt, 0);
+  const selectActive = prepareQuery((db) => queryRounds(db, isActive));
 
   const saveState = (db: DatabaseConnection, id: number, state: BehavioralRoundState) =>
     db.update(rounds).set(toStateColumns(state)).where(eq(rounds.id, id));
@@ -158,10 +167,9 @@ export function createBehavioralRoundRepository(database: Database) {
     /** Lists the rounds that have not been ended, or only one candidate's. */
     listActive: (learner?: number): Promise<BehavioralRound[]> =>
       database.read((db) =>
-        selectRounds(
-          db,
-          and(gte(rounds.activeAt, 0), learner === undefined ? undefined : eq(rounds.learner, learner)),
-        ),
+        learner === undefined
+          ? selectActive(db).then(toRounds)
+          : selectRounds(db, and(isActive, eq(rounds.learner, learner))),
       ),
     /** Lists other people's rounds in which the learner is or was the partner, and has given no feedback. */
     listWithoutFeedback: (learner: number): Promise<BehavioralRound[]> =>

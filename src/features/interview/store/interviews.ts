@@ -21,6 +21,7 @@ import {
   lockRows,
   omitNulls,
   pipelineQueries,
+  placeholderFor,
   placeholdersFor,
   prepareQuery,
   type RowOf,
@@ -326,6 +327,16 @@ export function createInterviewRepository(database: Database) {
     );
   }
 
+  const selectActive = prepareQuery((db) =>
+    db.select().from(interviews).where(isRunning).orderBy(interviews.at, interviews.id),
+  );
+  const selectDueFollowUps = prepareQuery((db) =>
+    db
+      .select()
+      .from(interviews)
+      .where(lte(interviews.followUpAt, placeholderFor(interviews.followUpAt, 'now'))),
+  );
+
   return {
     /**
      * Creates an interview, or returns undefined if the learner already has an active one. A redelivered event
@@ -424,10 +435,7 @@ export function createInterviewRepository(database: Database) {
     listLinesOfEvent: async (id: number, event: string): Promise<readonly TranscriptLine[]> =>
       (await database.read((db) => selectLinesOfEvent(db, { id, event }))).map(omitNulls),
     /** Returns all unfinished interviews. */
-    listActive: (): Promise<readonly InterviewRecord[]> =>
-      readInterviews((db) =>
-        db.select().from(interviews).where(isRunning).orderBy(interviews.at, interviews.id),
-      ),
+    listActive: (): Promise<readonly InterviewRecord[]> => readInterviews(selectActive),
     /** Returns everyone except the candidate, in the order they joined. */
     listParticipants: async (
       id: number,
@@ -449,7 +457,7 @@ export function createInterviewRepository(database: Database) {
       ),
     /** Returns the finished team interviews whose cards need attention by this time, in epoch milliseconds. */
     listDueFollowUps: (now: number): Promise<readonly InterviewRecord[]> =>
-      readInterviews((db) => db.select().from(interviews).where(lte(interviews.followUpAt, now))),
+      readInterviews((db) => selectDueFollowUps(db, { now })),
     setFollowUp: (id: number, followUpAt: number | null): Promise<void> =>
       database.write((db) => update(db, id, { followUpAt })),
     /**

@@ -10,11 +10,12 @@ import {
   type Database,
   type DatabaseConnection,
   defineTables,
+  equalsPlaceholder,
   fetchFirstRow,
   fetchFirstRowOrThrow,
   hasRows,
-  isUnsafeNumericId,
   lockRows,
+  prepareQuery,
   type RowOf,
 } from '../../../infra/db/sql/index.ts';
 import type { RoundKind } from '../lobby/rounds.ts';
@@ -187,15 +188,17 @@ export type LobbyRepository = ReturnType<typeof createLobbyRepository>;
 export function createLobbyRepository(database: Database) {
   const { lobbies, lobbyInterviewers: seats, lobbyNotices } = lobbyTables(database);
 
-  async function listInterviewers(db: DatabaseConnection, id: number): Promise<number[]> {
-    const rows = await db.select().from(seats).where(eq(seats.lobby, id)).orderBy(seats.at, seats.learner);
-    return rows.map(({ learner }) => learner);
-  }
+  const selectLobby = prepareQuery((db) => db.select().from(lobbies).where(equalsPlaceholder(lobbies.id)));
+  const selectSeats = prepareQuery((db) =>
+    db.select().from(seats).where(equalsPlaceholder(seats.lobby)).orderBy(seats.at, seats.learner),
+  );
 
   const toLobby = async (db: DatabaseConnection, row: LobbyRow): Promise<Lobby> => ({
     ...row,
     // Linking two accounts can give the candidate a seat.
-    interviewers: (await listInterviewers(db, row.id)).filter((learner) => learner !== row.learner),
+    interviewers: (await selectSeats(db, { lobby: row.id }))
+      .map(({ learner }) => learner)
+      .filter((learner) => learner !== row.learner),
   });
 
   const isOpen = inArray(lobbies.stage, OPEN_STAGES);
@@ -248,9 +251,11 @@ export function createLobbyRepository(database: Database) {
         for (const learner of interviewers) await tx.insert(seats).values({ lobby: row.id, learner, at });
         return toLobby(tx, row);
       }),
-    /** Finds nothing for an ID that isn't an integer, which Postgres would reject. */
-    get: async (id: number): Promise<Lobby | undefined> =>
-      isUnsafeNumericId(id) ? undefined : fetchFirstRow(listLobbies(eq(lobbies.id, id))),
+    get: (id: number): Promise<Lobby | undefined> =>
+      database.read(async (db) => {
+        const row = await fetchFirstRow(selectLobby(db, { id }));
+        return row && toLobby(db, row);
+      }),
     /** Lists the lobbies that have neither started nor closed, oldest first. With a learner, it lists those that they are on. */
     listOpen: (learner?: number) =>
       listLobbies(and(isOpen, learner === undefined ? undefined : isOnCard(learner))),

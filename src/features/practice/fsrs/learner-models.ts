@@ -2,7 +2,12 @@
 
 import { LRUCache } from 'lru-cache';
 import type { FSRSParameters } from 'ts-fsrs';
-import { getLocalDate, getStudyDayStart } from '../../../bot/learner-days.ts';
+import {
+  getLearnerTimezone,
+  getLocalDate,
+  getStudyDayStart,
+  type ZonedLearner,
+} from '../../../bot/learner-days.ts';
 import type { Learner } from '../../../infra/db/index.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import type { LearningStore } from '../learning-store.ts';
@@ -26,8 +31,8 @@ export interface LearnerMemoryModels {
 }
 
 /** Counts the days from today to a local date. The result is negative for a past date. */
-export const countDaysUntil = (learner: Pick<Learner, 'timezone'>, date: string, now: number): number =>
-  countDaysBetween(getLocalDate(learner.timezone, now), date);
+export const countDaysUntil = (learner: ZonedLearner, date: string, now: number): number =>
+  countDaysBetween(getLocalDate(getLearnerTimezone(learner), now), date);
 
 export function createLearnerMemoryModels(
   store: LearningStore,
@@ -54,7 +59,9 @@ export function createLearnerMemoryModels(
     return {
       timezone,
       dayEndMinute: learner.preferences?.dayEndMinute,
-      ...(hasUpcomingInterview && { deadlineAt: getStudyDayStart(timezone, interviewDate) }),
+      ...(hasUpcomingInterview && {
+        deadlineAt: getStudyDayStart(getLearnerTimezone(learner), interviewDate),
+      }),
     };
   };
 

@@ -37,6 +37,8 @@ export interface Learner {
 
 /** When and how much a learner wants to study. A missing field means that the default applies. */
 interface StudyPreferences {
+  /** The IANA time zone of the learner's group, which decides their dates until they have one of their own. */
+  readonly groupTimezone?: string;
   /** How many minutes after midnight still count as the previous day. */
   readonly dayEndMinute?: number;
   /** The maximum number of reviews per day. */

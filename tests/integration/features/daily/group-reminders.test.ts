@@ -64,3 +64,23 @@ it('follows the group’s time zone, even from a direct message, until the membe
   await group.advance({ hours: 5 });
   expect(listReminders()).toHaveLength(2);
 });
+
+it('counts a plan’s days in the group’s time zone, and reminds on the evening before the interview', async () => {
+  // It is Monday evening in Seattle, and Tuesday in UTC.
+  await group.advance({ hours: 8 });
+  await answerPost(ana);
+  await ana.run('/plan');
+  await ana.fill('Set up study plan', { interview: '2027-03-02', remind: '18:00' });
+  await group.advance({ hours: 1 });
+  expect(readReminder()).toMatch(/1 day until|tomorrow/);
+  expect(await ana.run('/plan')).toMatch(/(1 day until|tomorrow).*your group’s time/s);
+  expect(await mia.run('/settings')).toContain('Time zone: **America/Los_Angeles** (your group’s');
+});
+
+it('offers the group’s time first wherever it asks for the member’s', async () => {
+  await answerPost(ana);
+  expect(await ana.run('/progress')).toContain('your group’s time');
+  expect(await play(ana, '/mock start chat @Mia', 'Propose a time')).toContain('your group’s time');
+  await ana.run('/quiz count=1 from=bank');
+  expect(await ana.press('I don’t know')).toContain('your group’s time');
+});

@@ -3,6 +3,7 @@
  * changes.
  */
 import { type ActionInteraction, getFormFieldValue } from '../../../../bot/command.ts';
+import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
 import type { Form } from '../../../../chat/index.ts';
 import type { Learner } from '../../../../infra/db/index.ts';
 import { formatTimeOfDay, WEEKDAY_NAMES } from '../../../../lib/time/parse-and-format.ts';
@@ -23,7 +24,7 @@ export function buildEditSettingsActionId(
   const formatScheduleTime = (schedule: DailySchedule | undefined) =>
     schedule?.nextDueAt === undefined ? '' : formatTimeOfDay(schedule.minuteOfDay).replace(':', '');
   return settingsActions.edit.id({
-    timezone: learner.timezone ?? 'UTC',
+    timezone: getLearnerTimezone(learner),
     reminderTime: formatScheduleTime(reminder),
     dailyTime: formatScheduleTime(personal),
     interviewDate: learner.interviewDate ?? '',

@@ -9,6 +9,7 @@ import {
   getFormFieldValue,
 } from '../../../../bot/command.ts';
 import { createSubcommandButton } from '../../../../bot/command-buttons.ts';
+import { getLearnerTimezone } from '../../../../bot/learner-days.ts';
 import { canOpenInBrowser, crossFeatureActions } from '../../../../bot/links.ts';
 import {
   buildTimezonePrompt,
@@ -47,7 +48,7 @@ import {
 import {
   type DailySchedule,
   describeReminder,
-  findGroupTimezone,
+  followGroupTimezone,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
   preparePersonalSchedule,
@@ -258,7 +259,8 @@ export default settingsCommand;
  * @throws UserError if a value is invalid, or the sender may not change it.
  */
 async function applySettingsChanges(changes: LearnerSettingsInput, context: AccountContext): Promise<Reply> {
-  const { store, learner, now } = context;
+  const { store, now } = context;
+  const learner = await followGroupTimezone(context, store);
   if (changes.public !== undefined) assertSenderCan('change-privacy', context);
   const cities = changes.timezone === undefined ? [] : findCityTimeZones(changes.timezone);
   if (changes.timezone !== undefined && cities.length > 1 && resolveTimeZone(changes.timezone) === undefined)
@@ -272,9 +274,10 @@ async function applySettingsChanges(changes: LearnerSettingsInput, context: Acco
   const interviewDate =
     !interview || OFF_KEYWORD_PATTERN.test(interview)
       ? null
-      : parseInterviewDate(interview, { timezone }, now());
+      : parseInterviewDate(interview, { ...learner, timezone }, now());
   const routineChange = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
-  if (Object.values(changes).every((requested) => requested === undefined)) return showSettings(context);
+  if (Object.values(changes).every((requested) => requested === undefined))
+    return showSettings({ ...context, learner });
 
   const zonedContext = { ...context, learner: { ...learner, timezone } };
   const saveReminder = await prepareScheduleChange('reminder', remind, zone, zonedContext);
@@ -320,12 +323,12 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     store.learners.listIdentities(learner.id),
     store.questionReports.listSetAside(learner.id),
   ]);
-  const dayEndMinute = learner.preferences?.dayEndMinute;
+  const { dayEndMinute, groupTimezone } = learner.preferences ?? {};
   const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [
     learner.timezone === undefined
-      ? 'Time zone: **UTC** (until you choose one below)'
+      ? `Time zone: **${getLearnerTimezone(learner)}** (${groupTimezone ? 'your group’s, ' : ''}until you choose one below)`
       : `Time zone: **${learner.timezone}** (currently ${formatTimeOfDay(getLocalMinuteOfDay(learner.timezone, now()))}). Your day ends at ${dayEndMinute ? `**${formatTimeOfDay(dayEndMinute)}**` : 'midnight'}.`,
     `Daily reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,
@@ -338,14 +341,7 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
   const blocks: MessageBlock[] = [heading('Your settings'), text(lines.join('\n'))];
   if (reminder?.nextDueAt !== undefined) blocks.push(footnote(describeReminder(reminder, learner, now())));
   for (const note of notes) blocks.push(text(`**${note}**`));
-  if (learner.timezone === undefined)
-    blocks.push(
-      ...buildTimezonePrompt(
-        now(),
-        crossFeatureActions.settings.hour.id(),
-        await findGroupTimezone(context, store),
-      ),
-    );
+  if (learner.timezone === undefined) blocks.push(...buildTimezonePrompt(learner, now()));
   const actionButtons: Button[] = [
     { action: buildEditSettingsActionId(learner, reminder, personal), label: 'Edit', style: 'primary' },
     { action: settingsActions.pace.id(), label: 'Study schedule' },

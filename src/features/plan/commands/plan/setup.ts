@@ -9,7 +9,7 @@ import { parseTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
 import {
   type DailySchedule,
   describeReminder,
-  findGroupTimezone,
+  followGroupTimezone,
   preparePersonalSchedule,
 } from '../../../daily/index.ts';
 import { LEVEL_NAMES } from '../../../interview/index.ts';
@@ -93,7 +93,8 @@ export async function saveGoalForm(
   const { store } = context;
   const now = context.now();
   const readField = (name: string) => getFormFieldValue(interaction, name).trim();
-  const interviewDate = parseInterviewDate(readField('interview'), context.learner, now);
+  const planner = await followGroupTimezone(context, store);
+  const interviewDate = parseInterviewDate(readField('interview'), planner, now);
   const level = parseTargetLevel(readField('level'));
   const hoursPerWeek = parseHoursPerWeek(readField('hours'));
   const minuteOfDay =
@@ -104,13 +105,13 @@ export async function saveGoalForm(
       ? undefined
       : await preparePersonalSchedule('reminder', { minuteOfDay }, context, context);
   const reminder = await store.transaction(async () => {
-    await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
+    await saveStudyGoal(planner, { interviewDate, level, hoursPerWeek }, store, now);
     return saveReminder?.();
   });
   const learner = (await store.learners.get(context.learner.id)) ?? context.learner;
   const notes = reminder === undefined ? [] : buildReminderNotes(reminder, { ...context, learner });
   const plan = requireDefined(await loadStudyPlan({ ...context, learner }), 'the plan that was just saved');
-  return [...notes, ...buildTodayBlocks(plan, learner, now, await findGroupTimezone(context, store))];
+  return [...notes, ...buildTodayBlocks(plan, learner, now)];
 }
 
 /** Confirms the reminder, or says why it could not be set. */

@@ -106,7 +106,7 @@ async function showOwnProgress(context: PlanContext): Promise<Reply> {
     ),
     buttons(...otherButtons),
     ...(context.learner.timezone === undefined && memory.seenCount > 0
-      ? buildTimezonePrompt(context.now())
+      ? buildTimezonePrompt(context.learner, context.now())
       : []),
   );
 }
