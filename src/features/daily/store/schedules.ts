@@ -218,6 +218,21 @@ export function createScheduleRepository(database: Database) {
       return rows.length;
     });
 
+  const selectByWorkspace = prepareQuery((db) =>
+    db
+      .select()
+      .from(schedules)
+      .where(
+        and(
+          equalsPlaceholder(schedules.platform),
+          equalsPlaceholder(schedules.workspaceId),
+          isForChannel,
+          isRunningOrAutoPaused,
+        ),
+      )
+      .orderBy(schedules.id),
+  );
+
   return {
     /**
      * Creates or replaces the single schedule of a channel, or of a learner and kind. Its posting history is
@@ -270,13 +285,7 @@ export function createScheduleRepository(database: Database) {
       findByTarget(`${kind} ${owner}`),
     /** Returns a workspace's channel schedules, except for stopped ones. */
     listByWorkspace: (platform: Platform, workspaceId: string): Promise<readonly DailySchedule[]> =>
-      readSchedules((db) =>
-        db
-          .select()
-          .from(schedules)
-          .where(and(isInWorkspace({ platform, workspaceId }), isForChannel, isRunningOrAutoPaused))
-          .orderBy(schedules.id),
-      ),
+      readSchedules((db) => selectByWorkspace(db, { platform, workspaceId })),
     /** Returns the schedules that are due, most overdue first. */
     listDue: (platform: Platform, now: number, limit: number): Promise<readonly DailySchedule[]> =>
       readSchedules((db) => selectDue(db, { platform, now, limit })),
