@@ -306,7 +306,7 @@ async function askGroup(
   const isPosted = (await store.discussions.findVisibleQuestion(question.id))?.messageId;
   return privateReply(
     text(
-      `Your question is ${isPosted ? 'in' : 'on its way to'} ${formatChannelTag(schedule.channelRef.channel)}, and stays open for a week. Press **Read the answers** on it to see what people wrote, or to remove it.`,
+      `Your question is ${isPosted ? 'in' : 'on its way to'} ${formatChannelTag(schedule.channelRef.channel)}, and stays open for a week. Answers notify nobody, so press **Read the answers** on it to see what people wrote, or to remove it.`,
     ),
   );
 }
