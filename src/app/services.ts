@@ -1,4 +1,5 @@
 import type { ScenarioRegistry } from '@quorum/sim';
+import type { BotServices } from '../bot/services.ts';
 import type { Allowlist, Outbox } from '../chat/adapter.ts';
 import type { AssistantTokens } from '../chat/assistant-tokens.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
@@ -58,6 +59,7 @@ export interface AppServices {
   readonly grading: GradingService;
   readonly learning: LearningService;
   readonly questionGuide: QuestionGuide;
+  readonly followGroupTimezone: BotServices['followGroupTimezone'];
   readonly planAdvisor: StudyPlanAdvisor & ReminderPlanSource & InterviewUnitSource & UnitQuestionSource;
   /** An optional language model. Its judgments are always shown apart from verified results. */
   readonly model?: LanguageModel;

@@ -285,13 +285,16 @@ async function getCompletions(
 
 /**
  * Finds or creates the event's learner. A learner without a time zone adopts the one that the platform
- * reports.
+ * reports, or else follows their group's.
  */
-async function resolveLearner({ user, timezone }: ChatEvent, { store, now }: BotServices): Promise<Learner> {
+async function resolveLearner(
+  { user, channelRef, timezone }: ChatEvent,
+  { store, now, followGroupTimezone }: BotServices,
+): Promise<Learner> {
   const getReportedZone = () => (timezone === undefined ? undefined : resolveTimeZone(timezone));
   const learner = await store.learners.getOrCreate(user, now(), getReportedZone);
   const zone = learner.timezone === undefined ? getReportedZone() : undefined;
-  if (zone === undefined) return learner;
+  if (zone === undefined) return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
   await setLearnerTimezone(learner, zone, store);
   return { ...learner, timezone: zone };
 }

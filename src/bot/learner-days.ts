@@ -10,7 +10,7 @@ export type ZonedLearner = Pick<Learner, 'timezone' | 'preferences'>;
 
 /** Returns the learner's own IANA time zone, or else their group's, or else UTC. */
 export const getLearnerTimezone = ({ timezone, preferences }: ZonedLearner): string =>
-  timezone ?? preferences?.groupTimezone ?? 'UTC';
+  timezone ?? preferences?.group?.timezone ?? 'UTC';
 
 /** Returns the learner's date, which rolls over at their chosen time or else at midnight. */
 export const getLearnerStudyDate = (learner: ZonedLearner, at: number): string =>

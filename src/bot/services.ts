@@ -1,8 +1,9 @@
 import type { Allowlist, Outbox } from '../chat/adapter.ts';
 import type { ClusterCoordination } from '../chat/cluster.ts';
-import type { Platform } from '../chat/index.ts';
+import type { ChannelRef, ChatUser, Platform } from '../chat/index.ts';
 import type {
   DeliveryRepository,
+  Learner,
   LearnerRepository,
   SavedReplyRepository,
   ThreadBindingRepository,
@@ -31,4 +32,10 @@ export interface BotServices {
   random(): number;
   /** Returns the outbox of a platform, or `undefined` while it is not connected. */
   outbox(platform: Platform): Outbox | undefined;
+  /** Returns the learner with their group's time zone, which applies if they have none of their own. */
+  followGroupTimezone?(member: {
+    learner: Learner;
+    user: ChatUser;
+    channelRef: ChannelRef;
+  }): Promise<Learner>;
 }

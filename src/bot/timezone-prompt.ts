@@ -67,7 +67,7 @@ export function buildTimezonePrompt(
   now: number,
   action = crossFeatureActions.settings.hour.id(),
 ): MessageBlock[] {
-  const groupZone = learner.preferences?.groupTimezone;
+  const groupZone = learner.preferences?.group?.timezone;
   const offeredZones = new Set<string>([...(groupZone ? [groupZone] : []), ...COMMON_TIME_ZONES]);
   const zonesByLocalTime = Map.groupBy(offeredZones, (zone) => toLocalTimeMs(zone, now));
   const options = [...zonesByLocalTime]

@@ -19,13 +19,12 @@ import {
 import type { Learner } from '../../infra/db/index.ts';
 import { addDays } from '../../lib/time/index.ts';
 import { ALL_DAYS_OF_WEEK, formatTimeOfDay } from '../../lib/time/parse-and-format.ts';
-import { followGroupTimezone, type OwnGroupStore } from './own-group.ts';
 import { computeNextDueTime } from './post.ts';
 import type { DailyStore } from './services.ts';
 import type { DailySchedule, ScheduleSettings } from './store/schedules.ts';
 
 interface PersonalScheduleServices {
-  readonly store: OwnGroupStore & Pick<DailyStore, 'dailyPosts'>;
+  readonly store: Pick<DailyStore, 'schedules' | 'dailyPosts'>;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
   outbox(platform: Platform): Outbox | undefined;
@@ -85,10 +84,7 @@ export async function preparePersonalSchedule(
   const { user } = recipient;
   // A reminder always follows its owner, and UTC only stands in for a time zone that wasn't known.
   const chosenZone = kind === 'personal' && running?.timezone !== 'UTC' ? running?.timezone : undefined;
-  const timezone =
-    options.timezone ??
-    chosenZone ??
-    getLearnerTimezone(await followGroupTimezone({ ...recipient, learner }, store));
+  const timezone = options.timezone ?? chosenZone ?? getLearnerTimezone(learner);
   const greeting = {
     blocks: [
       text(`I’ll send your ${KIND_LABELS[kind]} here at ${formatTimeOfDay(minuteOfDay)} (${timezone}).`),

@@ -138,7 +138,7 @@ async function moveReminderToOwnerZone(
   const { user, channelRef } = schedule;
   const learner = await store.learners.get(schedule.owner);
   const owner = learner && user ? await followGroupTimezone({ learner, user, channelRef }, store) : learner;
-  const timezone = owner?.timezone ?? owner?.preferences?.groupTimezone;
+  const timezone = owner?.timezone ?? owner?.preferences?.group?.timezone;
   if (timezone === undefined || timezone === schedule.timezone) return schedule;
   await store.schedules.setTimezone(schedule.id, timezone);
   return { ...schedule, timezone };

@@ -50,7 +50,6 @@ import { loadAccess, loadDiscussion } from '../discussion/discussion.ts';
 import { buildDiscussionBlocks, offerFollowUp } from '../discussion/present.ts';
 import { findOwnResult, gradeDailyAnswer } from '../grading.ts';
 import { acceptReminder, offerReminderOnce } from '../next-step.ts';
-import { followGroupTimezone } from '../own-group.ts';
 import { assertNotOpenAgain, buildClosedPost, buildOpenPost, getPostedQuestion } from '../post-content.ts';
 import {
   buildLateQuestionBlocks,
@@ -240,8 +239,7 @@ async function saveAnswer(
   response: LearnerResponse,
   context: DailyContext,
 ): Promise<Reply> {
-  const { store, now } = context;
-  const learner = await followGroupTimezone(context, store);
+  const { store, learner, now } = context;
   const at = now();
   const answer = {
     postId: post.id,

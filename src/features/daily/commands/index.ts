@@ -359,7 +359,7 @@ async function saveChannelSchedule(
     ...(isUsingDefaultZone
       ? [
           footnote(
-            'Times are in UTC because you haven’t set a time zone. To change it, press **Time and topics**.',
+            `Times are in ${schedule.timezone} because you haven’t set a time zone. To change it, press **Time and topics**.`,
           ),
         ]
       : []),
@@ -389,7 +389,7 @@ async function savePersonalSchedule(
     text(`${capitalize(describeNextPostTime(result))}.`),
     footnote(
       input.timezone === undefined && existing === undefined && learner.timezone === undefined
-        ? 'Times are in UTC because you haven’t set a time zone. To change it, use `/settings timezone=Europe/Lisbon`. To stop these questions, use `/settings daily=off`.'
+        ? 'You haven’t set a time zone. To choose one, use `/settings timezone=Europe/Lisbon`. To stop these questions, use `/settings daily=off`.'
         : 'To stop these questions, use `/settings daily=off`.',
     ),
   );

@@ -60,10 +60,11 @@ export async function offerFollowUp(
 /** The week's first message soon scrolls away, so a member who has written is offered its button, if they could use it. */
 async function offerAskGroup(
   post: DailyPost,
-  { store, learner, now }: DailyContext,
+  { store, learner, channelRef, now }: DailyContext,
 ): Promise<Button | undefined> {
   const schedule = await store.schedules.get(post.schedule);
   if (!schedule || isStopped(schedule) || learner.hidden) return undefined;
+  if (getWorkspaceScope(schedule.channelRef) !== getWorkspaceScope(channelRef)) return undefined;
   const isTaken = await store.discussions.hasQuestion(schedule.id, getLocalDate(schedule.timezone, now()));
   return isTaken ? undefined : createAskGroupButton(schedule.id);
 }

@@ -2,7 +2,7 @@
 
 import { getElementOrThrow } from '@quorum/util';
 import { UserError, unwrapOrThrow } from '../../../bot/command.ts';
-import { getLocalDate } from '../../../bot/learner-days.ts';
+import { getLearnerTimezone, getLocalDate } from '../../../bot/learner-days.ts';
 import { parseTimezoneOrThrow } from '../../../bot/timezone-prompt.ts';
 import { type ChannelRef, formatTimeTag } from '../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../chat/platforms.ts';
@@ -77,7 +77,7 @@ export function parseScheduleSettings(
     throw new UserError('Specify a time, such as `/daily post at=09:00 timezone=Europe/Lisbon`.');
   const timezone =
     input.timezone === undefined
-      ? (existing?.timezone ?? learner.timezone ?? 'UTC')
+      ? (existing?.timezone ?? getLearnerTimezone(learner))
       : parseTimezoneOrThrow(input.timezone);
   const topic = ANY_KEYWORD_PATTERN.test(input.topic?.trim() ?? '')
     ? undefined

@@ -37,8 +37,8 @@ export interface Learner {
 
 /** When and how much a learner wants to study. A missing field means that the default applies. */
 interface StudyPreferences {
-  /** The IANA time zone of the learner's group, which decides their dates until they have one of their own. */
-  readonly groupTimezone?: string;
+  /** The workspace whose IANA time zone decides the learner's dates until they have one of their own. */
+  readonly group?: { readonly scope: string; readonly timezone: string };
   /** How many minutes after midnight still count as the previous day. */
   readonly dayEndMinute?: number;
   /** The maximum number of reviews per day. */
@@ -101,7 +101,7 @@ export const learnerTables = defineTables(
       /** IDs are never reused, so a job that outlives its learner cannot affect a later one. */
       id: permanentId(),
       name: text().notNull(),
-      /** The IANA time zone that days and streaks follow. While it is null, dates are in UTC. */
+      /** The IANA time zone that days and streaks follow. While it is null, dates are in the group's, or else in UTC. */
       timezone: text(),
       /** A hidden learner appears on no leaderboard. */
       hidden: flag(),

@@ -25,6 +25,8 @@ it('brings the question that is posted in the same minute, to be played in the r
   expect(readReminder()).toMatch(/1 review due.*\[Review now\]/s);
   expect(await answerQuestion(ana, true, listReminders()[0])).toContain('20 points');
   expect(await ana.run('/leaderboard')).toContain('🟦🟦 **25** Ana');
+  // A member asks the group from its server, to which a direct message doesn't belong.
+  expect(await ana.fill('Say it in two sentences', { answer: 'Wait.' })).not.toContain('[Ask the group]');
 });
 
 it('leaves out a question that was played, or whose channel the member can’t read', async () => {
@@ -78,9 +80,28 @@ it('counts a plan’s days in the group’s time zone, and reminds on the evenin
 });
 
 it('offers the group’s time first wherever it asks for the member’s', async () => {
-  await answerPost(ana);
-  expect(await ana.run('/progress')).toContain('your group’s time');
   expect(await play(ana, '/mock start chat @Mia', 'Propose a time')).toContain('your group’s time');
   await ana.run('/quiz count=1 from=bank');
   expect(await ana.press('I don’t know')).toContain('your group’s time');
+  expect(await ana.run('/progress')).toContain('your group’s time');
+});
+
+it('keeps the first group’s time zone for a member of two, and uses it for a personal question', async () => {
+  await ana.run('/help');
+  await group
+    .join('Kei', { isManager: true }, { workspaceId: 'T2' })
+    .run('/daily post at=09:00 timezone=Tokyo');
+  expect(await group.join('Ana', {}, { workspaceId: 'T2' }).run('/settings')).toContain(
+    '**America/Los_Angeles**',
+  );
+  expect(await ana.openDirectMessages().run('/daily post at=10:00')).toContain('10:00** America/Los_Angeles');
+});
+
+it('moves earlier answers to the dates of the member’s first group', async () => {
+  await group.advance({ hours: 8 });
+  await play(ana.openDirectMessages(), '/quiz from=bank', 'I don’t know');
+  await ana.run('/help');
+  expect(await group.store.answers.listByLearner(await ana.getLearnerId())).toMatchObject([
+    { day: '2027-03-01' },
+  ]);
 });

@@ -48,7 +48,6 @@ import {
 import {
   type DailySchedule,
   describeReminder,
-  followGroupTimezone,
   movePersonalScheduleToZone,
   type PersonalScheduleKind,
   preparePersonalSchedule,
@@ -259,8 +258,7 @@ export default settingsCommand;
  * @throws UserError if a value is invalid, or the sender may not change it.
  */
 async function applySettingsChanges(changes: LearnerSettingsInput, context: AccountContext): Promise<Reply> {
-  const { store, now } = context;
-  const learner = await followGroupTimezone(context, store);
+  const { store, learner, now } = context;
   if (changes.public !== undefined) assertSenderCan('change-privacy', context);
   const cities = changes.timezone === undefined ? [] : findCityTimeZones(changes.timezone);
   if (changes.timezone !== undefined && cities.length > 1 && resolveTimeZone(changes.timezone) === undefined)
@@ -276,8 +274,7 @@ async function applySettingsChanges(changes: LearnerSettingsInput, context: Acco
       ? null
       : parseInterviewDate(interview, { ...learner, timezone }, now());
   const routineChange = parseStudyRoutineChange(changes, { ...learner, timezone }, now());
-  if (Object.values(changes).every((requested) => requested === undefined))
-    return showSettings({ ...context, learner });
+  if (Object.values(changes).every((requested) => requested === undefined)) return showSettings(context);
 
   const zonedContext = { ...context, learner: { ...learner, timezone } };
   const saveReminder = await prepareScheduleChange('reminder', remind, zone, zonedContext);
@@ -323,12 +320,12 @@ async function showSettings(context: AccountContext, notes: readonly string[] = 
     store.learners.listIdentities(learner.id),
     store.questionReports.listSetAside(learner.id),
   ]);
-  const { dayEndMinute, groupTimezone } = learner.preferences ?? {};
+  const { dayEndMinute, group } = learner.preferences ?? {};
   const identities = allIdentities.filter(({ userId }) => !isGuestId(userId) && !isAssistantId(userId));
   const platformNames = identities.map((i) => PLATFORM_TRAITS[i.platform].name);
   const lines = [
     learner.timezone === undefined
-      ? `Time zone: **${getLearnerTimezone(learner)}** (${groupTimezone ? 'your group’s, ' : ''}until you choose one below)`
+      ? `Time zone: **${getLearnerTimezone(learner)}** (${group ? 'your group’s, ' : ''}until you choose one below)`
       : `Time zone: **${learner.timezone}** (currently ${formatTimeOfDay(getLocalMinuteOfDay(learner.timezone, now()))}). Your day ends at ${dayEndMinute ? `**${formatTimeOfDay(dayEndMinute)}**` : 'midnight'}.`,
     `Daily reminder: **${formatScheduleTime(reminder)}**`,
     `Personal daily question: **${formatScheduleTime(personal)}**`,

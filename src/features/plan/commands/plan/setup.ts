@@ -6,12 +6,7 @@ import { crossFeatureActions } from '../../../../bot/links.ts';
 import { buttons, type Form, type MessageBlock, text } from '../../../../chat/index.ts';
 import { INTERVIEW_LEVELS } from '../../../../content/problems/index.ts';
 import { parseTimeOfDay } from '../../../../lib/time/parse-and-format.ts';
-import {
-  type DailySchedule,
-  describeReminder,
-  followGroupTimezone,
-  preparePersonalSchedule,
-} from '../../../daily/index.ts';
+import { type DailySchedule, describeReminder, preparePersonalSchedule } from '../../../daily/index.ts';
 import { LEVEL_NAMES } from '../../../interview/index.ts';
 import { planActions } from '../../actions.ts';
 import {
@@ -93,8 +88,7 @@ export async function saveGoalForm(
   const { store } = context;
   const now = context.now();
   const readField = (name: string) => getFormFieldValue(interaction, name).trim();
-  const planner = await followGroupTimezone(context, store);
-  const interviewDate = parseInterviewDate(readField('interview'), planner, now);
+  const interviewDate = parseInterviewDate(readField('interview'), context.learner, now);
   const level = parseTargetLevel(readField('level'));
   const hoursPerWeek = parseHoursPerWeek(readField('hours'));
   const minuteOfDay =
@@ -105,7 +99,7 @@ export async function saveGoalForm(
       ? undefined
       : await preparePersonalSchedule('reminder', { minuteOfDay }, context, context);
   const reminder = await store.transaction(async () => {
-    await saveStudyGoal(planner, { interviewDate, level, hoursPerWeek }, store, now);
+    await saveStudyGoal(context.learner, { interviewDate, level, hoursPerWeek }, store, now);
     return saveReminder?.();
   });
   const learner = (await store.learners.get(context.learner.id)) ?? context.learner;
