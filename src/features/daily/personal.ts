@@ -24,7 +24,7 @@ import type { DailyStore } from './services.ts';
 import type { DailySchedule, ScheduleSettings } from './store/schedules.ts';
 
 interface PersonalScheduleServices {
-  readonly store: Pick<DailyStore, 'schedules' | 'dailyPosts'>;
+  readonly store: Pick<DailyStore, 'schedules' | 'seasons' | 'dailyPosts'>;
   /** Returns the current time in epoch milliseconds. */
   now(): number;
   outbox(platform: Platform): Outbox | undefined;
