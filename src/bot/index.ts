@@ -288,13 +288,16 @@ async function getCompletions(
  * reports, or else follows their group's.
  */
 async function resolveLearner(
-  { user, channelRef, timezone }: ChatEvent,
+  { kind, user, channelRef, timezone }: ChatEvent,
   { store, now, followGroupTimezone }: BotServices,
 ): Promise<Learner> {
   const getReportedZone = () => (timezone === undefined ? undefined : resolveTimeZone(timezone));
   const learner = await store.learners.getOrCreate(user, now(), getReportedZone);
   const zone = learner.timezone === undefined ? getReportedZone() : undefined;
-  if (zone === undefined) return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
+  // Presses and messages are too frequent to spend queries on a group's zone, which rarely changes.
+  if (zone === undefined && (kind === 'command' || kind === 'submit'))
+    return followGroupTimezone?.({ learner, user, channelRef }) ?? learner;
+  if (zone === undefined) return learner;
   await setLearnerTimezone(learner, zone, store);
   return { ...learner, timezone: zone };
 }

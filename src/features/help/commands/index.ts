@@ -23,7 +23,7 @@ const helpActions = defineActions('help', { all: noArgs });
 
 const MAIN_USES = [
   '- `/simulate` shows a protocol under failure, on a timeline.',
-  '- `/daily` asks today’s question. Then explain your thinking, and ask the group a question of your own.',
+  '- `/daily` asks today’s question.',
   '- `/mock start` begins an interview, with me or with your team.',
   '- `/leaderboard` shows who leads this week and this season.',
 ].join('\n');

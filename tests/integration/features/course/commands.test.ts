@@ -20,6 +20,7 @@ import { getCurriculum, getGlossary, getLessonSearch } from '../../../../src/fea
 import { parseSimulateCommandLine } from '../../../../src/features/course/embedded-run.ts';
 import { listReadPages } from '../../../../src/features/course/index.ts';
 import { recognizeRequest } from '../../../../src/features/course/requests.ts';
+import { followGroupTimezone } from '../../../../src/features/daily/index.ts';
 import { createStudyPlanAdvisor } from '../../../../src/features/plan/index.ts';
 import { createLearningService } from '../../../../src/features/practice/learning.ts';
 import { createTokenBudget } from '../../../../src/infra/llm/token-budget.ts';
@@ -47,7 +48,11 @@ async function restart() {
     store,
     learning: createLearningService({ ...core.services.learning, store }),
   };
-  const tools = { ...sources, planAdvisor: createStudyPlanAdvisor(sources) };
+  const tools: AppCore['services'] = {
+    ...sources,
+    planAdvisor: createStudyPlanAdvisor(sources),
+    followGroupTimezone: (member) => followGroupTimezone(member, store),
+  };
   core = { ...core, services: tools, bot: withWelcomeMessage(createBot(core.commands, tools, log), store) };
 }
 
