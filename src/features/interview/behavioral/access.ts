@@ -11,7 +11,7 @@ type RoundInteraction = Pick<
   'args' | 'selectedValues'
 >;
 /** An `onlooker` is in the round's channel but has not joined it. */
-type BehavioralRoundRole = 'candidate' | 'partner' | 'onlooker';
+export type BehavioralRoundRole = 'candidate' | 'partner' | 'onlooker';
 
 export const createRoundNotFoundError = () =>
   new UserError('That round no longer exists. Use `/mock start round=behavioral` to start a new one.');

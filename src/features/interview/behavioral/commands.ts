@@ -41,6 +41,7 @@ import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
   createRoundNotFoundError,
+  getRoundRole,
   joinRoundPolicy,
   loadRound,
   roundAnswerPolicy,
@@ -226,7 +227,7 @@ export async function showBehavioralStatus(context: InterviewContext): Promise<R
 
 const showRoundStatus = (round: BehavioralRound, context: InterviewContext): Reply =>
   isRoundOver(round.state, context.now())
-    ? privateReply(text(describeEnd(round.state)), ...buildEndBlocks(round))
+    ? privateReply(text(describeEnd(round.state)), ...buildEndBlocks(round, getRoundRole(round, context)))
     : privateReply(
         markChatOnly(
           text(

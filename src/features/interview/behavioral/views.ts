@@ -23,6 +23,7 @@ import { formatHowToAnswer } from '../card/thread.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import { buildEndQuestion } from '../views/end-confirmation.ts';
 import { highlightFirst } from '../views/highlight.ts';
+import type { BehavioralRoundRole } from './access.ts';
 import { behavioralActions } from './actions.ts';
 import { EXPECTED_SCOPE, findFollowUpPrompt, listOpenFollowUps } from './follow-ups.ts';
 import { findQuestion, type Principle } from './question-bank.ts';
@@ -218,13 +219,20 @@ export const createStoryFeedbackButton = (roundId: number): Button => ({
   label: 'Give feedback',
 });
 
-export function buildEndBlocks({ id: roundId, state, partner }: BehavioralRound): MessageBlock[] {
+/** @param reader The role of a private reply's reader, who gets only their own button. */
+export function buildEndBlocks(
+  { id: roundId, state, partner }: BehavioralRound,
+  reader?: BehavioralRoundRole,
+): MessageBlock[] {
+  if (reader === 'partner') return [buttons(createStoryFeedbackButton(roundId), createContinueButton())];
   const label = state.modelNotice && !partner ? 'See my feedback' : 'Assess my stories';
   return [
     footnote('Only the candidate can see the assessment, now or in their interview history.'),
     buttons(
       { action: behavioralActions['star-summary'].id({ roundId }), label, role: 'chat-only' },
-      ...(partner ? [{ ...createStoryFeedbackButton(roundId), role: 'interviewer-only' as const }] : []),
+      ...(partner && !reader
+        ? [{ ...createStoryFeedbackButton(roundId), role: 'interviewer-only' as const }]
+        : []),
       createContinueButton(),
     ),
   ];

@@ -187,3 +187,14 @@ it('offers the browser only to those whom the room admits', async () => {
     expect(await eva.press(label)).not.toContain('Open in browser');
   }
 });
+
+it('offers a partner feedback, and not the candidate’s assessment, on the guide of an expired round', async () => {
+  const { group, ana, ben } = await openGroup();
+  await startInterview(ana, 'round=behavioral', ben);
+  await ana.say('I led the migration.');
+  await ben.press(/ guide$/);
+  const next = ben.findControl('Next story');
+  await group.advance({ days: 2 });
+  await ben.press(next);
+  expect(ben.buttons.map(({ label }) => label)).toEqual(['Give feedback', 'Continue']);
+});
