@@ -237,7 +237,7 @@ function findOpenSpan(run: SimulationRun<CircuitBreakerParams>) {
   const [first, last] = [openings[0], openings.at(-1)];
   if (!first || !last) return undefined;
   const closing = states.find((e) => e.state === 'closed' && e.at > last.at);
-  if (!closing) return { from: last.at, to: run.durationUs, label: 'the breaker does not close again' };
+  if (!closing) return { from: last.at, to: run.durationUs, label: 'the run ends before the breaker closes' };
   const seconds = ((closing.at - first.at) / 1e6).toFixed(1);
   return { from: first.at, to: closing.at, label: `${seconds} s until the breaker stays closed` };
 }

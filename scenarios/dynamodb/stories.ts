@@ -12,7 +12,7 @@ function listPartitionDemand({ events }: SimulationRun, rank: 0 | 1): [number, n
   );
   return Object.entries(samplesByTime).flatMap(([atUs, samples]): [number, number][] => {
     const served = samples
-      .filter(({ series }) => /^write p\d/.test(series))
+      .filter(({ series }) => series.startsWith('write p'))
       .sort((a, b) => b.value - a.value);
     // Partitions are sampled only if the traffic could reach their limit.
     if (served.length === 0) return [];

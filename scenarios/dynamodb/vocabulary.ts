@@ -1,15 +1,16 @@
-import type { Vocabulary } from '@quorum/sim';
+import type { StoryBar, Vocabulary } from '@quorum/sim';
+
+const PARTITION_BARS: readonly StoryBar[] = [
+  { event: '{node} is now serving', label: 'under the limit', tone: 'good' },
+  { event: '{node} is now throttling', label: 'throttled', tone: 'bad' },
+  { event: '{node} is now unused', tone: 'quiet' },
+];
 
 export const vocabulary: Vocabulary = {
   nodes: {
-    partition: {
-      name: 'Partition {number}',
-      bars: [
-        { event: '{node} is now serving', label: 'under the limit', tone: 'good' },
-        { event: '{node} is now throttling', label: 'throttled', tone: 'bad' },
-        { event: '{node} is now unused', tone: 'quiet' },
-      ],
-    },
+    partition: { name: 'Partition {number}', bars: PARTITION_BARS },
+    pRest: { name: 'Busiest other', bars: PARTITION_BARS },
+    iRest: { name: 'Busiest other in index' },
     replica: { name: 'Replica {letter}' },
     coordinator: { name: 'Coordinator {number}' },
     'replica app': { name: 'App {number}' },
@@ -29,6 +30,7 @@ export const vocabulary: Vocabulary = {
     },
   },
   terms: [
+    [/\bp(\d+)\b/g, 'Partition $1'],
     [/\b(?:transaction )?T(\d+)\b/g, 'transaction $1'],
     [/\b(?:order )?o(\d+)\b/g, 'order $1'],
     [/\bvirginia\b/g, 'Virginia'],

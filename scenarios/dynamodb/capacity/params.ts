@@ -238,8 +238,21 @@ export const tableCapacityParams = {
 
 export type TableCapacityParams = ParamValues<typeof tableCapacityParams>;
 
-/** The timeline and the charts show at most this many partitions, starting with the first. */
-export const MAX_DISPLAYED_PARTITIONS = 6;
+/** The timeline and the charts show this many partitions one by one, starting with the first. */
+const MAX_DISPLAYED_PARTITIONS = 6;
+
+/**
+ * Lists the lanes of a table's (`p`) or an index's (`i`) partitions. A hot key can be on any partition, so those that
+ * don't fit share a last lane, which shows the busiest of them.
+ */
+export const listPartitionLanes = (prefix: 'p' | 'i', count = Infinity): string[] =>
+  Array.from({ length: Math.min(count, MAX_DISPLAYED_PARTITIONS + 1) }, (_, i) =>
+    i < MAX_DISPLAYED_PARTITIONS ? `${prefix}${i + 1}` : `${prefix}Rest`,
+  );
+
+/** Reads the counter for a position in `listPartitionLanes`. */
+export const readLaneCounter = (byPartition: Float64Array, position: number): number =>
+  Math.max(...byPartition.subarray(position, position < MAX_DISPLAYED_PARTITIONS ? position + 1 : undefined));
 
 export const estimateTableRequestCount = (params: TableCapacityParams): number =>
   params.arrivals.rate * params.simSeconds;

@@ -1,11 +1,19 @@
 import type { MetricChartDefinition, ScenarioDisplayConfig, SimulationRun, StateStyle } from '@quorum/sim';
 import { formatPercent, formatThousands } from '@quorum/util';
 import { findEvents } from './event-data.ts';
-import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
+import { listPartitionLanes, type TableCapacityParams } from './params.ts';
 import type { TableCapacityMetrics } from './properties.ts';
 import { getInitialPartitionCount } from './table-model.ts';
 
 const PARTITION_STYLES: readonly StateStyle[] = ['strong', 'secondary', 'good', 'accent', 'warning', 'bad'];
+
+const listPartitionSeries = (name: string, prefix: 'p' | 'i'): MetricChartDefinition['series'] =>
+  listPartitionLanes(prefix).map((lane, i) => ({
+    name: `${name} ${lane}`,
+    legend: lane.endsWith('Rest') ? 'busiest other' : lane,
+    tone: PARTITION_STYLES[i] ?? 'quiet',
+    chartType: 'line',
+  }));
 
 const createUnitTracks = (kind: 'read' | 'write'): MetricChartDefinition[] => [
   {
@@ -21,12 +29,7 @@ const createUnitTracks = (kind: 'read' | 'write'): MetricChartDefinition[] => [
   {
     title: `${kind} units served by partition`,
     unit: 'per second',
-    series: Array.from({ length: MAX_DISPLAYED_PARTITIONS }, (_, i) => ({
-      name: `${kind} p${i + 1}`,
-      legend: `p${i + 1}`,
-      tone: PARTITION_STYLES[i] ?? 'quiet',
-      chartType: 'line' as const,
-    })),
+    series: listPartitionSeries(kind, 'p'),
     limit: {
       legend: 'partition limit',
       param: kind === 'read' ? 'partitionReads' : 'partitionWrites',
@@ -64,12 +67,7 @@ export const tableCapacityMetricCharts: readonly MetricChartDefinition[] = [
   {
     title: 'index units applied by partition',
     unit: 'per second',
-    series: Array.from({ length: MAX_DISPLAYED_PARTITIONS }, (_, i) => ({
-      name: `index i${i + 1}`,
-      legend: `i${i + 1}`,
-      tone: PARTITION_STYLES[i] ?? 'quiet',
-      chartType: 'line' as const,
-    })),
+    series: listPartitionSeries('index', 'i'),
     limit: { legend: 'partition limit', param: 'partitionWrites' },
   },
   {

@@ -10,9 +10,9 @@ import {
 } from '@quorum/sim';
 import { DYNAMODB_ADMISSION_RULES } from '@quorum/sim/aws/admission';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
-import { formatThousands, requireDefined } from '@quorum/util';
+import { formatThousands } from '@quorum/util';
 import { logEvent } from './event-data.ts';
-import { MAX_DISPLAYED_PARTITIONS, type TableCapacityParams } from './params.ts';
+import { listPartitionLanes, readLaneCounter, type TableCapacityParams } from './params.ts';
 import { AWS_THROTTLING_REASON_NAMES, type ThrottlingReason } from './request-stats.ts';
 import { DynamoDbTableModel, getInitialPartitionCount, type TableCapacityRules } from './table-model.ts';
 
@@ -68,12 +68,12 @@ const MIN_THROTTLED_SHARE = 0.02;
 const getSampleIntervalUs = (params: TableCapacityParams): number =>
   Math.max(1, Math.ceil(params.simSeconds / MAX_SAMPLES_PER_RUN)) * 1e6;
 
-/** Counts the partition lanes on the timeline: the initial partitions and a few spare ones for splits. */
-export function countDisplayedPartitions(params: TableCapacityParams): number {
+/** Lists the partition lanes on the timeline: the initial partitions and a few spare ones for splits. */
+export function listTableTimelineNodeIds(params: TableCapacityParams): readonly string[] {
   const spare = params.splitAfter > 0 ? (params.mode === 'on-demand' ? 2 : 1) : 0;
   return shouldShowPartitions(params)
-    ? Math.min(MAX_DISPLAYED_PARTITIONS, getInitialPartitionCount(params) + spare)
-    : 0;
+    ? listPartitionLanes('p', getInitialPartitionCount(params) + spare)
+    : [];
 }
 
 /** Returns one lane for the index, or one per index partition if the index key can make a partition hot. */
@@ -82,10 +82,7 @@ export const listGsiTimelineNodeIds = (params: TableCapacityParams): readonly st
     ? []
     : params.indexKeys === 0
       ? ['index']
-      : Array.from(
-          { length: Math.min(MAX_DISPLAYED_PARTITIONS, params.indexPartitions) },
-          (_, i) => `i${i + 1}`,
-        );
+      : listPartitionLanes('i', params.indexPartitions);
 
 /** Returns the mean read and write units requested per second. */
 const estimateDemand = (params: TableCapacityParams): readonly [number, number] => [
@@ -178,18 +175,11 @@ function sampleCharts(table: DynamoDbTableModel, params: TableCapacityParams, sl
       recordSample(`${name} refused`, toRate(table.throttledUnits[kind])),
       recordSample(`${name} limit`, table.getThroughputLimit(kind === 1)),
     );
-    const servedByPartition = table.servedByPartition[kind];
-    for (
-      let i = 0;
-      shouldShowPartitions(params) && i < Math.min(MAX_DISPLAYED_PARTITIONS, table.partitions.count);
-      i++
-    )
-      effects.push(
-        recordSample(
-          `${name} p${i + 1}`,
-          toRate(requireDefined(servedByPartition[i], 'the partition’s counter')),
-        ),
-      );
+    if (shouldShowPartitions(params))
+      for (const [i, lane] of listPartitionLanes('p', table.partitions.count).entries())
+        effects.push(
+          recordSample(`${name} ${lane}`, toRate(readLaneCounter(table.servedByPartition[kind], i))),
+        );
     if (isBurstRelevant(params) && !table.index)
       effects.push(recordSample(`${name} saved`, Math.round(table.getBurstSeconds(kind === 1) * 10) / 10));
   }
@@ -219,10 +209,7 @@ function sampleCharts(table: DynamoDbTableModel, params: TableCapacityParams, sl
     else
       for (const [i, lane] of listGsiTimelineNodeIds(params).entries())
         effects.push(
-          recordSample(
-            `index ${lane}`,
-            toRate(requireDefined(table.appliedByIndexPartition[i], 'the partition’s counter')),
-          ),
+          recordSample(`index ${lane}`, toRate(readLaneCounter(table.appliedByIndexPartition, i))),
         );
   }
   return effects;
@@ -254,9 +241,10 @@ function reportSplits(
             })
           : addTraceNote(`splits ${from} and moves half of its load to ${to}`),
       );
-    if (lanes.includes(to)) {
+    const lane = lanes[split.newPartition];
+    if (lane) {
       const text = isolatedKey ? `${isolatedKey} only` : `half of ${from}’s load`;
-      effects.push(send(to, { type: 'Split', text }, 'split'));
+      effects.push(send(lane, { type: 'Split', text: lane === to ? text : '' }, 'split'));
     }
   }
   return effects;
@@ -293,19 +281,12 @@ function updateLaneStatus(
       }
     }
   };
-  for (const lane of lanes) {
-    const throttledUnits = requireDefined(
-      table.throttledByPartition[Number(lane.slice(1)) - 1],
-      'the partition’s counter',
-    );
+  for (const [i, lane] of lanes.entries()) {
+    const throttledUnits = readLaneCounter(table.throttledByPartition, i);
     report(lane, throttledUnits, `${formatThousands(throttledUnits / seconds)}/s over limit`);
   }
   for (const [i, lane] of index.entries())
-    report(
-      lane,
-      requireDefined(table.throttledByIndexPartition[i], 'the partition’s counter'),
-      'backpressure',
-    );
+    report(lane, readLaneCounter(table.throttledByIndexPartition, i), 'backpressure');
   return { full, effects };
 }
 
@@ -398,7 +379,7 @@ const partitionStatusDisplayProtocol: Protocol<
   start(ctx) {
     const exists =
       ctx.nodesWithRole('index').includes(ctx.nodeId) ||
-      Number(ctx.nodeId.slice(1)) <= getInitialPartitionCount(ctx.params);
+      listPartitionLanes('p', getInitialPartitionCount(ctx.params)).includes(ctx.nodeId);
     return [{ exists, contents: '' }, exists ? setStateLabel('serving') : setStateLabel('unused')];
   },
   onMessage: {

@@ -16,9 +16,9 @@ import {
 } from './properties.ts';
 import {
   CORRECT_CAPACITY_RULES,
-  countDisplayedPartitions,
   createTableCapacityProtocol,
   listGsiTimelineNodeIds,
+  listTableTimelineNodeIds,
   tableCapacityRoles,
 } from './protocol.ts';
 import { capacityQuestionGenerators } from './question-generators.ts';
@@ -147,10 +147,7 @@ export const tableCapacityScenario = defineVariant({
   roles: tableCapacityRoles,
   actors: (params) => [
     { id: 'table', role: 'table' },
-    ...Array.from({ length: countDisplayedPartitions(params) }, (_, i) => ({
-      id: `p${i + 1}`,
-      role: 'partition',
-    })),
+    ...listTableTimelineNodeIds(params).map((id) => ({ id, role: 'partition' })),
     ...listGsiTimelineNodeIds(params).map((id) => ({ id, role: 'index' })),
   ],
   durationMs: (params) => params.simSeconds * 1000,

@@ -39,3 +39,8 @@ describe('a bulkhead inside a circuit breaker', () => {
     expect(getVerdict(run, 'closes after recovery')?.holds).toBe(true);
   });
 });
+
+it('does not claim that a breaker stays open when the run only ended first', () => {
+  const run = runPreset('trip-and-recover', { openFor: '5000' }, 1);
+  expect(circuitBreaker.presentation.span?.(run)?.label).toBe('the run ends before the breaker closes');
+});

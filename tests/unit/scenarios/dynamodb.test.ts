@@ -1,4 +1,10 @@
-import { createRandomStream, createRunConfig, parseKeyDistribution, simulate } from '@quorum/sim';
+import {
+  createRandomStream,
+  createRunConfig,
+  type MetricChartDefinition,
+  parseKeyDistribution,
+  simulate,
+} from '@quorum/sim';
 import { computeDynamoDbReadUnits, computeDynamoDbWriteUnits } from '@quorum/sim/aws/units';
 import { describe, expect, it } from 'vitest';
 import dynamodb from '../../../scenarios/dynamodb/scenario.ts';
@@ -225,5 +231,14 @@ describe('a table under load', () => {
     [{ writeCapacity: '0' }, /writeCapacity must be a number from 1/],
   ])('rejects invalid parameters %j', (set, message) => {
     expect(() => runPreset('key-distribution', set as unknown as Record<string, string>)).toThrow(message);
+  });
+});
+
+it.each(['6', '8', '40'])('shows the hot key over its limit on any of %s partitions', (partitions) => {
+  const run = runPreset('hot-partition', { partitions });
+  const [busiest] = (dynamodb.stories!['hot-partition']!.picture.chart as MetricChartDefinition).series;
+  expect(Math.min(...busiest!.listPoints!(run).map(([, units]) => units))).toBeGreaterThan(1000);
+  expect(run.events.findLast((event) => event.kind === 'state' && event.node === 'pRest')).toMatchObject({
+    state: 'throttling',
   });
 });
