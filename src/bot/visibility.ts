@@ -1,8 +1,9 @@
 /** Decides who sees a reply, and how much of it. */
 
-import { MINUTE_MS } from '@quorum/util';
+import { formatTruncatedInlineCode, MINUTE_MS } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import type { AppLogger } from '../chat/adapter.ts';
+import { disambiguateName, escapeDisplayName } from '../chat/display-names.ts';
 import {
   buttons,
   type ChannelRef,
@@ -15,6 +16,7 @@ import {
 import { PLATFORM_TRAITS } from '../chat/platforms.ts';
 import { getWorkspaceScope } from '../infra/db/index.ts';
 import type { Command, RequestContext } from './command.ts';
+import { COMMAND_BUTTON_PREFIX } from './command-buttons.ts';
 import type { RouteMatch } from './route.ts';
 import { buildPublicBlocks, createShareButton } from './saved-replies.ts';
 import type { BotServices } from './services.ts';
@@ -59,6 +61,23 @@ export const isReplyPrivate = (match: HandlerMatch, event: ChatEvent, services: 
   !isPublicByDefinition(match) ||
   (event.private === true && !isAlwaysPublic(match)) ||
   (isOptionallyPublic(match) && findDistantHome(event.channelRef, services) !== undefined);
+
+/**
+ * Says who asked for a public reply and how, where the platform doesn't, so that other members can try the same.
+ * A mention is already in the channel, and a group activity introduces itself.
+ */
+function creditRequest(match: HandlerMatch, { chatEvent: event, learner }: RequestContext): MessageBlock[] {
+  const { hidesCommands, formatCommand } = PLATFORM_TRAITS[event.channelRef.platform];
+  if (!hidesCommands || event.kind === 'message' || !isOptionallyPublic(match)) return [];
+  let line = `/${match.command.name}`;
+  if (event.kind === 'command') line = `/${event.name} ${event.argumentText ?? ''}`;
+  else if (event.kind === 'press' && event.action.startsWith(COMMAND_BUTTON_PREFIX))
+    line = event.action.slice(COMMAND_BUTTON_PREFIX.length);
+  const command = formatTruncatedInlineCode(formatCommand(line.replace(/[\s`]+/g, ' ').trim()));
+  return [
+    footnote(`${learner.hidden ? 'A member' : escapeDisplayName(disambiguateName(learner))} used ${command}`),
+  ];
+}
 
 /**
  * Creates the last step of every handler. It sets the reply's visibility, shortens it if a channel will see it, and
@@ -107,7 +126,11 @@ export function createReplyPresenter(services: BotServices, log: AppLogger) {
     if (channelRef.isDirect || full.isRejection || full.blocks.length === 0) return visible;
 
     const buildBlocks = async (): Promise<readonly MessageBlock[]> => {
-      if (!isPrivate && !full.private) return buildPublicBlocks(response, match.command, context);
+      if (!isPrivate && !full.private)
+        return [
+          ...(await buildPublicBlocks(response, match.command, context)),
+          ...(isEdit ? [] : creditRequest(match, context)),
+        ];
       if (!summary && (isEdit || full.private || !isOptionallyPublic(match))) return full.blocks;
       const home = followsHome && !event.private ? findDistantHome(channelRef, services) : undefined;
       return [

@@ -28,6 +28,8 @@ interface PlatformTraits {
   readonly deliversOnlyWhileOpen?: true;
   /** True if the platform doesn't tell the bot a user's time zone. */
   readonly hidesTimezone?: true;
+  /** True if the channel sees a command's reply, but not the command or who sent it. */
+  readonly hidesCommands?: true;
   /** True if only the sender sees that a request is in progress, so nobody else should hear that it was canceled. */
   readonly hasPrivateProgress?: true;
   /** The most characters that a form's text field can hold. */
@@ -73,6 +75,7 @@ export const PLATFORM_TRAITS: Readonly<Record<Platform, PlatformTraits>> = {
   },
   slack: {
     name: 'Slack',
+    hidesCommands: true,
     hasPrivateProgress: true,
     maxFieldLength: 3000,
     truncatesLongFields: true,
