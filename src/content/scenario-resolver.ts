@@ -6,7 +6,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { RunConfig, Scenario, ScenarioRegistry } from '@quorum/sim';
-import { maxBy, memoize, sumBy, uniq } from 'es-toolkit';
+import { difference, maxBy, memoize, sumBy, uniq, uniqBy } from 'es-toolkit';
 import { stemmer } from 'stemmer';
 import * as z from 'zod';
 import { projectRoot } from '../infra/content-loader.ts';
@@ -21,13 +21,6 @@ export interface ScenarioMatch {
   readonly settings?: RunConfig['settings'];
 }
 
-interface Resolution {
-  /** The best matches first. It is empty if nothing like the request is simulated. */
-  readonly matches: readonly ScenarioMatch[];
-  /** The first match, if it is safe to run without asking. */
-  readonly certain?: ScenarioMatch;
-}
-
 interface Phrase {
   readonly stems: readonly string[];
   /** A `label` is a preset's ID or title. Many, such as `basic`, mean little until the scenario is known. */
@@ -36,6 +29,9 @@ interface Phrase {
 }
 
 const MAX_MATCHES = 4;
+const MAX_OFFERED_STORIES = 3;
+/** A word that names a story counts this many times as much as one in its text. */
+const NAMING_WEIGHT = 2;
 const FILLER = new Set(
   `a about action actually again algorithm an and any are as at be between but by can could curious demo demonstrate did do does
   example explain for from get gets give go goes going had happen happened happens has have hey how i id if im in into is
@@ -87,7 +83,8 @@ const getVocabulary = memoize((scenario: Scenario) => {
   const toPhrases = (texts: readonly string[], kind: Phrase['kind'], preset?: string): Phrase[] =>
     texts.map((text) => ({ stems: extractStems(text), kind, preset }));
   const phrases = [
-    ...toPhrases([scenario.id, scenario.title, ...names], 'name'),
+    // A title such as "PBFT: Byzantine fault tolerance" holds two names.
+    ...toPhrases([scenario.id, ...scenario.title.split(': '), ...names], 'name'),
     ...toPhrases(related, 'related'),
     // These come before the other presets' phrases, so that a story wins a tie.
     ...Object.entries(scenario.stories ?? {}).flatMap(([id, { askedAs = [] }]) =>
@@ -107,39 +104,94 @@ const getVocabulary = memoize((scenario: Scenario) => {
 
 /**
  * Resolves IDs (`raft leader-crash`), other names (`2pc`), symptoms and whole sentences. Running the wrong scenario
- * teaches the wrong thing, so a typo, an unfamiliar word or a close rival leaves the choice to the learner.
+ * teaches the wrong thing, so it returns undefined for a typo, an unfamiliar word or a close rival. `suggestStories` then
+ * leaves the choice to the learner.
  */
-export function resolveScenario(request: string, registry: ScenarioRegistry): Resolution {
+export function resolveScenario(request: string, registry: ScenarioRegistry): ScenarioMatch | undefined {
   const scenarios = registry.ids.map((id) => registry.get(id));
   const whole = resolveSubject(request, scenarios);
   const changeStart = request.search(/\bwith(out)? /i);
   // Words that name a story, as in "cap with dynamodb," are not a setting.
   const hasNumber = /\bwith (an? )?\d/i.test(request);
-  if (changeStart < 0 || (whole.certain?.preset && !hasNumber)) return whole;
-  const { certain } = resolveSubject(request.slice(0, changeStart), scenarios);
-  const settings = certain && parseSettingWords(request.slice(changeStart), certain.scenario, certain.preset);
-  if (!certain || !settings) return whole;
-  const changed = { ...certain, settings };
-  return { matches: [changed], certain: changed };
+  if (changeStart < 0 || (whole?.preset && !hasNumber)) return whole;
+  const match = resolveSubject(request.slice(0, changeStart), scenarios);
+  const settings = match && parseSettingWords(request.slice(changeStart), match.scenario, match.preset);
+  return match && settings ? { ...match, settings } : whole;
 }
 
-function resolveSubject(request: string, scenarios: readonly Scenario[]): Resolution {
+function resolveSubject(request: string, scenarios: readonly Scenario[]): ScenarioMatch | undefined {
   const exact =
     findByStoryPhrase(request.toLowerCase(), scenarios) ??
     findByIds(splitWords(request).join('-'), scenarios);
-  if (exact) return { matches: [exact], certain: exact };
+  if (exact) return exact;
 
   const stems = extractStems(request);
-  const ranked = rankScenarios(stems, scenarios);
-  const [best, ...rivals] = ranked;
-  if (!best) return { matches: rankScenarios(correctTypos(stems, scenarios), scenarios) };
+  const [best, ...rivals] = rankScenarios(stems, scenarios);
   const isCertain =
-    best.isUnderstood &&
+    best?.isUnderstood &&
     rivals.every(
       ({ matched, named }) =>
         matched.length < best.matched.length && named.every((stem) => best.matched.includes(stem)),
     );
-  return { matches: ranked, certain: isCertain ? best : undefined };
+  if (!isCertain) return undefined;
+  // A subject such as "multi region" names no preset, but may come up in only one of the scenario's stories.
+  const [story] = rankStories(difference(stems, [...best.names, ...AWS_STEMS]), best.scenario);
+  return {
+    scenario: best.scenario,
+    preset: best.preset ?? (story && story.fit >= 1 ? story.preset : undefined),
+  };
+}
+
+/**
+ * Lists up to three stories for a request that isn't certain, best first. A preset with no story is among them only if
+ * the request names it. The list is empty if nothing like the request is simulated.
+ */
+export function suggestStories(request: string, registry: ScenarioRegistry): ScenarioMatch[] {
+  const scenarios = registry.ids.map((id) => registry.get(id));
+  const stems = correctTypos(extractStems(request), scenarios);
+  return rankScenarios(stems, scenarios)
+    .flatMap(({ scenario, names, preset, score }) =>
+      uniqBy(
+        [
+          ...(preset ? [{ preset, fit: NAMING_WEIGHT }] : []),
+          ...rankStories(difference(stems, names), scenario),
+        ],
+        (story) => story.preset,
+      )
+        // Each further story of a scenario counts for less, which leaves room for a rival scenario.
+        .map((story, rank) => ({
+          scenario,
+          preset: story.preset,
+          score: (score + story.fit) / (1 + rank),
+        })),
+    )
+    .sort((a, b) => b.score - a.score)
+    .slice(0, MAX_OFFERED_STORIES);
+}
+
+/** Lists a scenario's stories, each with the weights of the words that it uses. */
+const getStoryWords = memoize((scenario: Scenario) =>
+  Object.entries(scenario.stories ?? {}).map(([preset, { headline, situation, why, takeaway }]) => {
+    const prose = [scenario.presets[preset]?.description, headline, situation, why, takeaway].join(' ');
+    const naming = getVocabulary(scenario).phrases.filter((phrase) => phrase.preset === preset);
+    const weights = new Map<string, number>();
+    for (const stem of extractStems(prose.replace(/\{.*?\}/g, ''))) weights.set(stem, 1);
+    for (const stem of naming.flatMap(({ stems }) => stems)) weights.set(stem, NAMING_WEIGHT);
+    return { preset, weights };
+  }),
+);
+
+/** Orders a scenario's stories by the words that they share with a request. The default story wins a tie. */
+function rankStories(stems: readonly string[], scenario: Scenario) {
+  const stories = getStoryWords(scenario);
+  // A word says more about a story if few of the others use it.
+  const countUses = (stem: string) => stories.filter(({ weights }) => weights.has(stem)).length || 1;
+  return stories
+    .map(({ preset, weights }) => ({
+      preset,
+      fit: sumBy(stems, (stem) => (weights.get(stem) ?? 0) / countUses(stem)),
+    }))
+    .sort((a, b) => b.fit - a.fit);
 }
 
 /** Lists the scenarios for an option that is still being typed, whose last word may be incomplete. */
@@ -153,8 +205,9 @@ export function completeScenario(typed: string, registry: ScenarioRegistry): Sce
       topic === typed.trim().toLowerCase() || `${id} ${title}`.toLowerCase().includes(typed.toLowerCase()),
   );
   if (byName.length > 0) return byName.map((scenario) => ({ scenario }));
+  const match = resolveScenario(typed, registry);
   return [
-    ...resolveScenario(typed, registry).matches,
+    ...(match ? [match] : suggestStories(typed, registry)),
     ...scenarios.flatMap((scenario) => {
       const phrase = getVocabulary(scenario).phrases.find(isBegun);
       return phrase ? { scenario, preset: phrase.preset } : [];
@@ -222,6 +275,7 @@ function matchScenario(stems: readonly string[], scenario: Scenario) {
     scenario,
     // One of a scenario's names may have a story of its own, as CQRS does.
     preset: (chosen ?? found.find(({ kind }) => kind === 'synonym'))?.preset,
+    names,
     named,
     matched,
     familiar,
@@ -234,7 +288,7 @@ function correctTypos(stems: readonly string[], scenarios: readonly Scenario[]):
     .flatMap((scenario) => getVocabulary(scenario).phrases)
     .flatMap((phrase) => (phrase.kind === 'name' || phrase.kind === 'synonym' ? phrase.stems : []));
   return stems.map((stem) =>
-    stem.length < 4 || names.includes(stem)
+    stem.length < 4 || scenarios.some((scenario) => getVocabulary(scenario).known.has(stem))
       ? stem
       : (names.find((name) => isOneEditAway(stem, name)) ?? stem),
   );

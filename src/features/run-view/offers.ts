@@ -1,4 +1,3 @@
-import { joinWithOr } from '@quorum/util';
 import { MAX_ACTION_ID_LENGTH } from '../../bot/action-id.ts';
 import { createCommandButton } from '../../bot/command-buttons.ts';
 import { fitButtonLabel } from '../../bot/links.ts';
@@ -8,7 +7,7 @@ import type { ScenarioMatch } from '../../content/scenario-resolver.ts';
 export const ALL_SIMULATIONS_BUTTON = createCommandButton('/simulate', 'All simulations');
 
 /**
- * Offers the scenarios that a request may mean, or says that there is none.
+ * Offers the stories that a request may mean, by title, or says that there is none.
  *
  * @param pairs Options and settings that the buttons keep, such as `seed=7`.
  */
@@ -18,9 +17,8 @@ export function offerSimulations(matches: readonly ScenarioMatch[], pairs: reado
       text('I don’t have a simulation of that. You can choose another from the catalog.'),
       buttons(ALL_SIMULATIONS_BUTTON),
     );
-  const lines = matches.map(
-    ({ scenario: { title, summary, presets }, preset = '' }) =>
-      `- **${title}:** ${presets[preset]?.title ?? summary}`,
+  const lines = matches.map(({ scenario: { title, summary, presets }, preset = '' }) =>
+    presets[preset] ? `- **${presets[preset].title}** · ${title}` : `- **${title}** · ${summary}`,
   );
   const choices = matches
     .map(({ scenario, preset, settings = {} }) =>
@@ -32,14 +30,12 @@ export function offerSimulations(matches: readonly ScenarioMatch[], pairs: reado
           ...Object.entries(settings).map((pair) => pair.join('=')),
           ...pairs,
         ].join(' '),
-        fitButtonLabel(scenario.title),
+        fitButtonLabel(scenario.presets[preset ?? '']?.title ?? scenario.title),
       ),
     )
     .filter(({ action }) => action.length <= MAX_ACTION_ID_LENGTH);
   return reply(
-    text(
-      `Did you mean ${joinWithOr(matches.map(({ scenario }) => scenario.id))}? The catalog has everything that I can simulate.\n${lines.join('\n')}`,
-    ),
+    text(`Did you mean ${matches.length > 1 ? 'one of these' : 'this one'}?\n${lines.join('\n')}`),
     buttons(...choices, ALL_SIMULATIONS_BUTTON),
   );
 }

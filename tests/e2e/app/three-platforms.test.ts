@@ -97,8 +97,10 @@ describe('one process on three platforms', () => {
   it('privately rejects an unknown scenario and suggests the closest match', async () => {
     await runOnEveryPlatform(async (user, platform) => {
       await user.command('/simulate rfat');
-      const seen = await user.waitForMessages((s) => s.some((m) => m.text.includes('Did you mean raft')));
-      expect(seen.find((m) => m.text.includes('Did you mean raft'))?.private, platform).toBe(true);
+      const seen = await user.waitForMessages((s) =>
+        s.some((m) => m.text.includes('Did you mean one of these')),
+      );
+      expect(seen.find((m) => m.text.includes('Did you mean one of these'))?.private, platform).toBe(true);
     });
   });
 

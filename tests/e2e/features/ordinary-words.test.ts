@@ -12,6 +12,7 @@ import {
   press,
   run,
   startInDiscord,
+  startInSlack,
   waitForChange,
 } from '../../support/platforms/guest-bot.ts';
 
@@ -36,7 +37,9 @@ describe.each(GUEST_PLATFORMS)('on %s', (_platform, start) => {
     expect(answer.buttons).toEqual(['Read the lesson']);
     const [story] = Object.values(group.services.scenarios.get('cap').stories!);
     for (const { reason } of story!.moments) expect(answer.text).toContain(reason);
-    expect((await askUnder(post, 'simulate consensus', /Did you mean/)).buttons).toContain('Paxos');
+    expect((await askUnder(post, 'simulate consensus', /Did you mean/)).buttons).toContain(
+      'The leader crashes',
+    );
   });
 
   it('quotes no lesson while the post is slow to load', async () => {
@@ -95,6 +98,15 @@ it('explains a closed question in its Discord thread to someone who did not play
   expect(save.mock.calls[0]?.[0]).toMatchObject({ preset: 'leader-crash', seed: 7 });
 });
 
+it('tells a Slack channel who asked for a reply and how, unless they are hidden', async () => {
+  const { member } = await startInSlack((await openSampleGroup()).services);
+  const post = await run(member, '/simulate raft', /used `\/quorum simulate raft`/);
+  expect(post.private).toBe(false);
+  expect(post.text).not.toContain('A member');
+  await run(member, '/settings public=off', /./);
+  await run(member, '/leaderboard', /A member used `\/quorum leaderboard`/);
+});
+
 it('tells words from options', async () => {
   const group = await openSampleGroup();
   const send = async (line: string) =>
@@ -120,5 +132,7 @@ it('tells words from options', async () => {
   expect(toPlainText(await send('/simulate cap preset=theorem'))).toContain('no preset `theorem`');
   expect(toPlainText(await send('/simulate raft leadr-crash'))).toContain('Did you mean leader-crash?');
   expect(toPlainText(await send('/simulate bloom filter'))).toMatch(/^I don’t have a simulation/);
-  expect(JSON.stringify(await send('/simulate consensus seed=3'))).toContain('type:/simulate raft seed=3');
+  expect(JSON.stringify(await send('/simulate consensus seed=3'))).toContain(
+    'type:/simulate raft preset=leader-crash seed=3',
+  );
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { completeScenario, resolveScenario } from '../../../src/content/scenario-resolver.ts';
+import { completeScenario, resolveScenario, suggestStories } from '../../../src/content/scenario-resolver.ts';
 import { loadScenarios } from '../../../src/infra/content-loader.ts';
 import { findSynonymProblems } from '../../../tools/content/synonyms.ts';
 
@@ -9,15 +9,17 @@ it.each([
   ['cap theorem', 'cap', undefined],
   ['raft consensus', 'raft', undefined],
   ['aws lambda', 'lambda', undefined],
-  ['dynamodb partition key', 'dynamodb', undefined],
+  ['dynamodb partition key', 'dynamodb', 'hot-partition'],
   ['raft during a partition', 'raft', 'partition'],
+  ['byzantine fault tolerance', 'pbft', undefined],
+  ['dynamodb multi region', 'dynamodb', 'global-tables-eventual'],
   ['amazon s3', 's3', undefined],
   ['saga pattern', 'saga', undefined],
   ['the Two-Phase Commit protocol', 'two-phase-commit', undefined],
   ['show me what happens when the leader dies', 'raft', 'leader-crash'],
   ['optimistic locking', 'isolation', 'optimistic-version'],
 ])('runs "%s"', (request, id, preset) => {
-  const { certain } = resolveScenario(request, scenarios);
+  const certain = resolveScenario(request, scenarios);
   expect([certain?.scenario.id, certain?.preset]).toEqual([id, preset]);
 });
 
@@ -29,9 +31,24 @@ it.each([
   ['circut braker', 'circuit-breaker'],
   ['how do I stop one user from flooding my api', 'rate-limiter'],
 ])('only makes an offer for "%s"', (request, id) => {
-  const { certain, matches } = resolveScenario(request, scenarios);
-  expect(certain).toBeUndefined();
-  expect(matches.map(({ scenario }) => scenario.id)).toContain(id);
+  expect(resolveScenario(request, scenarios)).toBeUndefined();
+  expect(suggestStories(request, scenarios).map(({ scenario }) => scenario.id)).toContain(id);
+});
+
+it.each([
+  ['dynamodb consistency model', 'eventual-vs-strong-read'],
+  ['proposer acceptor and learner roles', 'basic'],
+  ['s3 uploading a huge video in parts', 'multipart'],
+])('offers three stories for "%s"', (request, preset) => {
+  expect(resolveScenario(request, scenarios)).toBeUndefined();
+  const presets = suggestStories(request, scenarios).map((story) => story.preset);
+  expect(presets).toHaveLength(3);
+  expect(presets).toContain(preset);
+});
+
+it('runs each scenario by its title', () => {
+  for (const id of scenarios.ids)
+    expect(resolveScenario(scenarios.get(id).title, scenarios)?.scenario.id).toBe(id);
 });
 
 it.each([
@@ -59,7 +76,7 @@ it.each([
   ['lambda concurrency limit', 'lambda', 'concurrency-limit'],
   ['cqrs', 'event-sourcing', 'projection-lag'],
 ])('tells a story for "%s"', (request, id, preset) => {
-  const { certain } = resolveScenario(request, scenarios);
+  const certain = resolveScenario(request, scenarios);
   expect([certain?.scenario.id, certain?.preset]).toEqual([id, preset]);
   expect(scenarios.get(id).stories).toHaveProperty([preset]);
 });
@@ -68,7 +85,7 @@ it('runs each story for the phrases that ask for it', () => {
   for (const id of scenarios.ids)
     for (const [preset, { askedAs = [] }] of Object.entries(scenarios.get(id).stories ?? {}))
       for (const request of askedAs) {
-        const { certain } = resolveScenario(request, scenarios);
+        const certain = resolveScenario(request, scenarios);
         expect.soft([certain?.scenario.id, certain?.preset], request).toEqual([id, preset]);
       }
 });
@@ -81,7 +98,7 @@ it.each([
   ['sqs with a 90s visibility timeout', { visibility: '90s' }],
   ['raft with 3 bananas', undefined],
 ])('reads the settings in "%s"', (request, settings) => {
-  expect(resolveScenario(request, scenarios).certain?.settings).toEqual(settings);
+  expect(resolveScenario(request, scenarios)?.settings).toEqual(settings);
 });
 
 it('suggests every AWS scenario for "aws"', () => {

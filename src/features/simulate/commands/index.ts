@@ -8,7 +8,7 @@ import {
   validateAndResolveRunConfig,
 } from '@quorum/sim';
 import { withInjectedFault } from '@quorum/sim/exploration';
-import { partition } from 'es-toolkit';
+import { partition, uniqBy } from 'es-toolkit';
 import * as z from 'zod';
 import { bindActionHandlers } from '../../../bot/action-handlers.ts';
 import type { ActionArgs } from '../../../bot/action-id.ts';
@@ -23,7 +23,7 @@ import {
 import { defineEndpoints } from '../../../bot/endpoints.ts';
 import { stripGreeting } from '../../../bot/fallback-reply.ts';
 import { privateReply, type Reply, text } from '../../../chat/index.ts';
-import { resolveScenario } from '../../../content/scenario-resolver.ts';
+import { resolveScenario, suggestStories } from '../../../content/scenario-resolver.ts';
 import { matchRequest } from '../../course/index.ts';
 import { renderQuizItem } from '../../practice/index.ts';
 import {
@@ -284,7 +284,7 @@ async function runRequest(input: SimulateInput, context: SimulateCommandContext)
   if (subject === '') return showSampleRun(context, seed);
   if (animate && against !== undefined)
     throw new UserError("A comparison can't be animated. Remove either `animate` or `against`.");
-  const { certain, matches } = resolveScenario(subject, context.scenarios);
+  const certain = resolveScenario(subject, context.scenarios);
   const requested =
     certain &&
     resolveRunRequest(certain.scenario, {
@@ -296,8 +296,9 @@ async function runRequest(input: SimulateInput, context: SimulateCommandContext)
   const runConfig = requested?.runConfig ?? (await context.store.runs.get(subject));
   if (!runConfig) {
     rejectMistypedPreset(subject, context.scenarios);
+    const stories = suggestStories(subject, context.scenarios);
     const offer = offerSimulations(
-      matches.map((match) => ({ ...match, preset: preset ?? match.preset })),
+      preset ? uniqBy(stories, ({ scenario }) => scenario).map((story) => ({ ...story, preset })) : stories,
       formatPairs({ seed, animate, against, ...settings }),
     );
     // In Discord, a private reply to a mention is a direct message, and the channel would see no answer.

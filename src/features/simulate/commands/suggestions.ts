@@ -13,7 +13,7 @@ export function listSuggestions(
   scenarios: ScenarioRegistry,
 ): SelectOption[] {
   // Choosing a suggestion would discard the options in a pasted line, or a setting in words.
-  if (option === 'scenario' && (query.includes('=') || resolveScenario(query, scenarios).certain?.settings))
+  if (option === 'scenario' && (query.includes('=') || resolveScenario(query, scenarios)?.settings))
     return [];
   if (option === 'scenario')
     return uniqBy(completeScenario(query, scenarios), ({ scenario }) => scenario)
@@ -23,7 +23,7 @@ export function listSuggestions(
           ? toOption(`${id} ${preset}`, `${title}: ${presets[preset]?.title}`)
           : toOption(id, title),
       );
-  const { certain } = resolveScenario(String(entered.scenario ?? ''), scenarios);
+  const certain = resolveScenario(String(entered.scenario ?? ''), scenarios);
   if (!certain) return [];
   return listVariants(option, certain.scenario, { preset: certain.preset, ...entered }).filter(
     ({ value, description }) => `${value} ${description}`.toLowerCase().includes(query.toLowerCase()),

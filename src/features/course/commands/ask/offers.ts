@@ -14,7 +14,7 @@ import {
 import { type Button, buttons, type Reply, reply, text } from '../../../../chat/index.ts';
 import { getOverviewLessonId } from '../../../../content/lessons/curriculum.ts';
 import type { Problem } from '../../../../content/problems/index.ts';
-import { resolveScenario } from '../../../../content/scenario-resolver.ts';
+import { resolveScenario, suggestStories } from '../../../../content/scenario-resolver.ts';
 import { listExerciseMetadata } from '../../../../grader/library.ts';
 import { getWorkspaceScope } from '../../../../infra/db/index.ts';
 import { buildPuzzleReply } from '../../../puzzles/index.ts';
@@ -156,8 +156,8 @@ async function offerQuiz(subject: string, context: CourseContext): Promise<Reply
 /** A run commits the learner to nothing, so one plain match needs no button, unless its settings need another preset. */
 async function offerSimulation(subject: string, context: CourseContext): Promise<Reply> {
   if (subject === '') return offer('You can choose a simulation from the catalog.', ALL_SIMULATIONS_BUTTON);
-  const { certain, matches } = resolveScenario(subject, context.scenarios);
-  if (!certain) return offerSimulations(matches);
+  const certain = resolveScenario(subject, context.scenarios);
+  if (!certain) return offerSimulations(suggestStories(subject, context.scenarios));
   const { runConfig, presetNotice } = resolveRunRequest(certain.scenario, certain);
   return presetNotice ? offerSimulations([certain]) : simulateAndShowRun(runConfig, context);
 }
