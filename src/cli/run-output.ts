@@ -2,10 +2,12 @@
 
 import type { MultiSeedResult, Scenario, SimulationRun } from '@quorum/sim';
 import {
+  explainInjectedFaults,
   explainSettings,
   formatPropertyResult,
   formatRunConfigLine,
   formatTitledHeadline,
+  type SimulationOptions,
   summarizeRun,
   tellStory,
 } from '@quorum/sim';
@@ -48,7 +50,7 @@ export function serializeRun(run: SimulationRun) {
 const formatExemption = ({ holds, exemptionReason }: { holds: boolean; exemptionReason?: string }) =>
   holds || !exemptionReason ? '' : `\n  ${exemptionReason}`;
 
-export function formatRunReport(run: SimulationRun): string {
+export function formatRunReport(run: SimulationRun, options?: SimulationOptions): string {
   const summary = summarizeRun(run);
   const story = tellStory(run);
   const explanation = story ? `${story.situation} ${story.why}` : explainSettings(run)?.replaceAll('`', '');
@@ -57,7 +59,9 @@ export function formatRunReport(run: SimulationRun): string {
     formatTitledHeadline(summary),
     formatRunConfigLine(run),
     '',
-    ...(explanation ? [explanation, ''] : []),
+    ...[explainInjectedFaults(run, options), explanation].flatMap((paragraph) =>
+      paragraph ? [paragraph, ''] : [],
+    ),
     ...narrative,
     '',
     ...summary.verdicts.map((v) => `${v.holds ? '✓' : '✗'} ${formatPropertyResult(v)}${formatExemption(v)}`),

@@ -215,7 +215,9 @@ async function runOnce(scenario: Scenario, config: RunConfig, options: Options):
     writeOutput(
       [
         ...(comparison?.explanation ? [comparison.explanation.replaceAll(/\*\*|`/g, ''), ''] : []),
-        [run, ...(otherRun ? [otherRun] : [])].map(formatRunReport).join('\n\nAgainst\n\n'),
+        [run, ...(otherRun ? [otherRun] : [])]
+          .map((shown) => formatRunReport(shown, RUN_OPTIONS))
+          .join('\n\nAgainst\n\n'),
         '',
         `To reproduce: ${formatSimulateCommand(scenario, run.runConfig, otherRun?.runConfig)}`,
       ].join('\n'),

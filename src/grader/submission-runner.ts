@@ -366,6 +366,7 @@ export class SubmissionRunner {
     try {
       const run = yield* simulateOrReportLivelock(fullScenario, runConfig, {
         eventsPerYield,
+        areFaultsScripted: true,
         stepLimit: MAX_STEPS_PER_RUN,
         traceLimit: isRecorded && !recorder ? MAX_ACTIONS_PER_RUN : 0,
         observer: recorder?.observer,

@@ -5,6 +5,7 @@ export {
   type FaultPuzzle,
   findShortestFaultSequence,
   findViolationCausedByMutant,
+  listPuzzleMoves,
   listSteppableRunMoments,
   type RunMoment,
 } from './explorer/faults.ts';

@@ -4,12 +4,19 @@ import type { MessageTransport } from './network.ts';
 import type { SimulatedNode } from './node.ts';
 import { parseDistribution } from './random.ts';
 import type { TraceRecorder } from './recorder.ts';
-import type { LiveSimulationState, PlannedFault, Scenario } from './scenario.ts';
+import type { ScheduledFault } from './run-types.ts';
+import type { InjectedFault, LiveSimulationState, PlannedFault, Scenario } from './scenario.ts';
 import { resolveFaultTargets, resolveMessageType } from './targets.ts';
+import type { ResolvedFault } from './trace.ts';
 
 /** The parts of the kernel that fault injection needs. */
 interface FaultableKernel extends LiveSimulationState {
-  readonly options: { readonly scenario: Scenario };
+  readonly options: {
+    readonly scenario: Scenario;
+    readonly faults: readonly ScheduledFault[];
+    readonly areFaultsScripted?: boolean | undefined;
+  };
+  readonly canceledRepairs: Set<string>;
   readonly nodes: readonly SimulatedNode[];
   readonly nodesById: ReadonlyMap<string, SimulatedNode>;
   readonly queue: SimEventQueue<SimulatedNode>;
@@ -22,9 +29,24 @@ interface FaultableKernel extends LiveSimulationState {
 /** How long a fault waits before trying again to resolve a target such as `@leader`, and a request for its client. */
 const TARGET_RETRY_US = 5_000;
 
+/** The fault that ends each lasting one. */
+export const REPAIR_BY_FAULT: Readonly<Record<string, string>> = {
+  crash: 'restart',
+  pause: 'resume',
+  partition: 'heal',
+  cut: 'heal',
+};
+
+/** Checks whether a fault is either half of a crash that is followed by a restart in the same instant. */
+export function isReboot(fault: InjectedFault, injected: readonly InjectedFault[]): boolean {
+  const halves = injected.filter(({ atUs, nodes }) => atUs === fault.atUs && `${nodes}` === `${fault.nodes}`);
+  return halves.map((half) => half.fault).join() === 'crash,restart';
+}
+
 /** Applies a fault that is due. */
 export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: FaultableKernel): void {
-  const planned = pending.data as PlannedFault;
+  const planned = pending.data as ScheduledFault;
+  if (!planned.isInjected && kernel.canceledRepairs.has(planned.fault)) return;
   if (planned.fault === 'request') {
     startRequest(pending, planned, kernel);
     return;
@@ -50,6 +72,30 @@ export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: Faul
     if (planned.fault !== 'message-policy') retryLater(pending, kernel);
     return;
   }
+  cancelPresetRepairs(planned, kernel);
+  if (fault.fault === 'partition' && kernel.canceledRepairs.has('heal')) {
+    const groups = kernel.transport.links.addPartition(fault.groups);
+    kernel.recorder.emit({ at: kernel.now, kind: 'fault', fault: 'partition', nodes: groups.flat(), groups });
+  } else applyFault(fault, planned, kernel);
+}
+
+/**
+ * A learner who takes a node away wants to see the system without it, so the preset must not bring that node or any
+ * other back. A reboot takes nothing away.
+ */
+function cancelPresetRepairs(fault: ScheduledFault, { options, canceledRepairs }: FaultableKernel): void {
+  const repair = REPAIR_BY_FAULT[fault.fault];
+  if (!repair || !fault.isInjected || options.areFaultsScripted) return;
+  if (
+    !isReboot(
+      fault,
+      options.faults.filter(({ isInjected }) => isInjected),
+    )
+  )
+    canceledRepairs.add(repair);
+}
+
+function applyFault(fault: ResolvedFault, planned: ScheduledFault, kernel: FaultableKernel): void {
   const nodes = fault.nodes.map((id) => getOrThrow(kernel.nodesById, id));
   // The fault is recorded before it takes effect, so that its consequences follow it in the trace.
   kernel.recorder.emit({ at: kernel.now, kind: 'fault', ...fault });
@@ -57,7 +103,7 @@ export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: Faul
     case 'crash':
       for (const node of nodes) crashNode(node, kernel);
       if (planned.durationMs !== undefined) {
-        const restart = { fault: 'restart', nodes: fault.nodes };
+        const restart = { fault: 'restart', nodes: fault.nodes, isInjected: planned.isInjected };
         kernel.queue.add('fault', kernel.now + planned.durationMs * 1000, undefined, '', restart);
       }
       break;

@@ -75,7 +75,7 @@ const FAULT_OPTION_SPECS = {
   crash: {
     verb: 'crash',
     title: (nodeNames) => `Crash ${nodeNames}`,
-    description: 'Loses its in-memory state and stops until you or the preset restart it',
+    description: 'Loses its in-memory state and stays down until you restart it',
     listTargets: (cluster) => toSingletons(listRunningNodes(cluster)),
     faults: (nodes) => [{ fault: 'crash', nodes }],
   },
@@ -100,7 +100,7 @@ const FAULT_OPTION_SPECS = {
   isolate: {
     verb: 'isolate',
     title: (nodeNames) => `Isolate ${nodeNames}`,
-    description: 'Partitions the network, replacing any existing partition',
+    description: 'Adds to any existing partition, and lasts until you heal it',
     listTargets: listPartitionSides,
     faults: (nodes) => [{ fault: 'partition', groups: [nodes, ['@rest']] }],
   },

@@ -47,6 +47,8 @@ export {
   mayAffect,
   rejectWipedDisks,
 } from './exemptions.ts';
+export { explainInjectedFaults, listInjectedActions } from './fault-explanation.ts';
+export { REPAIR_BY_FAULT } from './fault-injection.ts';
 export { parseFaults } from './faults.ts';
 export { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 export {
@@ -273,4 +275,10 @@ export {
   PendingOperationTracker,
 } from './trace-queries.ts';
 export type { Transcript, TranscriptEntry } from './transcript.ts';
-export { findNodeVocabulary, getNodeNames, rewordText } from './vocabulary.ts';
+export {
+  findNodeVocabulary,
+  getNodeNames,
+  rewordHeadline,
+  rewordSentence,
+  rewordText,
+} from './vocabulary.ts';

@@ -12,14 +12,8 @@ import {
   type ProtocolMessage,
 } from './protocol.ts';
 import { TraceRecorder, type TraceRecorderOptions } from './recorder.ts';
-import type {
-  Actor,
-  AnyProtocol,
-  LiveSimulationState,
-  ModelCheckStep,
-  NetworkConfig,
-  PlannedFault,
-} from './scenario.ts';
+import type { ScheduledFault } from './run-types.ts';
+import type { Actor, AnyProtocol, LiveSimulationState, ModelCheckStep, NetworkConfig } from './scenario.ts';
 import { replayModelCheckSchedule } from './schedule.ts';
 
 /**
@@ -35,7 +29,9 @@ export interface KernelOptions extends TraceRecorderOptions {
   readonly seed: number;
   readonly actors: readonly Actor[];
   readonly network: NetworkConfig;
-  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly isLastAtInstant?: boolean })[];
+  readonly faults: readonly ScheduledFault[];
+  /** See `SimulationOptions`. */
+  readonly areFaultsScripted?: boolean | undefined;
   /** The time at which the run ends, in µs. */
   readonly endUs: number;
   /** The maximum number of handler calls. A run that reaches it is reported as cut short. */
@@ -74,6 +70,8 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
   /** The number of timers fired when replaying a schedule. It is undefined in a timed run. */
   firedTimers: number | undefined;
   readonly queue = new SimEventQueue<SimulatedNode>();
+  /** The kinds of repair, such as `restart`, that the preset no longer makes. */
+  readonly canceledRepairs = new Set<string>();
   readonly recorder: TraceRecorder;
   readonly transport: MessageTransport;
   readonly traffic: LiveSimulationState['traffic'];
@@ -100,7 +98,7 @@ export class SimulationKernel implements LiveSimulationState, NodeHost {
     if (options.schedule) this.firedTimers = 0;
     // An injected fault runs after all other events of its instant, and a planned fault runs before them.
     for (const fault of options.faults)
-      this.queue.add('fault', fault.atUs, undefined, '', fault, fault.isLastAtInstant);
+      this.queue.add('fault', fault.atUs, undefined, '', fault, fault.isInjected);
     options.inspector?.onStart(this);
     for (const node of this.nodes) this.boot(node, undefined);
   }

@@ -187,8 +187,8 @@ export class NetworkLinkSimulator {
   #loss: number;
   #duplicate: number;
   #reorder: { rate: number; byUs: number } | undefined;
-  /** The partition group of each node, or -1 for none. It is undefined while there is no partition. */
-  #groups: Int32Array | undefined;
+  /** For each partition in force, the group of each node, or -1 for none. Groups are numbered from the largest. */
+  #partitions: Int32Array[] = [];
   readonly #cuts = new Set<number>();
   readonly #outcome: DeliveryOutcome = { latencyUs: 0, lost: false, duplicateLatencyUs: undefined };
 
@@ -206,9 +206,9 @@ export class NetworkLinkSimulator {
 
   // biome-ignore-start lint/style/noNonNullAssertion: This runs per message, and the groups cover every endpoint.
   isCut(from: Endpoint, to: Endpoint): boolean {
-    if (this.#groups !== undefined) {
-      const a = this.#groups[from.index]!;
-      const b = this.#groups[to.index]!;
+    for (const groups of this.#partitions) {
+      const a = groups[from.index]!;
+      const b = groups[to.index]!;
       if (a >= 0 && b >= 0 && a !== b) return true;
     }
     return this.#cuts.size > 0 && this.#cuts.has(from.index * this.#endpoints.length + to.index);
@@ -248,21 +248,17 @@ export class NetworkLinkSimulator {
 
   applyFault(fault: ResolvedFault): void {
     switch (fault.fault) {
-      case 'partition': {
-        const groups = new Int32Array(this.#endpoints.length).fill(-1);
-        fault.groups.forEach((group, i) => {
-          for (const id of group) groups[this.#indexOf(id)] = i;
-        });
-        this.#groups = groups;
+      case 'partition':
+        this.#partitions = [];
+        this.addPartition(fault.groups);
         break;
-      }
       case 'cut':
         for (const a of fault.from)
           for (const b of fault.to)
             if (a !== b) this.#cuts.add(this.#indexOf(a) * this.#endpoints.length + this.#indexOf(b));
         break;
       case 'heal':
-        this.#groups = undefined;
+        this.#partitions = [];
         this.#cuts.clear();
         break;
       case 'loss':
@@ -284,6 +280,24 @@ export class NetworkLinkSimulator {
         break;
       }
     }
+  }
+
+  /** Adds a partition to those in force, and returns the groups that they make together. */
+  addPartition(groups: readonly (readonly string[])[]): readonly (readonly string[])[] {
+    const bySize = groups.toSorted((a, b) => b.length - a.length);
+    this.#partitions.push(
+      Int32Array.from(this.#endpoints, ({ nodeId }) => bySize.findIndex((group) => group.includes(nodeId))),
+    );
+    if (this.#partitions.length === 1) return groups;
+    const merged = new Map<string, string[]>();
+    for (const { index, nodeId } of this.#endpoints) {
+      const sides = this.#partitions.map((partition) => partition[index] ?? -1);
+      // A node that one partition omits reaches several groups, so it is listed only if another sets it apart.
+      if (sides.includes(-1) && Math.max(...sides) <= 0) continue;
+      const key = sides.map((side) => Math.max(0, side)).join();
+      merged.set(key, [...(merged.get(key) ?? []), nodeId]);
+    }
+    return [...merged.values()];
   }
 
   #indexOf(id: string): number {

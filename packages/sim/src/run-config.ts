@@ -7,15 +7,8 @@ import { findClosestMatch, getElementOrThrow, InvalidInputError } from '@quorum/
 import { assertNodeExists, FAULT_GRAMMAR, formatFaults, parseFaults } from './faults.ts';
 import { type AnyParamDefinitions, numberParam, type ParamValues } from './params.ts';
 import { parseArrivals } from './random.ts';
-import type {
-  Actor,
-  InjectedFault,
-  PlannedFault,
-  RunConfig,
-  Scenario,
-  ScenarioPreset,
-  UntimedFault,
-} from './scenario.ts';
+import type { ScheduledFault } from './run-types.ts';
+import type { Actor, InjectedFault, RunConfig, Scenario, ScenarioPreset, UntimedFault } from './scenario.ts';
 import { MODEL_CHECK_STEP_SPACING_US } from './schedule.ts';
 
 /**
@@ -112,7 +105,7 @@ export interface PreparedRun {
   readonly scenario: Scenario;
   readonly params: ParamValues<AnyParamDefinitions>;
   readonly actors: readonly Actor[];
-  readonly faults: readonly (PlannedFault & { readonly atUs: number; readonly isLastAtInstant?: boolean })[];
+  readonly faults: readonly ScheduledFault[];
   readonly endUs: number;
 }
 
@@ -194,7 +187,7 @@ export function validateAndResolveRunConfig(
     endUs,
     faults: [
       ...planned.map((fault) => ({ ...fault, atUs: Math.round(fault.at * 1000) })),
-      ...runConfig.interventions.map((fault) => ({ ...fault, at: fault.atUs / 1000, isLastAtInstant: true })),
+      ...runConfig.interventions.map((fault) => ({ ...fault, at: fault.atUs / 1000, isInjected: true })),
     ],
   };
 }

@@ -7,6 +7,7 @@ import { InvalidInputError } from '@quorum/util';
 import { type SimulationOptions, simulate } from './run.ts';
 import { findLengthParam, stringifyRunSettings, validateAndResolveRunConfig } from './run-config.ts';
 import type { RunConfig, Scenario, SimulationRun } from './scenario.ts';
+import type { SettingChange } from './settings.ts';
 
 /** How far past the injection to look for a reaction, in multiples of the run's length. */
 const LOOKAHEAD = 2;
@@ -48,6 +49,18 @@ export function extendRunPastReaction(
     throw error;
   }
 }
+
+/**
+ * Checks whether a change only gives a run more time to react to its injected faults. A config doesn't record who
+ * lengthened it, so this also covers a longer run that the user asked for.
+ */
+export const isExtension = (
+  { scenario, runConfig, params }: Pick<SimulationRun, 'scenario' | 'runConfig' | 'params'>,
+  { name, from = '0', to }: SettingChange,
+): boolean =>
+  runConfig.interventions.length > 0 &&
+  [findLengthParam(scenario, params) ?? 'duration', 'settle'].includes(name) &&
+  Number(to) > Number(from);
 
 /**
  * Returns when something last happened for the first time since `fromUs`: a node entered a state, or a client's

@@ -11,6 +11,7 @@ import {
   type RunFileReaderOptions,
   validateAndResolveRunConfig,
 } from './run-config.ts';
+import { isExtension } from './run-extension.ts';
 import type { RunConfig, Scenario, SimulationRun } from './scenario.ts';
 import { formatSettingValue, listSettingChanges, normalizeSettings, type SettingChange } from './settings.ts';
 import { findContrast, listContrasts } from './story.ts';
@@ -91,7 +92,7 @@ const isIgnored = (scenario: Scenario, params: SimulationRun['params'], name: st
 
 /**
  * Names the settings that a run changes, and gives the written reason if its story offers that change. Code is in
- * backticks. Returns undefined if nothing changed. Injected faults are left out, because the key moments tell them.
+ * backticks. Returns undefined if nothing changed. Injected faults are left out, because `explainInjectedFaults` names them.
  *
  * @param original The run to compare with, which has the same preset. By default, it is the preset as written.
  */
@@ -131,7 +132,9 @@ function suggestContrast({ scenario, runConfig }: ConfiguredRun, original: RunCo
 /** Lists each changed setting with its old value, with code in backticks. Injected faults are left out. */
 export function formatSettingChanges(run: ConfiguredRun, original = createOriginalConfig(run)): string[] {
   const { scenario, runConfig, params } = run;
-  const changes = listSettingChanges(scenario, original, runConfig).filter(({ name }) => name !== 'inject');
+  const changes = listSettingChanges(scenario, original, runConfig).filter(
+    (change) => change.name !== 'inject' && !isExtension(run, change),
+  );
   const formatChange = ({ name, from, to }: SettingChange) => {
     const setting = `\`${name}=${formatSettingValue(scenario, name, to)}\``;
     if (isIgnored(scenario, params, name)) return `${setting} (no effect in this preset)`;

@@ -112,5 +112,11 @@ export type ModelCheckStep =
   | { readonly do: 'crash'; readonly node: string }
   | { readonly do: 'restart'; readonly node: string };
 
-/** A fault injected after all other events at `atUs`. */
+/** A fault as the kernel receives it, from either the preset or the config's `interventions`. */
+export type ScheduledFault = PlannedFault & { readonly atUs: number; readonly isInjected?: boolean };
+
+/**
+ * A fault injected after all other events at `atUs`. From then on, the preset repairs no fault of its kind, and a
+ * partition adds to the one in force.
+ */
 export type InjectedFault = Omit<PlannedFault, 'at'> & { readonly atUs: number };

@@ -43,6 +43,8 @@ export interface SimulationOptions extends RunFileReaderOptions {
   readonly observer?: Pick<PropertyMonitor, 'changed' | 'event'>;
   /** Sees node states and message bodies (see `playback-recorder.ts`). */
   readonly inspector?: RunInspector;
+  /** Set this if `interventions` is a test's whole fault plan, in which each partition replaces the last, as in a preset. */
+  readonly areFaultsScripted?: boolean;
 }
 
 const DEFAULT_TRACE_LIMIT = 20_000;
@@ -94,6 +96,7 @@ export function* simulateIncrementally(
     actors,
     network: scenario.network?.(params) ?? { latency: MINIMAL_LATENCY },
     faults,
+    areFaultsScripted: options.areFaultsScripted,
     monitors,
     endUs,
     stepLimit: options.stepLimit ?? DEFAULT_STEP_LIMIT,

@@ -295,6 +295,8 @@ export interface MetricChartDefinition {
 export interface Vocabulary {
   /** Returns a condition that a computed headline would mislead without, such as `until December 2020`. */
   qualifyHeadline?(run: SimulationRun): string | undefined;
+  /** Says why the system can or can't go on after a learner's faults, as in `2 of 5 servers are not a majority.` */
+  explainFaults?(run: SimulationRun): string | undefined;
   /** The entries by ID or by role. An ID takes precedence. */
   readonly nodes?: Readonly<Record<string, NodeVocabulary>>;
   /** The names that take precedence in one preset, by ID. */

@@ -72,3 +72,19 @@ export function rewordText(
       return /\d/.test(word) || BEFORE_NODE.test(whole.slice(0, offset)) ? name : word;
     });
 }
+
+/** A sentence that still starts with an ID, such as `n1`, keeps its lowercase letter. */
+export const rewordSentence = (
+  run: SimulationRun,
+  names: ReadonlyMap<string, string>,
+  text: string,
+): string => rewordText(run, names, text).replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
+
+export function rewordHeadline(
+  run: SimulationRun,
+  names: ReadonlyMap<string, string>,
+  headline: string,
+): string {
+  const qualifier = run.scenario.vocabulary?.qualifyHeadline?.(run);
+  return rewordSentence(run, names, qualifier ? `${headline} (${qualifier})` : headline);
+}

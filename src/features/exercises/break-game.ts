@@ -8,7 +8,7 @@ import type { SimulationRun } from '@quorum/sim';
 import { simulate } from '@quorum/sim';
 import {
   type FaultOption,
-  listInjectableFaults,
+  listPuzzleMoves,
   listSteppableRunMoments,
   type RunMoment,
   withInjectedFault,
@@ -52,7 +52,7 @@ const rewindTo = (game: BreakItGame, atUs: number): BreakItGame =>
 export function listAvailableFaultMoves(game: BreakItGame, atUs: number): FaultOption[] {
   const { task, moves, run, moments } = rewindTo(game, atUs);
   const canMove = moves.length < MAX_BREAK_IT_MOVES && moments.some((moment) => moment.atUs === atUs);
-  return canMove ? listInjectableFaults(run, atUs, task.faultKinds) : [];
+  return canMove ? listPuzzleMoves(task, run, atUs) : [];
 }
 
 export function applyBreakItMove(game: BreakItGame, move: FaultOption): BreakItGame {

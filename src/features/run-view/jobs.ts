@@ -23,6 +23,8 @@ export interface RunOverview extends RenderedRun {
   readonly story?: ToldStory;
   /** Whether a story or one of its contrasts explains the run. */
   readonly isWritten: boolean;
+  /** The learner's own faults and what came of them. A step has none. */
+  readonly faultExplanation?: string;
 }
 
 /** Every view of a run costs about the same. A comparison has no key, because either of its runs may be the slow one. */

@@ -127,14 +127,19 @@ async function buildRunReply(
   if (PLATFORM_TRAITS[context.channelRef.platform].isReadByModel)
     return reply(
       ...opening,
-      ...buildParagraphs(explanation, story && formatMoments(story), story && formatTakeaway(story)),
+      ...buildParagraphs(
+        overview.faultExplanation,
+        explanation,
+        story && formatMoments(story),
+        story && formatTakeaway(story),
+      ),
       ...(controls.length > 0 ? [buttons(...controls)] : []),
       ...buildDetailBlocks(runId, summary, runConfig, context),
     );
   const failures = overview.isWritten ? formatBrokenGuarantee(summary) : formatFailuresBriefly(summary);
   return reply(
     ...opening,
-    ...buildParagraphs(explanation, failures, formatTruncationNote(summary)),
+    ...buildParagraphs(overview.faultExplanation, explanation, failures, formatTruncationNote(summary)),
     buttons(
       ...controls,
       buildDetailsButton(runId),

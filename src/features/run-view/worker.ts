@@ -1,5 +1,11 @@
 import type { RunConfig, ScenarioRegistry, SimulationRun } from '@quorum/sim';
-import { chooseRunsToCompare, extendRunPastReaction, simulate, summarizeRun } from '@quorum/sim';
+import {
+  chooseRunsToCompare,
+  explainInjectedFaults,
+  extendRunPastReaction,
+  simulate,
+  summarizeRun,
+} from '@quorum/sim';
 import { LRUCache } from 'lru-cache';
 import { renderRunGif } from '../../infra/render/gif.ts';
 import { explainComparison, explainRun, explainSummary } from '../../infra/render/overview/story-view.ts';
@@ -51,6 +57,8 @@ export function createRunJobHandlers(getScenario: ScenarioRegistry['get']): JobH
         picture: await convertSvgToImage(svg),
         summary: explainSummary(run, { step }),
         ...explanation,
+        faultExplanation:
+          step === undefined ? explainInjectedFaults(run, { shouldAbort: budget.isExhausted }) : undefined,
       };
     }),
     defineJobHandler(comparisonOverviewJob, async ({ runConfig, against, theme }, budget) => {

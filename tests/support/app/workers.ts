@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ScenarioRegistry, SimulationRun } from '@quorum/sim';
-import { chooseRunsToCompare, extendRunPastReaction, generateRunQuestion, summarizeRun } from '@quorum/sim';
+import {
+  chooseRunsToCompare,
+  explainInjectedFaults,
+  extendRunPastReaction,
+  generateRunQuestion,
+  summarizeRun,
+} from '@quorum/sim';
 import { questionGenerationJob } from '../../../src/content/questions/jobs.ts';
 import {
   judgeJob,
@@ -114,7 +120,14 @@ export class FakeWorkers implements WorkerPool {
 
 export function createOverviewOutput(run: SimulationRun, step?: number) {
   const { keyMoments, story, isWritten } = explainRun(run, step);
-  return { picture: PIXEL_PICTURE, summary: explainSummary(run, { step }), keyMoments, story, isWritten };
+  return {
+    picture: PIXEL_PICTURE,
+    summary: explainSummary(run, { step }),
+    keyMoments,
+    story,
+    isWritten,
+    faultExplanation: explainInjectedFaults(run),
+  };
 }
 
 export function createComparisonOutput(run: SimulationRun, changed: SimulationRun) {

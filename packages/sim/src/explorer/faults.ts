@@ -43,6 +43,24 @@ export function listSteppableRunMoments(run: SimulationRun): RunMoment[] {
   return [...steps].map(([atUs, step]) => ({ atUs, step }));
 }
 
+/** Lists a puzzle's moves. Its par counts moving a partition as one move, so isolating a node heals the network first. */
+export function listPuzzleMoves(
+  { faultKinds }: FaultPuzzle,
+  run: SimulationRun,
+  atUs: number,
+): FaultOption[] {
+  const [heal] = listInjectableFaults(run, atUs, ['heal']);
+  return listInjectableFaults(run, atUs, faultKinds).map((move) =>
+    move.kind === 'isolate'
+      ? {
+          ...move,
+          description: 'Partitions the network, replacing any existing partition',
+          interventions: [...(heal?.interventions ?? []), ...move.interventions],
+        }
+      : move,
+  );
+}
+
 /**
  * Returns the violation if the mutant's flaw caused it, meaning that the correct protocol survives the same
  * faults.
@@ -86,7 +104,7 @@ export function findShortestFaultSequence(puzzle: FaultPuzzle, maxFaults: number
     }
     for (const { atUs } of listSteppableRunMoments(run)) {
       if (atUs < (faults.at(-1)?.atUs ?? 0) || atUs >= getBestFailureUs()) continue;
-      for (const move of listInjectableFaults(run, atUs, puzzle.faultKinds))
+      for (const move of listPuzzleMoves(puzzle, run, atUs))
         searchFrom(withInjectedFault(runConfig, move), [...faults, move], remaining - 1);
     }
   };

@@ -3,7 +3,7 @@
  * score from what the scenario already says about the run, so this works for any seed, setting or injected fault.
  */
 
-import { type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
+import { REPAIR_BY_FAULT, type SimulationRun, type TraceEvent, TraceNarrator } from '@quorum/sim';
 import { formatPercent, getElementOrThrow } from '@quorum/util';
 import { maxBy, uniq } from 'es-toolkit/array';
 import { memoize } from 'es-toolkit/function';
@@ -59,13 +59,7 @@ const SCORES = {
   sameInstant: -2,
 };
 
-const RECOVERY_BY_FAULT: Readonly<Record<string, string>> = {
-  crash: 'restart',
-  pause: 'resume',
-  partition: 'heal',
-  cut: 'heal',
-};
-const RECOVERIES = Object.values(RECOVERY_BY_FAULT);
+const RECOVERIES = Object.values(REPAIR_BY_FAULT);
 const STOP_WORDS = new Set(
   'a an the and or but of to in on at by for from with as is are has have it its that so now after until ms s'.split(
     ' ',
@@ -119,7 +113,7 @@ function mentionRecoveries(run: SimulationRun, moments: readonly KeyMoment[]): K
     .filter((fault) => moments.some(({ index }) => index === fault.index))
     .flatMap((start) => {
       const ends = faults.filter(
-        ({ fault, index }) => index > start.index && fault === RECOVERY_BY_FAULT[start.fault],
+        ({ fault, index }) => index > start.index && fault === REPAIR_BY_FAULT[start.fault],
       );
       return ends[0]?.fault === 'heal'
         ? [ends[0]]

@@ -9,7 +9,11 @@ import {
   formatVirtualTime,
   getContrastValues,
   getNodeNames,
+  listInjectedActions,
+  REPAIR_BY_FAULT,
   type RunSummary,
+  rewordHeadline,
+  rewordSentence,
   rewordText,
   type SimulationRun,
   type StoryPicture,
@@ -50,8 +54,6 @@ import {
   listPictureCharts,
   type OverviewView,
   planOverview,
-  rewordHeadline,
-  rewordSentence,
   sharePlan,
   surroundMoments,
   UNLIMITED_ROWS,
@@ -90,7 +92,7 @@ export function explainRun(
   });
   const view = (written && buildStoryView(run, written, step)) ?? buildComputedView();
   return {
-    view: { ...view, change: describeChange(run, names, story) },
+    view: { ...view, change: describeChange(run, story) },
     keyMoments: written ? moments : rewordMoments(run, names, moments),
     story,
     isWritten: written !== undefined,
@@ -98,22 +100,11 @@ export function explainRun(
 }
 
 /** Names the faults, settings and seed that set a run apart from its preset. */
-function describeChange(
-  run: SimulationRun,
-  names: NodeNames,
-  story: ToldStory | undefined,
-): string | undefined {
-  const { preset, seed, interventions } = run.runConfig;
-  const narrator = new TraceNarrator(run);
-  // An injected fault follows any of the preset's own in the same instant.
-  const faults = interventions.flatMap(
-    ({ atUs }) => run.events.findLast(({ kind, at }) => kind === 'fault' && at === atUs) ?? [],
-  );
+function describeChange(run: SimulationRun, story: ToldStory | undefined): string | undefined {
+  const { preset, seed } = run.runConfig;
   const changes = [
     ...formatSettingChanges(run).map((change) => change.replaceAll('`', '')),
-    ...[...new Set(faults)].map(
-      (fault) => `${rewordText(run, names, narrator.describe(fault))} at ${formatVirtualTime(fault.at)}`,
-    ),
+    ...listInjectedActions(run),
   ];
   if (seed !== createRunConfig(run.scenario, preset).seed)
     changes.push(
@@ -194,7 +185,7 @@ function findWrittenPicture(run: SimulationRun, story: ToldStory | undefined): W
   return contrastPictures.get(run);
 }
 
-/** Nobody wrote moments for a contrast, so they are its bars, starting with those that the original run lacks. */
+/** Nobody wrote moments for a contrast, so they are its first fault and its bars, starting with those that the original run lacks. */
 function findContrastPicture(run: SimulationRun): WrittenPicture | undefined {
   if (!findStory(run)) return undefined;
   const config = createRunConfig(run.scenario, run.runConfig.preset);
@@ -206,16 +197,34 @@ function findContrastPicture(run: SimulationRun): WrittenPicture | undefined {
   // The latest bars are the outcome, so they are the ones to keep.
   const all = listBarMoments(run, below).sort((a, b) => b.index - a.index);
   const moments = uniqBy(
-    [...all.filter(({ text }) => !originalTexts.has(text)), ...all],
+    [
+      ...listFaultMoments(run, below).slice(0, 1),
+      ...all.filter(({ text }) => !originalTexts.has(text)),
+      ...all,
+    ],
     ({ index }) => index,
   )
     .slice(0, MAX_CONTRAST_MOMENTS)
     .sort((a, b) => a.index - b.index);
   return {
     ...below,
+    lanes: below.lanes.filter(({ bars }) => bars !== ABSENT_BARS),
     sharedPeak: buildContrastViews(original, run)[1]?.charts[0]?.sharedPeak,
-    moments: moments.length > 0 ? moments : rewordMoments(run, nameNodes(run, below), chooseKeyMoments(run)),
+    moments: all.length > 0 ? moments : rewordMoments(run, nameNodes(run, below), chooseKeyMoments(run)),
   };
+}
+
+function listFaultMoments(run: SimulationRun, written: WrittenPicture): KeyMoment[] {
+  const narrator = new TraceNarrator(run);
+  const moments = run.events.flatMap((event, index) =>
+    event.kind === 'fault' &&
+    event.fault in REPAIR_BY_FAULT &&
+    event.at > 0 &&
+    isWithin(written.window, event.at)
+      ? { index, atUs: event.at, text: narrator.describe(event) }
+      : [],
+  );
+  return rewordMoments(run, nameNodes(run, written), moments);
 }
 
 function listBarMoments(run: SimulationRun, written: WrittenPicture) {

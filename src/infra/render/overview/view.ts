@@ -5,6 +5,8 @@ import {
   findStory,
   getNodeNames,
   type MetricChartDefinition,
+  rewordHeadline,
+  rewordSentence,
   rewordText,
   type SimulationRun,
   type StoryPicture,
@@ -190,15 +192,6 @@ export function buildOverviewView(
     ...(shownCount >= (chart ? MAX_LANES.aboveChart : 1) &&
       shownCount < nodeCount && { omission: `${shownCount} of ${nodeCount} nodes` }),
   };
-}
-
-/** A sentence that still starts with an ID, such as `n1`, keeps its lowercase letter. */
-export const rewordSentence = (run: SimulationRun, names: NodeNames, text: string): string =>
-  rewordText(run, names, text).replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
-
-export function rewordHeadline(run: SimulationRun, names: NodeNames, headline: string): string {
-  const qualifier = run.scenario.vocabulary?.qualifyHeadline?.(run);
-  return rewordSentence(run, names, qualifier ? `${headline} (${qualifier})` : headline);
 }
 
 export const listPictureCharts = (

@@ -1,10 +1,10 @@
-import { createRunConfig, getNodeNames } from '@quorum/sim';
+import { createRunConfig, getNodeNames, rewordSentence } from '@quorum/sim';
 import { describe, expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
 import { renderLayoutSvg } from '../../../../src/infra/render/layout-svg.ts';
 import { chooseKeyMoments } from '../../../../src/infra/render/overview/key-moments.ts';
 import { layoutOverview } from '../../../../src/infra/render/overview/layout.ts';
-import { buildOverviewView, rewordSentence } from '../../../../src/infra/render/overview/view.ts';
+import { buildOverviewView } from '../../../../src/infra/render/overview/view.ts';
 import { layoutTimeline } from '../../../../src/infra/render/timeline/layout.ts';
 import { MAX_LEGEND_ENTRIES, selectLegendEntries } from '../../../../src/infra/render/timeline/legend.ts';
 import { buildTimelineView } from '../../../../src/infra/render/timeline/view.ts';

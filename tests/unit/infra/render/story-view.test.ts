@@ -4,6 +4,7 @@ import {
   getDefaultPreset,
   getNodeNames,
   type RunConfig,
+  rewordSentence,
 } from '@quorum/sim';
 import { expect, it } from 'vitest';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
@@ -14,7 +15,6 @@ import {
   explainRun,
   explainSummary,
 } from '../../../../src/infra/render/overview/story-view.ts';
-import { rewordSentence } from '../../../../src/infra/render/overview/view.ts';
 import { findClippedLabels, findOverlappingLabels } from '../../../support/diagrams/sheet-layout.ts';
 
 const PHONE_WIDTH_PX = 350;
@@ -155,7 +155,7 @@ it.for(featured)('draws %s %s and its contrast legibly on a phone', { tags: 'slo
 
 it.each([
   ['raft', { nodes: '7' }, ['Changed: nodes=7 (was 5)', 'n7', 'follower', 'candidate']],
-  ['saga', { inject: 'crash:payment:60' }, [expect.stringMatching(/^Changed: Card.* crashes at 60 ms$/)]],
+  ['saga', { inject: 'crash:payment:60' }, [expect.stringMatching(/^Changed: crashed Card.* at 60 ms$/)]],
 ])('names the change in the picture of %s with %j', (id, settings, expected) => {
   const { texts } = layoutOverview(explainRun(runDefault(id, settings)).view);
   expect(texts.map(({ text }) => text)).toEqual(expect.arrayContaining(expected));

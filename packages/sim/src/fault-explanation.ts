@@ -1,0 +1,134 @@
+/** Tells a learner which faults they injected and what came of them. Chat, the browser and the command line share it. */
+
+import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
+import { isEqual, uniq, xor } from 'es-toolkit';
+import { isReboot } from './fault-injection.ts';
+import { formatFaults } from './faults.ts';
+import { listFailedChecks } from './outcome.ts';
+import { type SimulationOptions, simulate } from './run.ts';
+import type { InjectedFault, SimulationRun } from './scenario.ts';
+import { formatVirtualTime } from './summary.ts';
+import { getEventsOfKind } from './trace-queries.ts';
+import { getNodeNames, rewordHeadline } from './vocabulary.ts';
+
+/**
+ * Names a run's injected faults, gives the scenario's reason for their effect if it has one, and says either that the
+ * outcome is the same or what it was before. It simulates the run again without them, so it takes as long as the run did.
+ *
+ * @returns A paragraph of plain text, or undefined if nothing was injected.
+ * @example
+ * explainInjectedFaults(run); // 'You crashed n1 at 430 ms. … Before, the outcome was: “n3 takes over …”'
+ */
+export function explainInjectedFaults(run: SimulationRun, options?: SimulationOptions): string | undefined {
+  const actions = listInjectedActions(run);
+  if (actions.length === 0) return undefined;
+  return [
+    `You ${joinWithAnd(actions)}.`,
+    run.scenario.vocabulary?.explainFaults?.(run),
+    compareOutcomes(run, options),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Lists what the learner did in order of time, as in `crashed n1 and n2 at 430 ms`. */
+export function listInjectedActions(run: SimulationRun): string[] {
+  const names = getNodeNames(run);
+  const formatNodes = (ids: readonly string[] = []) =>
+    joinWithAnd(uniq(ids).map((id) => names.get(id) ?? id.replace('@', 'the ').replace(/ed$/, 'ed nodes')));
+  const actions = new Map<string, { action: Action; nodes: string[]; atUs: number }>();
+  for (const fault of run.runConfig.interventions.toSorted((a, b) => a.atUs - b.atUs)) {
+    const action = describeAction(run, fault, formatNodes);
+    if (!action) continue;
+    const key = `${fault.atUs} ${action.text}`;
+    const nodes = [...(actions.get(key)?.nodes ?? []), ...(action.nodes ?? [])];
+    actions.set(key, { action, nodes, atUs: fault.atUs });
+  }
+  return [...actions.values()].map(({ action, nodes, atUs }) => {
+    const time = atUs > run.durationUs ? 'after the run ended' : `at ${formatVirtualTime(atUs)}`;
+    return [action.text, formatNodes(nodes), time].filter(Boolean).join(' ');
+  });
+}
+
+/** The nodes follow the text, so that simultaneous actions of one kind can share it. */
+interface Action {
+  readonly text: string;
+  readonly nodes?: readonly string[];
+}
+
+type NodeFormatter = (ids?: readonly string[]) => string;
+
+function describeAction(
+  run: SimulationRun,
+  fault: InjectedFault,
+  formatNodes: NodeFormatter,
+): Action | undefined {
+  const { nodes, groups = [], rate = 0 } = fault;
+  if (isReboot(fault, run.runConfig.interventions) && !fault.wipe) return { text: 'rebooted', nodes };
+  switch (fault.fault) {
+    case 'crash':
+      return { text: 'crashed', nodes };
+    case 'restart':
+      return { text: fault.wipe ? 'wiped and restarted' : 'restarted', nodes };
+    case 'pause':
+      return { text: 'paused', nodes };
+    case 'resume':
+      return { text: 'resumed', nodes };
+    case 'partition':
+      return isEqual(groups.slice(1), [['@rest']])
+        ? { text: 'isolated', nodes: groups[0] }
+        : { text: `separated ${groups.map(formatNodes).join(' from ')}` };
+    case 'cut':
+      return describeCut(run, fault, formatNodes);
+    case 'heal':
+      return { text: 'healed the network' };
+    case 'loss':
+      return { text: `set message loss to ${Math.round(rate * 100)}%` };
+    case 'request':
+      return { text: `sent a request (${fault.operation}) from`, nodes };
+    default:
+      // The other faults can only be typed, so they are quoted that way.
+      return { text: `injected ${formatFaults([{ ...fault, at: 0 }]).replace(/:0$/, '')}` };
+  }
+}
+
+/** Cutting a link takes a fault in each direction, and only the first of them is described. */
+function describeCut(
+  { runConfig: { interventions }, actors }: SimulationRun,
+  cut: InjectedFault,
+  formatNodes: NodeFormatter,
+): Action | undefined {
+  const { from = [], to = [] } = cut;
+  const reverseIndex = interventions.findIndex((other) => isEqual(other, { ...cut, from: to, to: from }));
+  if (reverseIndex < 0) return { text: `blocked messages from ${formatNodes(from)} to`, nodes: to };
+  if (reverseIndex < interventions.indexOf(cut)) return undefined;
+  return from.length + to.length === actors.length
+    ? { text: 'isolated', nodes: from }
+    : { text: `disconnected ${formatNodes(from)} from`, nodes: to };
+}
+
+function compareOutcomes(run: SimulationRun, options?: SimulationOptions): string {
+  let original: SimulationRun;
+  try {
+    original = simulate(run.scenario, { ...run.runConfig, interventions: [] }, options);
+  } catch (error) {
+    if (error instanceof InvalidInputError)
+      return 'The original run takes too long to repeat for comparison.';
+    throw error;
+  }
+  const [before, after] = [summarizeOutcome(original), summarizeOutcome(run)];
+  if (before.headline !== after.headline) return `Before, the outcome was “${before.headline}.”`;
+  // A headline tells only one thing, so it can stay the same while the rest of the run changes.
+  const changedCheck = xor(after.failedChecks, before.failedChecks)[0];
+  if (changedCheck)
+    return `Before, the check “${changedCheck}” ${before.failedChecks.includes(changedCheck) ? 'failed' : 'passed'}.`;
+  if (before.successCount !== after.successCount)
+    return `The outcome is the same, but with ${formatCountWithNoun(after.successCount, 'successful request')} instead of ${before.successCount}.`;
+  return 'The outcome is the same as before.';
+}
+
+const summarizeOutcome = (run: SimulationRun) => ({
+  headline: rewordHeadline(run, getNodeNames(run), run.scenario.presentation.headline(run)),
+  failedChecks: listFailedChecks(run.verdicts).map(({ property }) => property),
+  successCount: getEventsOfKind(run, 'return').filter(({ outcome }) => outcome === 'ok').length,
+});
