@@ -116,14 +116,14 @@ export function createCapMetricsCollector(params: CapParams) {
       }
       return undefined;
     },
-    evidence: (world) => highlightLostOperations(writeTracker.findLostWrites(world).map(({ op }) => op)),
-    end(world) {
+    evidence: () => highlightLostOperations(writeTracker.findLostWrites().map(({ op }) => op)),
+    end() {
       const { put, get } = latencies;
       return {
         ...counts,
         ...(put.n > 0 && { put_ms: put.sum / put.n / 1000 }),
         ...(get.n > 0 && { get_ms: get.sum / get.n / 1000 }),
-        ...(params.mode === 'ap' && { lost_writes: writeTracker.findLostWrites(world).length }),
+        ...(params.mode === 'ap' && { lost_writes: writeTracker.findLostWrites().length }),
         siblings,
         converged_ms: convergedMs,
       };

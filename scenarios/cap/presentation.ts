@@ -1,5 +1,11 @@
 import type { SimulationRun } from '@quorum/sim';
-import { getCompletedOperations, getFaultEvents } from '@quorum/sim';
+import {
+  countReachableNodes,
+  describeRemainingNodes,
+  getCompletedOperations,
+  getFaultEvents,
+  listNodesWithRole,
+} from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { CapMetrics } from './metrics.ts';
@@ -71,6 +77,29 @@ function findConvergenceSpan(run: CapRun) {
   };
 }
 
+/** Counts the replicas on the largest side at `atUs`, or else when the run ends. */
+function measureLargestSide(run: SimulationRun<CapParams>, atUs?: number) {
+  const replicas = listNodesWithRole(run, 'quorum', 'eventual');
+  const count = countReachableNodes(run, replicas, replicas, atUs);
+  return { replicas, count, hasMajority: 2 * count > replicas.length };
+}
+
+export function explainCapFaults(run: SimulationRun<CapParams>): string | undefined {
+  const { replicas, count, hasMajority } = measureLargestSide(run);
+  if (count === replicas.length || count === 0) return undefined;
+  const remaining = describeRemainingNodes(run, replicas, count, 'replicas');
+  if (run.params.mode === 'ap')
+    return `${remaining}. AP needs no majority, so every running replica still answers, even if its data is stale.`;
+  if (
+    hasMajority &&
+    run.runConfig.interventions.some(({ atUs }) => !measureLargestSide(run, atUs).hasMajority)
+  )
+    return `While no side has a majority, every request fails. ${remaining}, so they serve again.`;
+  return hasMajority
+    ? `${remaining}. That is still a majority, so they keep serving, while requests to any other replica fail.`
+    : `${remaining}. That is not a majority, so CP refuses every request rather than risk a stale answer.`;
+}
+
 export function formatCapHeadline(run: CapRun): string {
   const { mode } = run.params;
   const { ops_failed, ops_unknown, lost_writes = 0, siblings = 0, stale_reads, put_ms = 0 } = run.metrics;
@@ -79,12 +108,17 @@ export function formatCapHeadline(run: CapRun): string {
     return violation.property === 'linearizable'
       ? 'Linearizability violated: a client reads a stale value'
       : `Check failed: ${violation.property}`;
+  const { replicas, count, hasMajority } = measureLargestSide(run);
+  if (count === 0) return 'Every replica is down, so no request is served';
   const wasPartitioned = getFaultEvents(run, 'partition', 'cut').length > 0;
   if (mode === 'cp') {
     const refused = ops_failed + ops_unknown;
+    if (!hasMajority)
+      return `CP stops serving, because ${wasPartitioned ? 'no side has a majority' : 'no majority is up'}`;
     if (wasPartitioned && refused > 0)
       return `CP under a partition: linearizable, ${formatCountWithNoun(refused, 'request')} rejected`;
     if (wasPartitioned) return 'CP under a partition: the majority side keeps serving';
+    if (count < replicas.length) return `CP keeps serving with ${count} of ${replicas.length} replicas up`;
     return `Even without a partition, quorum writes average ${Math.round(put_ms)} ms`;
   }
   if (siblings > 1) return `AP keeps concurrent writes: ${siblings} siblings to resolve`;

@@ -154,9 +154,12 @@ export class AcknowledgedWriteTracker {
    * they also cover versions that the replica had already discarded.
    */
   readonly #replaced = new Set<number>();
+  /** A crashed replica keeps its entry, because its versions are still on its disk. */
+  readonly #storedByReplica = new Map<string, readonly VectorClockedVersion[]>();
 
-  onStateChange({ role, before, after }: StateChange<CapStates>): void {
+  onStateChange({ role, node, before, after }: StateChange<CapStates>): void {
     if (role !== 'eventual' || !after) return;
+    this.#storedByReplica.set(node, Object.values(after.versionsByKey).flat());
     for (const [key, versions] of Object.entries(after.versionsByKey))
       for (const version of versions) {
         // A version first appears at the replica that accepted the write.
@@ -170,10 +173,8 @@ export class AcknowledgedWriteTracker {
     if (event.kind === 'return' && event.outcome === 'ok') this.#acknowledged.add(event.op);
   }
   /** Returns the acknowledged writes that no replica stores and that no later write knowingly replaced. */
-  findLostWrites(world: LiveSimulationState<CapStates>): VectorClockedVersion[] {
-    const storedVersions = world
-      .listStates('eventual')
-      .flatMap(({ state }) => Object.values(state.versionsByKey).flat());
+  findLostWrites(): VectorClockedVersion[] {
+    const storedVersions = [...this.#storedByReplica.values()].flat();
     const accountedOps = new Set([...this.#replaced, ...storedVersions.map((version) => version.op)]);
     return [...this.#versions.values()].filter(
       (version) => this.#acknowledged.has(version.op) && !accountedOps.has(version.op),
@@ -207,7 +208,7 @@ const noAcknowledgedWriteLost: CorrectnessProperty<CapParams, CapStates> = {
         // A crashed replica may store a write that the others lack, so nothing can be concluded while one is
         // down.
         if (world.actors.some((a) => !world.isUp(a.id))) return undefined;
-        const lost = writes.findLostWrites(world);
+        const lost = writes.findLostWrites();
         const first = lost[0];
         return first
           ? `${first.replica} acknowledged the write of ${JSON.stringify(first.value)}, but a concurrent write overwrote it${lost.length > 1 ? ` (${lost.length} writes lost in total)` : ''}`

@@ -1,6 +1,8 @@
 import type { Vocabulary } from '@quorum/sim';
+import { explainCapFaults } from './presentation.ts';
 
 export const vocabulary: Vocabulary = {
+  explainFaults: explainCapFaults,
   nodes: {
     quorum: {
       name: 'Replica {number}',

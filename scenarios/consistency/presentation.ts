@@ -1,6 +1,11 @@
 import type { SimulationRun } from '@quorum/sim';
-import { describeDurationDistribution, getCompletedOperations, getEventsOfKind } from '@quorum/sim';
-import { formatUsAsMs } from '@quorum/util';
+import {
+  describeDurationDistribution,
+  getCompletedOperations,
+  getEventsOfKind,
+  listStoppedNodes,
+} from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, joinWithAnd } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { ConsistencyMetrics } from './metrics.ts';
 import type { ConsistencyParams } from './params.ts';
@@ -109,6 +114,11 @@ export function chooseConsistencyHighlight(run: ConsistencyRun): RunHighlight {
 }
 
 function describeConvergence(run: ConsistencyRun): RunHighlight {
+  const stopped = listStoppedNodes(run);
+  if (stopped.length > 0)
+    return {
+      headline: `With ${joinWithAnd(stopped)} down, ${formatCountWithNoun(run.metrics.operations, 'operation succeeds', 'operations succeed')}`,
+    };
   const convergedMs = run.metrics.converged_ms;
   if (convergedMs === undefined) return { headline: 'The replicas have not converged yet' };
   const headline = `Replicas converge ${Math.round(convergedMs)} ms after the last write`;

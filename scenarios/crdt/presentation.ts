@@ -19,7 +19,8 @@ export function formatCrdtHeadline(run: SimulationRun<CrdtParams, CrdtMetrics>):
   } = run.metrics;
   const violation = run.verdicts.find((v) => !v.holds && v.isGuaranteed);
   const valueByNode = getFinalValues(run);
-  if (excess > 0) {
+  // A replica that has missed a decrement also counts too high, with nothing wrong in its merge.
+  if (excess > 0 && (run.params.type !== 'pn-counter' || run.runConfig.mutant)) {
     const highest = Math.max(...[...valueByNode.values()].map(Number));
     return `A non-idempotent merge counts ${highest} instead of ${highest - excess}`;
   }

@@ -3,6 +3,7 @@ import {
   describeNodesByRole,
   getEventsOfKind,
   getNetworkConfig,
+  hasCustomFaults,
   NON_BYZANTINE_FAULTS,
   type PropertyMonitor,
   rejectWipedDisks,
@@ -90,7 +91,9 @@ function formatHeadline(run: SimulationRun): string {
   if (findEvents(run, 'overwrite').length > 0) return 'A stale plan overwrites a newer one';
   return findEvents(run, 'refuse').length > 0
     ? 'A conditional write rejects the stale plan'
-    : 'All plans are applied in order';
+    : hasCustomFaults(run)
+      ? 'No stale plan is applied'
+      : 'All plans are applied in order';
 }
 
 export default defineScenario({

@@ -1,5 +1,5 @@
 import type { ScenarioDisplayConfig, SimulationRun, TraceEventOfKind } from '@quorum/sim';
-import { RESPONSE_STYLE } from '@quorum/sim';
+import { countReachableNodes, hasCustomFaults, RESPONSE_STYLE } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { formatCentsAsEuros } from './domain.ts';
 import { findEvents } from './event-data.ts';
@@ -105,6 +105,8 @@ function formatHeadline(run: SimulationRun<EventSourcingParams, EventSourcingMet
   const { tail_read, most_read = 0, lag_ms = 0 } = metrics;
   for (const [property, formatViolation] of VIOLATION_HEADLINES)
     if (run.verdicts.some((v) => v.property === property && !v.holds)) return formatViolation(run);
+  if (countReachableNodes(run, ['store'], ['balances']) === 0)
+    return 'The read model stops receiving events from the log';
   if (metrics.replayed > 0) {
     const { mailer } = run.params;
     const events = formatCountWithNoun(metrics.replayed / (mailer ? 2 : 1), 'event');
@@ -117,6 +119,8 @@ function formatHeadline(run: SimulationRun<EventSourcingParams, EventSourcingMet
   if (countLegacyEvents(run) > 0)
     return `Upcasting reads ${formatCountWithNoun(countLegacyEvents(run), 'old event')} without rewriting the log`;
   const inDoubtCount = findEvents(run, 'append timed out').length;
+  if (inDoubtCount > 0 && hasCustomFaults(run))
+    return `No command takes effect twice despite ${formatCountWithNoun(inDoubtCount, 'append timeout')}`;
   if (inDoubtCount > 0)
     return `Each command takes effect once despite ${formatCountWithNoun(inDoubtCount, 'append timeout')}`;
   const duplicateCount = findEvents(run, 'skip').length;

@@ -80,7 +80,7 @@ export function formatLockHeadline(run: SimulationRun<LockParams, LockMetrics>):
   if (overlap && fenced)
     return `Fencing: storage has seen token ${fenced.highestToken} and rejects the stale write`;
   if (overlap && metrics.updates_lost > 0)
-    return `${overlap.first.node} pauses past its lease and overwrites a newer update`;
+    return `${overlap.first.node} ${getFaultEvents(run, 'pause').length > 0 ? 'pauses' : 'works'} past its lease and overwrites a newer update`;
   if (overlap)
     return `Two clients both believe they hold the lock for ${formatUsAsMs(overlap.endUs - overlap.startUs)}`;
   const gap = findLongestUnheldGap(run);
@@ -95,8 +95,7 @@ export function formatLockHeadline(run: SimulationRun<LockParams, LockMetrics>):
       : `With ${drift / 10_000}% clock drift, leases avoid overlapping only by luck`;
   if (findEvents(run, 'lease expired').length > 0 && gap)
     return `${gap.node} stops ${formatUsAsMs(gap.to - gap.from)} before ${gap.next} acquires the lock`;
-  const crash = getFaultEvents(run, 'crash')[0];
-  if (crash && gap)
+  if (gap && getFaultEvents(run, 'crash').some(({ nodes }) => nodes.includes(gap.node)))
     return `The holder crashes, and the lock is granted again ${formatUsAsMs(gap.to - gap.from)} later`;
   if (metrics.grants === 0) return 'No client acquires the lock';
   return `${formatCountWithNoun(metrics.grants ?? 0, 'lock grant')} and ${formatCountWithNoun(metrics.updates ?? 0, 'update')}, with none lost`;

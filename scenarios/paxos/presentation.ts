@@ -1,6 +1,15 @@
 import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
-import { describeDurationDistribution, getEventsOfKind, getFaultEvents } from '@quorum/sim';
-import { formatUsAsMs, getElementOrThrow } from '@quorum/util';
+import {
+  countReachableNodes,
+  describeDurationDistribution,
+  describeRemainingNodes,
+  getEventsOfKind,
+  getFaultEvents,
+  hasCustomFaults,
+  listNodesWithRole,
+  listStoppedNodes,
+} from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, getElementOrThrow } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import { formatSlotList } from './leader.ts';
 import { getPhase1QuorumSize, getPhase2QuorumSize, type PaxosParams } from './params.ts';
@@ -64,7 +73,39 @@ export function formatPaxosHeadline(run: SimulationRun<PaxosParams>): string {
   const timeline = buildTimeline(run);
   if (violation && violation.property !== 'termination')
     return VIOLATION_HEADLINES[violation.property] ?? `Check failed: ${violation.property}`;
+  const { hasProposer, count } = measureQuorum(run);
+  if (hasCustomFaults(run) && hasProposer && count < getPhase2QuorumSize(run.params))
+    return formatLostQuorumHeadline(run, timeline);
   return run.params.multi ? formatMultiHeadline(run, timeline) : formatBasicHeadline(run, timeline);
+}
+
+/** Counts the acceptors that the best connected proposer can reach when the run ends. */
+function measureQuorum(run: SimulationRun<PaxosParams>) {
+  const acceptors = listNodesWithRole(run, 'acceptor');
+  const proposers = listNodesWithRole(run, 'proposer', 'leader');
+  const stopped = listStoppedNodes(run);
+  const hasProposer = proposers.some((id) => !stopped.includes(id));
+  return { acceptors, hasProposer, count: countReachableNodes(run, proposers, acceptors) };
+}
+
+export function explainPaxosFaults(run: SimulationRun<PaxosParams>): string | undefined {
+  const { acceptors, hasProposer, count } = measureQuorum(run);
+  if (!hasProposer) return 'No proposer is running, so no new ballot can start.';
+  if (count === acceptors.length) return undefined;
+  const remaining = describeRemainingNodes(run, acceptors, count, 'acceptors');
+  const [phase1, phase2] = [getPhase1QuorumSize(run.params), getPhase2QuorumSize(run.params)];
+  const majority = Math.floor(acceptors.length / 2) + 1;
+  if (phase1 !== majority || phase2 !== majority)
+    return `${remaining}. A new ballot needs ${phase1} to promise, and each value needs ${phase2} to accept it.`;
+  return count >= majority
+    ? `${remaining}. That is still a majority, which is enough to choose a value.`
+    : `${remaining}. That is not a majority, which Paxos needs to choose a value.`;
+}
+
+function formatLostQuorumHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRunTimeline): string {
+  if (run.params.multi) return 'No more values are chosen without a quorum';
+  if (findChoiceTimeUs(run, timeline) === undefined) return 'No value is chosen without a quorum';
+  return 'The chosen value stands, but no new ballot can reach a quorum';
 }
 
 function formatBasicHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRunTimeline): string {
@@ -100,7 +141,8 @@ function formatMultiHeadline(run: SimulationRun<PaxosParams>, timeline: PaxosRun
   const catchUp = findLargestCatchUp(run);
   if (catchUp)
     return `${catchUp.node} catches up by applying slots ${catchUp.from} to ${catchUp.to} in order`;
-  const first = leaders[0];
+  const [first, last] = [leaders[0], leaders.at(-1)];
+  if (first && last && first.node !== last.node) return `${last.node} replaces ${first.node} as leader`;
   return first
     ? `${first.node} becomes leader and runs phase 1 once for all slots`
     : 'No leader has been elected yet';
@@ -140,7 +182,7 @@ export function findPaxosHighlightSpan(run: SimulationRun<PaxosParams>) {
       return {
         from: timeline.firstPrepareUs,
         to: run.durationUs,
-        label: `${timeline.ballotStarts.length} failed ballots in ${formatUsAsMs(run.durationUs - timeline.firstPrepareUs)}`,
+        label: `${formatCountWithNoun(timeline.ballotStarts.length, 'failed ballot')} in ${formatUsAsMs(run.durationUs - timeline.firstPrepareUs)}`,
       };
     const { node } = findAdoptedProposal(run) ?? {};
     const from = timeline.stateChanges.find((e) => e.node === node && e.state === 'phase 1')?.at;

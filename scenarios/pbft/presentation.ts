@@ -1,5 +1,12 @@
 import type { SimulationRun, TraceEventOfKind } from '@quorum/sim';
-import { describeDurationDistribution, getEventsOfKind } from '@quorum/sim';
+import {
+  countReachableNodes,
+  describeDurationDistribution,
+  describeRemainingNodes,
+  getEventsOfKind,
+  hasCustomFaults,
+  listNodesWithRole,
+} from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import type { PbftMetrics } from './metrics.ts';
@@ -54,6 +61,18 @@ function hasStalledRequest(run: SimulationRun<PbftParams>): boolean {
   return getEventsOfKind(run, 'invoke').some(({ op, at }) => at <= cutoffUs && !finished.has(op));
 }
 
+function countConnectedReplicas(run: SimulationRun<PbftParams>): number {
+  const replicas = listNodesWithRole(run, 'replica');
+  return countReachableNodes(run, replicas, replicas);
+}
+
+export function explainPbftFaults(run: SimulationRun<PbftParams>): string | undefined {
+  const count = countConnectedReplicas(run);
+  if (count === run.params.replicas) return undefined;
+  const remaining = describeRemainingNodes(run, listNodesWithRole(run, 'replica'), count, 'replicas');
+  return `${remaining}. A request needs ${getPbftQuorumSize(run.params)} matching votes, and a Byzantine replica may withhold its own.`;
+}
+
 export function formatPbftHeadline(run: SimulationRun<PbftParams, PbftMetrics>): string {
   const violation = run.verdicts.find((v) => !v.holds);
   const { byzantineFault, crash, nextHonestPrimary } = buildTimeline(run);
@@ -63,6 +82,8 @@ export function formatPbftHeadline(run: SimulationRun<PbftParams, PbftMetrics>):
     return `Two honest replicas execute different requests as #${seq}`;
   }
   if (violation) return VIOLATION_HEADLINES[violation.property] ?? `Check failed: ${violation.property}`;
+  if (hasCustomFaults(run) && countConnectedReplicas(run) < getPbftQuorumSize(run.params))
+    return 'No more requests can commit without a quorum';
   const faultyNodes = byzantineFault?.nodes.join(', ');
   if (byzantineFault && nextHonestPrimary) {
     if (byzantineFault.behavior === 'silent')

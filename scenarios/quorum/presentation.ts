@@ -1,9 +1,14 @@
 import type { DistributionSampler, SimulationRun } from '@quorum/sim';
 import {
+  countReachableNodes,
   describeDurationDistribution,
+  describeRemainingNodes,
   getCompletedOperations,
+  getEventsOfKind,
   getFaultEvents,
   getViolationHeadline,
+  listNodesWithRole,
+  listStoppedNodes,
 } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
@@ -27,9 +32,9 @@ export function formatQuorumHeadline(run: SimulationRun<QuorumParams, QuorumMetr
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
   const isViolated = (name: string) => run.verdicts.some((v) => v.property === name && !v.holds);
-  const hasCrash = getFaultEvents(run, 'crash').length > 0;
+  const hadPowerFailure = getFaultEvents(run, 'crash').some(({ nodes }) => nodes.length >= params.n);
   if (isViolated('no lost writes')) return 'Last write wins silently drops an acknowledged write';
-  if (metrics.fresh === undefined) return 'The write never reaches a quorum and is not committed';
+  if (metrics.fresh === undefined) return describeUnfinishedOperation(run);
   const quorumRelation = `R + W ${params.r + params.w > params.n ? '>' : params.r + params.w === params.n ? '=' : '<'} N`;
   if (isViolated('no stale reads')) {
     if (params.sloppy && doQuorumsOverlap(params))
@@ -41,12 +46,40 @@ export function formatQuorumHeadline(run: SimulationRun<QuorumParams, QuorumMetr
     return 'Even with R + W > N, a client reads a new value and then an old one';
   if (params.writeBack) return 'Writing back before returning makes reads linearizable';
   if (params.versions === 'ask') return 'Reading the version first protects writes from clock skew';
-  if (metrics.hints > 0) return 'Hinted handoff delivers the write that replicas missed';
-  if (hasCrash) return 'The acknowledged write survives a power failure';
+  if (metrics.hints > 0)
+    return metrics.window_ms === undefined
+      ? 'The write commits, but hinted handoff has yet to reach every replica'
+      : 'Hinted handoff delivers the write that replicas missed';
+  if (hadPowerFailure) return 'The acknowledged write survives a power failure';
   if (metrics.repairs > 0) return 'Read repair updates the replica that missed the write';
   return doQuorumsOverlap(params)
     ? `${quorumRelation}: the quorums overlap, so the read is fresh`
     : `${quorumRelation}, but a read ${formatReadDelay(params)} is fresh`;
+}
+
+function describeUnfinishedOperation(run: SimulationRun<QuorumParams, QuorumMetrics>): string {
+  const isCommitted = run.metrics.write_ms !== undefined;
+  const writer = getEventsOfKind(run, 'invoke').findLast(({ f }) => f === 'write')?.process ?? '';
+  if (getFaultEvents(run, 'crash', 'pause').some(({ nodes }) => nodes.includes(writer)))
+    return `${writer} stops before its ${isCommitted ? 'read' : 'write'} completes`;
+  return isCommitted
+    ? 'The write commits, but the read never reaches a quorum'
+    : 'The write never reaches a quorum and is not committed';
+}
+
+export function explainQuorumFaults(run: SimulationRun<QuorumParams>): string | undefined {
+  const { n, r, w, sloppy } = run.params;
+  const stopped = listStoppedNodes(run);
+  const clients = listNodesWithRole(run, 'client').filter((id) => !stopped.includes(id));
+  const replicas = listNodesWithRole(run, 'replica');
+  const count = countReachableNodes(run, clients, replicas);
+  if (count === n || clients.length === 0) return undefined;
+  const remaining = describeRemainingNodes(run, replicas, count, 'replicas');
+  if (sloppy) return `${remaining}. A sloppy quorum lets fallback nodes take writes in place of the others.`;
+  const [canWrite, canRead] = [count >= w, count >= r];
+  const conjunction =
+    canWrite === canRead ? (canRead ? 'and' : 'or') : `but ${canRead ? 'enough' : 'too few'} for`;
+  return `${remaining}. That is ${canWrite ? 'enough' : 'too few'} for a new write (W = ${w}) ${conjunction} a new read (R = ${r}).`;
 }
 
 /** A lost write also causes stale reads, and a stale read is also not linearizable, so the first cause is shown. */

@@ -1,7 +1,7 @@
 /** Finds the events that a Raft headline can be about, each with the interval that the diagram marks. */
 
 import type { SimulationRun } from '@quorum/sim';
-import { getEventsOfKind, getFaultEvents } from '@quorum/sim';
+import { countReachableNodes, getEventsOfKind, getFaultEvents } from '@quorum/sim';
 import { formatUsAsMs } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { RaftParams } from './params.ts';
@@ -120,7 +120,10 @@ export function findFailedPreVote(run: RaftRun, leader: NodeAtTime): HeadlineEve
     (e) => e.to === preVote.node && e.at > preVote.at,
   );
   return {
-    headline: `With pre-vote, ${preVote.node} rejoins without forcing an election`,
+    headline:
+      countReachableNodes(run, [preVote.node], [leader.node]) > 0
+        ? `With pre-vote, ${preVote.node} rejoins without forcing an election`
+        : `With pre-vote, ${preVote.node} starts no election while it is cut off`,
     span: {
       from: preVote.at,
       to: response?.at ?? run.durationUs,

@@ -2,9 +2,15 @@
 
 import type { LiveSimulationState, SimulationRun } from '@quorum/sim';
 import {
+  countReachableNodes,
   describeDurationDistribution,
+  describeRemainingNodes,
+  getEventsOfKind,
   getFaultEvents,
   type HeadlineEvidence,
+  hasCustomFaults,
+  listNodesWithRole,
+  listStoppedNodes,
   MAX_VISIBLE_LOG_ENTRIES,
   type ReplicaLogsAtMoment,
 } from '@quorum/sim';
@@ -79,7 +85,10 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
     if (!last) continue;
     if ((event.fault === 'crash' || event.fault === 'pause') && event.nodes.includes(last.node))
       leaderLoss = { ...last, at: event.at, cause: event.fault };
-    if (event.fault === 'partition') {
+    if (injectedTimes.has(event.at) && (event.fault === 'partition' || event.fault === 'cut')) {
+      if (leaderLoss?.term !== last.term && !measureMajority(run, event.at, last.node).hasMajority)
+        leaderLoss = { ...last, at: event.at, cause: 'partition' };
+    } else if (event.fault === 'partition') {
       const leaderGroup = event.groups.find((g) => g.includes(last.node));
       const others = event.groups
         .flatMap((g) => (g === leaderGroup ? [] : g))
@@ -91,6 +100,26 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
   const firstLoss = leaderLoss;
   const successor = firstLoss && leaderships.find((r) => r.at > firstLoss.at && r.term > firstLoss.term);
   return { leaderships, leaderLoss, successor, candidatesByTerm };
+}
+
+/** Counts the members that `server` can reach, or by default, that the best connected member can. */
+function measureMajority(run: SimulationRun<RaftParams>, atUs = run.durationUs, server?: string) {
+  const members =
+    findEvents(run, 'propose members').findLast(({ at }) => at <= atUs)?.members ??
+    listNodesWithRole(run, 'server').slice(0, run.params.nodes);
+  const count = countReachableNodes(run, server ? [server] : members, members, atUs);
+  return { members, count, hasMajority: 2 * count > members.length };
+}
+
+export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
+  const { members, count, hasMajority } = measureMajority(run);
+  if (count === members.length) return undefined;
+  const remaining = describeRemainingNodes(run, members, count, 'servers');
+  if (hasMajority && run.runConfig.interventions.some(({ atUs }) => !measureMajority(run, atUs).hasMajority))
+    return `While there is no majority, no leader is elected and no write commits. ${remaining}, which is a majority again.`;
+  return hasMajority
+    ? `${remaining}. That is still a majority, which is enough to elect a leader and commit writes.`
+    : `${remaining}. That is not a majority, which Raft needs to elect a leader or commit a write.`;
 }
 
 /** A property violation always takes priority as the headline. */
@@ -130,6 +159,7 @@ function summarizeRun(run: SimulationRun<RaftParams>): RunSummary {
   if (violation) return summarizeViolation(run, violation.property);
   const history = getElectionHistory(run);
   const { leaderLoss, successor } = history;
+  if (hasCustomFaults(run) && !measureMajority(run).hasMajority) return summarizeLostMajority(run, history);
   const snapshot = findSnapshotInstall(run);
   if (snapshot) return { ...snapshot, logChange: 'snapshot' };
   const membershipChange = findMembershipChange(run);
@@ -152,6 +182,26 @@ function summarizeRun(run: SimulationRun<RaftParams>): RunSummary {
       logChange: 'removal',
     };
   return leaderLoss ? summarizeLeaderLoss(run, leaderLoss, successor) : summarizeElections(run, history);
+}
+
+function summarizeLostMajority(
+  run: SimulationRun<RaftParams>,
+  { leaderships, leaderLoss }: RaftElectionHistory,
+): RunSummary {
+  const leader = findLatestLeadership(leaderships);
+  const isLeaderUp =
+    leader &&
+    !listStoppedNodes(run).includes(leader.node) &&
+    !(leaderLoss?.cause === 'crash' && leaderLoss.term === leader.term);
+  const decisiveFault = getEventsOfKind(run, 'fault').findLast(
+    ({ at }) => measureMajority(run, at - 1).hasMajority,
+  );
+  return {
+    headline: isLeaderUp
+      ? `${leader.node} cannot commit writes without a majority`
+      : 'No leader is elected without a majority',
+    span: { from: decisiveFault?.at ?? 0, to: run.durationUs, label: 'no majority' },
+  };
 }
 
 function summarizeViolation(run: SimulationRun<RaftParams>, property: string): RunSummary {
@@ -177,9 +227,9 @@ function summarizeLeaderLoss(
   if (!successor)
     return {
       headline:
-        loss.cause === 'crash'
-          ? 'No new leader has been elected since the crash'
-          : 'The partitioned leader cannot commit any writes',
+        loss.cause === 'partition'
+          ? 'The partitioned leader cannot commit any writes'
+          : `No new leader has been elected since the ${loss.cause}`,
     };
   const { preset, mutant } = run.runConfig;
   const waitsForNoOp = preset === 'fresh-leader-read' && !mutant && run.params.reads !== 'local';

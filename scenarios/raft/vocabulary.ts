@@ -1,4 +1,5 @@
 import type { StoryBar, Vocabulary } from '@quorum/sim';
+import { explainRaftFaults } from './presentation.ts';
 
 const LOG_BARS: readonly StoryBar[] = [
   { event: '{node} is now leader', label: 'leader', tone: 'secondary' },
@@ -8,6 +9,7 @@ const LOG_BARS: readonly StoryBar[] = [
 ];
 
 export const vocabulary: Vocabulary = {
+  explainFaults: explainRaftFaults,
   nodes: {
     client: { name: 'Client {number}' },
   },

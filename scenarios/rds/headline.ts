@@ -1,5 +1,5 @@
 import type { SimulationRun } from '@quorum/sim';
-import { getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { getFaultEvents, getViolationHeadline, hasCustomFaults } from '@quorum/sim';
 import { RDS_LIMITS } from '@quorum/sim/aws/rds';
 import { formatCountWithNoun, formatUsAsSeconds } from '@quorum/util';
 import { findEvents } from './event-data.ts';
@@ -107,6 +107,8 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams, RdsMetrics>): st
   const crash = getFaultEvents(run, 'crash')[0];
   if (lost > 0)
     return `${formatCountWithNoun(lost, 'acknowledged commit')} lost to ${Math.round(getReplicaLagAt(run, crash?.at ?? 0))} s of replication lag`;
+  const lastingOutage = describeLastingOutage(run);
+  if (lastingOutage && hasCustomFaults(run)) return lastingOutage;
   const lagSeconds = run.metrics.replica_lag ?? 0;
   if (params.mode === 'replica' && lagSeconds > 3 && run.metrics.failovers === 0)
     return params.reads === 'reader'
@@ -115,7 +117,11 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams, RdsMetrics>): st
   const outages = listLongestOutagePerApp(run);
   const [worst, best] = [outages[0], outages.at(-1)];
   if (!worst || !best) return 'No transactions commit';
-  if (params.mode === 'aurora' && getFaultEvents(run, 'partition')[0])
+  if (
+    params.mode === 'aurora' &&
+    getFaultEvents(run, 'partition')[0] &&
+    getDurationUs(worst) > 4 * params.tick * 1000
+  )
     return `No write quorum on either side: ${formatUsAsSeconds(getDurationUs(worst), 0)} outage, no data loss`;
   const fence = findSelfFencing(run);
   if (fence && run.metrics.failovers > 0)
@@ -130,11 +136,21 @@ export function formatRdsHeadline(run: SimulationRun<RdsParams, RdsMetrics>): st
       ? `Writes stop with ${remaining} of six replicas up, but no data is lost`
       : `Writes continue with ${remaining} of six replicas up`;
   // If the run ends without a writer, the measured outage is only a lower bound.
-  if (worst.endUs === run.durationUs && getDurationUs(worst) > 4 * params.tick * 1000)
-    return `Writes are still down after ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
+  if (lastingOutage) return lastingOutage;
   if (getDurationUs(worst) > 4 * params.tick * 1000)
     return `Writes are down for ${formatUsAsSeconds(getDurationUs(worst), 0)}, with no data loss`;
   return `${formatCountWithNoun(run.metrics.committed, 'commit')} with no data loss`;
+}
+
+/** Returns a headline if an application server is still unable to commit when the run ends. */
+function describeLastingOutage(run: SimulationRun<RdsParams>): string | undefined {
+  const outages = listCommitGaps(run).filter(
+    (gap) => gap.endUs === run.durationUs && getDurationUs(gap) > 4 * run.params.tick * 1000,
+  );
+  const [longest] = outages;
+  if (!longest) return undefined;
+  const subject = outages.length < run.params.apps ? `Writes from ${longest.appServerId}` : 'Writes';
+  return `${subject} are still down after ${formatUsAsSeconds(getDurationUs(longest), 0)}, with no data loss`;
 }
 
 const VIOLATION_HEADLINES: Readonly<Record<string, string>> = {

@@ -36,9 +36,9 @@ export const metrics = {
     description: 'mean time from placing an order to receiving its result',
   },
   undo_ms: {
-    title: 'longest compensation',
+    title: 'time to compensate',
     unit: 'ms',
-    description: 'longest time from an order’s first compensation to its last',
+    description: 'time from the first failed step until an order is fully compensated',
   },
 } satisfies MetricDefinitions;
 

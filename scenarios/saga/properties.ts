@@ -4,6 +4,7 @@ import type {
   MetricsCollector,
   StateChange,
   TraceEvent,
+  TraceEventOfKind,
   ViolationMessage,
 } from '@quorum/sim';
 import { computeMean } from '@quorum/sim';
@@ -16,7 +17,6 @@ import {
   isSagaFullyApplied,
   isSagaFullyUndone,
   listUncompensatedSteps,
-  type SagaAuditEntry,
   type SagaAuditLog,
   updateSagaAuditLog,
 } from './audit-log.ts';
@@ -54,13 +54,10 @@ const defineAuditProperty = (
 class SagaObserver {
   audit = EMPTY_SAGA_AUDIT_LOG;
   readonly customers = new Map<string, SagaCustomerState>();
-  readonly recordedAtUs = new Map<SagaAuditEntry, number>();
 
-  onStateChange(change: StateChange<SagaStates>, world: LiveSimulationState<SagaStates>): void {
+  onStateChange(change: StateChange<SagaStates>): void {
     if (change.role === 'customer' && change.after) this.customers.set(change.node, change.after);
-    const before = this.audit;
-    this.audit = updateSagaAuditLog(before, change);
-    for (const entry of this.audit.log.slice(before.log.length)) this.recordedAtUs.set(entry, world.now);
+    this.audit = updateSagaAuditLog(this.audit, change);
   }
 }
 
@@ -257,19 +254,32 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
   },
 };
 
+/** Finds the period, in µs, from the first failed step until an order is compensated or stuck. */
+export function findCompensationPeriod(states: readonly TraceEventOfKind<'state'>[]) {
+  const start = states.find(({ state }) => /^C\d$/.test(state) || state === 'rejected');
+  if (!start) return undefined;
+  const end = states.find(
+    ({ node, state, at }) =>
+      ['orchestrator', 'orders'].includes(node) && ['compensated', 'stuck'].includes(state) && at > start.at,
+  );
+  return end && { from: start.at, to: end.at, isStuck: end.state === 'stuck' };
+}
+
 export function createMetricsCollector() {
   const observer = new SagaObserver();
   const placedAtUs = new Map<number, number>();
   const latenciesMs: number[] = [];
+  const states: TraceEventOfKind<'state'>[] = [];
   const duplicateCounts = new Map<string, number>();
   return {
-    changed(change, world) {
-      observer.onStateChange(change, world);
+    changed(change) {
+      observer.onStateChange(change);
       const count = getChangedLedger(change)?.duplicateCount;
       if (count !== undefined) duplicateCounts.set(change.node, count);
       return undefined;
     },
     event(event) {
+      if (event.kind === 'state') states.push(event);
       if (event.kind === 'invoke') placedAtUs.set(event.op, event.at);
       if (event.kind === 'return') {
         const from = placedAtUs.get(event.op);
@@ -290,14 +300,7 @@ export function createMetricsCollector() {
             ),
           ),
       ).length;
-      const compensationTimesMs = customers.map((customer) => {
-        const times = observer.audit.log
-          .filter(
-            (entry) => entry.saga === customer.orderId && (entry.kind === 'undo' || entry.kind === 'block'),
-          )
-          .map((entry) => observer.recordedAtUs.get(entry) ?? 0);
-        return times.length ? (Math.max(...times) - Math.min(...times)) / 1000 : 0;
-      });
+      const compensation = findCompensationPeriod(states);
       return {
         orders_done: customers.filter((customer) => customer.result === 'done').length,
         orders_undone: customers.filter((customer) => customer.result === 'compensated').length,
@@ -314,7 +317,8 @@ export function createMetricsCollector() {
         blocked: countEntries('block'),
         repeats_absorbed: sum([...duplicateCounts.values()]),
         ...(latenciesMs.length && { answer_ms: computeMean(latenciesMs) }),
-        ...(countEntries('undo') > 0 && { undo_ms: Math.max(0, ...compensationTimesMs) }),
+        ...(compensation &&
+          !compensation.isStuck && { undo_ms: Math.round((compensation.to - compensation.from) / 1000) }),
       };
     },
   } satisfies MetricsCollector<SagaStates>;

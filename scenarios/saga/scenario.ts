@@ -16,7 +16,7 @@ import { metrics, type SagaMetrics } from './metrics.ts';
 import { CORRECT_SAGA_ORCHESTRATOR_RULES, createSagaOrchestratorProtocol } from './orchestrator.ts';
 import { params, type SagaParams } from './params.ts';
 import { RESERVE_STOCK_STEP, SAGA_SERVICES, SAGA_STEPS } from './plan.ts';
-import { createMetricsCollector, properties } from './properties.ts';
+import { createMetricsCollector, findCompensationPeriod, properties } from './properties.ts';
 import { questionGenerators } from './question-generators.ts';
 import { describeNode, sagaRoles } from './roles.ts';
 import { createOrchestratedServiceProtocol } from './service.ts';
@@ -384,18 +384,14 @@ function findDuplicateSpan(run: SimulationRun<SagaParams, SagaMetrics>) {
 }
 
 function findOutcomeSpan(run: SimulationRun<SagaParams>) {
-  const states = getEventsOfKind(run, 'state');
-  const compensationStart = states.find((e) => /^C\d$/.test(e.state) || e.state === 'rejected');
-  const end = states.filter(
-    (e) =>
-      (e.node === 'orchestrator' || e.node === 'orders') &&
-      (e.state === 'compensated' || e.state === 'stuck') &&
-      compensationStart !== undefined &&
-      e.at > compensationStart.at,
-  )[0];
-  if (compensationStart && end) {
-    const label = `${Math.round((end.at - compensationStart.at) / 1000)} ms ${end.state === 'stuck' ? 'until escalation' : 'to compensate'}`;
-    return { from: compensationStart.at, to: end.at, label };
+  const compensation = findCompensationPeriod(getEventsOfKind(run, 'state'));
+  if (compensation) {
+    const { from, to, isStuck } = compensation;
+    return {
+      from,
+      to,
+      label: `${Math.round((to - from) / 1000)} ms ${isStuck ? 'until escalation' : 'to compensate'}`,
+    };
   }
   const first = run.events.find((e) => e.kind === 'invoke');
   const last = run.events.find((e) => e.kind === 'return' && e.outcome === 'ok');

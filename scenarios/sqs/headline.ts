@@ -1,5 +1,5 @@
 import type { SimulationRun } from '@quorum/sim';
-import { getFaultEvents } from '@quorum/sim';
+import { getFaultEvents, hasCustomFaults, listStoppedNodes } from '@quorum/sim';
 import { formatCountWithNoun } from '@quorum/util';
 import { findEvents, matchEvent } from './event-data.ts';
 import { formatRoundedSeconds } from './messages.ts';
@@ -17,6 +17,9 @@ export function formatHeadline(run: SimulationRun<SqsParams, SqsMetrics>): strin
   const hasExpiredReceives = redelivered_share > 0;
   if (duplicates > 0 && !hasExpiredReceives)
     return `SQS delivers ${formatCountWithNoun(duplicates, 'duplicate')} even though every delete was on time`;
+  // A crashed or isolated consumer outlasts any timeout, so the timeout is blamed only in the preset that shortens it.
+  if (duplicates > 0 && hasCustomFaults(run) && run.runConfig.preset !== 'visibility-timeout')
+    return `Redelivery causes ${formatCountWithNoun(duplicates, 'duplicate side effect')}`;
   if (duplicates > 0)
     return `Visibility timeout too short: ${formatCountWithNoun(duplicates, 'duplicate side effect')}`;
   const deadLetter = metrics.dlq === 1 ? findFirstDeadLetter(run) : undefined;
@@ -41,6 +44,7 @@ export function formatHeadline(run: SimulationRun<SqsParams, SqsMetrics>): strin
     return `${formatCountWithNoun(extraReceives, 'extra receive')}, and ${formatCountWithNoun(metrics.sent - metrics.processed, 'message')} still unprocessed`;
   if (extraReceives > 0)
     return `${formatCountWithNoun(extraReceives, 'redelivery', 'redeliveries')}, but no duplicate side effects`;
+  if (listStoppedNodes(run).includes('queue')) return 'The queue is down, so no more messages are delivered';
   const backlog = findLongestBacklog(run);
   if (backlog)
     return `${formatCountWithNoun(run.params.consumers, 'consumer')} cannot keep up: backlog of ${metrics.backlog_max}, waits up to ${formatMs(metrics.wait_max_ms)}`;

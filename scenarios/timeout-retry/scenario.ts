@@ -2,6 +2,7 @@ import {
   defineScenario,
   getEventsOfKind,
   getNetworkConfig,
+  listStoppedNodes,
   PERCENTILE_SERIES,
   type SimulationRun,
 } from '@quorum/sim';
@@ -268,6 +269,7 @@ function formatHeadline(run: SimulationRun<TimeoutRetryParams, TimeoutRetryMetri
     latency_p99_ms = 0,
     amplification = 0,
   } = run.metrics;
+  if (listStoppedNodes(run).includes('row')) return 'The table is down, so no more writes can succeed';
   if (run.params.workload === 'contended')
     return `${hasJitter(run.params) ? 'With' : 'Without'} jitter, ${run.params.clients} writes take ${calls} attempts and ${formatThousands(Math.round(completion_ms))} ms`;
   const answered = `${formatPercent(answered_share, 0)} of requests succeed`;

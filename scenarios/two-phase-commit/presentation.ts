@@ -5,7 +5,7 @@ import {
   getFaultEvents,
   getViolationHeadline,
 } from '@quorum/sim';
-import { formatUsAsMs } from '@quorum/util';
+import { formatUsAsMs, joinWithAnd } from '@quorum/util';
 import { findEvents } from './event-data.ts';
 import type { TwoPhaseCommitMetrics } from './metrics.ts';
 import type { TwoPhaseCommitParams } from './params.ts';
@@ -83,7 +83,7 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
     findCrash(run, (n) => n === COORDINATOR_NODE_ID)
   ) {
     const inDoubtCount = listInDoubtIntervals(run).filter(
-      (x) => x.transactionId === doubt.transactionId,
+      (x) => x.transactionId === doubt.transactionId && (doubt.outcome || !x.outcome),
     ).length;
     const { participants } = run.params;
     const everyone =
@@ -96,8 +96,14 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
   }
   const deadlock = findDeadlock(run);
   if (deadlock) return `Transactions ${deadlock.tx} and ${deadlock.holder} deadlock until a timeout`;
+  const blocked = listInDoubtIntervals(run)
+    .filter(({ outcome, startUs, endUs }) => !outcome && endUs - startUs > 1000 * run.params.doubt)
+    .map(({ node }) => node)
+    .sort();
+  if (blocked.length > 0)
+    return `The decision never reaches ${joinWithAnd(blocked)}, which ${blocked.length === 1 ? 'stays' : 'stay'} in doubt`;
   const [unilateralAbort] = findEvents(run, 'abort alone');
-  if (unilateralAbort) return `${unilateralAbort.node} has not voted and can abort, but the others must wait`;
+  if (unilateralAbort) return describeUnilateralAbort(run, unilateralAbort);
   const [recovery] = findEvents(run, 'recover in doubt');
   if (recovery) return `${recovery.node} recovers in doubt and asks for the decision`;
   const noVote = findEvents(run, 'vote').find((v) => !v.yes);
@@ -107,6 +113,16 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
   if (aborted > 0) return 'The transaction aborts because a vote timed out';
   if (committed > 0) return 'All participants vote yes, so the transaction commits';
   return 'No transaction has been decided yet';
+}
+
+function describeUnilateralAbort(
+  run: SimulationRun<TwoPhaseCommitParams>,
+  { node, at }: { node: string; at: number },
+): string {
+  const waiting = listInDoubtIntervals(run).filter(({ startUs, endUs }) => startUs <= at && at < endUs);
+  return waiting.length > 0 && waiting.length === run.params.participants - 1
+    ? `${node} has not voted and can abort, but the others must wait`
+    : `${node} gets no prepare request, so it aborts on its own`;
 }
 
 export function findHighlightSpan(run: SimulationRun<TwoPhaseCommitParams>) {

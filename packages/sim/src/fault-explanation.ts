@@ -1,15 +1,15 @@
 /** Tells a learner which faults they injected and what came of them. Chat, the browser and the command line share it. */
 
-import { formatCountWithNoun, InvalidInputError, joinWithAnd } from '@quorum/util';
-import { isEqual, uniq, xor } from 'es-toolkit';
-import { isReboot } from './fault-injection.ts';
+import { formatCountWithNoun, InvalidInputError, joinWithAnd, joinWithOr } from '@quorum/util';
+import { difference, isEqual, uniq } from 'es-toolkit';
+import { findCanceledRepair, isReboot } from './fault-injection.ts';
 import { formatFaults } from './faults.ts';
 import { listFailedChecks } from './outcome.ts';
 import { type SimulationOptions, simulate } from './run.ts';
 import type { InjectedFault, SimulationRun } from './scenario.ts';
 import { formatVirtualTime } from './summary.ts';
 import { getEventsOfKind } from './trace-queries.ts';
-import { getNodeNames, rewordHeadline } from './vocabulary.ts';
+import { getNodeNames, rewordHeadline, rewordText } from './vocabulary.ts';
 
 /**
  * Names a run's injected faults, gives the scenario's reason for their effect if it has one, and says either that the
@@ -22,10 +22,13 @@ import { getNodeNames, rewordHeadline } from './vocabulary.ts';
 export function explainInjectedFaults(run: SimulationRun, options?: SimulationOptions): string | undefined {
   const actions = listInjectedActions(run);
   if (actions.length === 0) return undefined;
+  const original = simulateWithoutFaults(run, options);
+  const reason = run.scenario.vocabulary?.explainFaults?.(run);
   return [
     `You ${joinWithAnd(actions)}.`,
-    run.scenario.vocabulary?.explainFaults?.(run),
-    compareOutcomes(run, options),
+    original && describeCanceledRepairs(run, original),
+    reason && rewordText(run, getNodeNames(run), reason),
+    original ? compareOutcomes(run, original) : 'The original run takes too long to repeat for comparison.',
   ]
     .filter(Boolean)
     .join(' ');
@@ -107,21 +110,38 @@ function describeCut(
     : { text: `disconnected ${formatNodes(from)} from`, nodes: to };
 }
 
-function compareOutcomes(run: SimulationRun, options?: SimulationOptions): string {
-  let original: SimulationRun;
+/** The run keeps its length, so that its counts can be compared. Returns undefined if it is aborted. */
+function simulateWithoutFaults({ scenario, runConfig }: SimulationRun, options?: SimulationOptions) {
   try {
-    original = simulate(run.scenario, { ...run.runConfig, interventions: [] }, options);
+    return simulate(scenario, { ...runConfig, interventions: [] }, options);
   } catch (error) {
-    if (error instanceof InvalidInputError)
-      return 'The original run takes too long to repeat for comparison.';
+    if (error instanceof InvalidInputError) return undefined;
     throw error;
   }
+}
+
+const REPAIR_PHRASES = {
+  restart: 'restarts the nodes that it crashes',
+  resume: 'resumes the nodes that it pauses',
+  heal: 'heals the network',
+};
+
+function describeCanceledRepairs({ runConfig: { interventions } }: SimulationRun, original: SimulationRun) {
+  const canceled = getEventsOfKind(original, 'fault').filter(({ fault, at }) =>
+    interventions.some((one) => one.atUs < at && findCanceledRepair(one, interventions) === fault),
+  );
+  const phrases = Object.entries(REPAIR_PHRASES).flatMap(([repair, phrase]) =>
+    canceled.some(({ fault }) => fault === repair) ? phrase : [],
+  );
+  return phrases.length > 0 ? `The preset no longer ${joinWithOr(phrases)}.` : undefined;
+}
+
+function compareOutcomes(run: SimulationRun, original: SimulationRun): string {
   const [before, after] = [summarizeOutcome(original), summarizeOutcome(run)];
   if (before.headline !== after.headline) return `Before, the outcome was “${before.headline}.”`;
-  // A headline tells only one thing, so it can stay the same while the rest of the run changes.
-  const changedCheck = xor(after.failedChecks, before.failedChecks)[0];
-  if (changedCheck)
-    return `Before, the check “${changedCheck}” ${before.failedChecks.includes(changedCheck) ? 'failed' : 'passed'}.`;
+  // A headline tells only one thing. A check that stops failing says nothing, because a fault often suspends it.
+  const [newFailure] = difference(after.failedChecks, before.failedChecks);
+  if (newFailure) return `Before, the check “${newFailure}” passed.`;
   if (before.successCount !== after.successCount)
     return `The outcome is the same, but with ${formatCountWithNoun(after.successCount, 'successful request')} instead of ${before.successCount}.`;
   return 'The outcome is the same as before.';

@@ -43,6 +43,15 @@ export function isReboot(fault: InjectedFault, injected: readonly InjectedFault[
   return halves.map((half) => half.fault).join() === 'crash,restart';
 }
 
+/**
+ * Returns the kind of repair that the preset stops making after an injected fault. A learner who takes a node away wants
+ * to see the system without it, so the preset must not bring that node or any other back. A reboot takes nothing away.
+ */
+export const findCanceledRepair = (
+  fault: InjectedFault,
+  injected: readonly InjectedFault[],
+): string | undefined => (isReboot(fault, injected) ? undefined : REPAIR_BY_FAULT[fault.fault]);
+
 /** Applies a fault that is due. */
 export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: FaultableKernel): void {
   const planned = pending.data as ScheduledFault;
@@ -79,20 +88,11 @@ export function injectFault(pending: QueuedSimEvent<SimulatedNode>, kernel: Faul
   } else applyFault(fault, planned, kernel);
 }
 
-/**
- * A learner who takes a node away wants to see the system without it, so the preset must not bring that node or any
- * other back. A reboot takes nothing away.
- */
 function cancelPresetRepairs(fault: ScheduledFault, { options, canceledRepairs }: FaultableKernel): void {
-  const repair = REPAIR_BY_FAULT[fault.fault];
-  if (!repair || !fault.isInjected || options.areFaultsScripted) return;
-  if (
-    !isReboot(
-      fault,
-      options.faults.filter(({ isInjected }) => isInjected),
-    )
-  )
-    canceledRepairs.add(repair);
+  if (!fault.isInjected || options.areFaultsScripted) return;
+  const injected = options.faults.filter(({ isInjected }) => isInjected);
+  const repair = findCanceledRepair(fault, injected);
+  if (repair) canceledRepairs.add(repair);
 }
 
 function applyFault(fault: ResolvedFault, planned: ScheduledFault, kernel: FaultableKernel): void {

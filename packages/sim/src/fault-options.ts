@@ -1,16 +1,6 @@
 /** The faults that a user can inject at a given moment of a run, each with a title. */
+import { type ClusterStatus, getClusterStatus } from './cluster-status.ts';
 import type { InjectedFault, RunConfig, SimulationRun } from './scenario.ts';
-
-/** The status of the diagram's nodes and their network at one moment. */
-interface ClusterStatus {
-  readonly nodeIds: readonly string[];
-  readonly downNodeIds: Set<string>;
-  readonly pausedNodeIds: Set<string>;
-  /** Each node's label in the diagram, such as `leader, term 2`. */
-  readonly roles: Map<string, string>;
-  isPartitioned: boolean;
-  isLossy: boolean;
-}
 
 type NodeIds = readonly string[];
 
@@ -166,34 +156,3 @@ export const withInjectedFault = (runConfig: RunConfig, { interventions }: Fault
   ...runConfig,
   interventions: [...runConfig.interventions, ...interventions],
 });
-
-function getClusterStatus({ actors, scenario, events }: SimulationRun, atUs: number): ClusterStatus {
-  const nodeIds = actors.filter(({ role }) => scenario.presentation.lanes.includes(role)).map(({ id }) => id);
-  const status: ClusterStatus = {
-    nodeIds,
-    downNodeIds: new Set(),
-    pausedNodeIds: new Set(),
-    roles: new Map(),
-    isPartitioned: false,
-    isLossy: false,
-  };
-  for (const event of events) {
-    if (event.at > atUs) break;
-    if (event.kind === 'state')
-      status.roles.set(event.node, event.detail ? `${event.state}, ${event.detail}` : event.state);
-    if (event.kind !== 'fault') continue;
-    const { fault } = event;
-    if (fault === 'partition' || fault === 'cut' || fault === 'heal') status.isPartitioned = fault !== 'heal';
-    if (event.fault === 'loss') status.isLossy = event.rate > 0;
-    for (const node of event.nodes) {
-      if (fault === 'crash') {
-        status.downNodeIds.add(node);
-        status.roles.delete(node);
-      }
-      if (fault === 'restart') status.downNodeIds.delete(node);
-      if (fault === 'pause' && !status.downNodeIds.has(node)) status.pausedNodeIds.add(node);
-      if (fault === 'resume' || fault === 'crash') status.pausedNodeIds.delete(node);
-    }
-  }
-  return status;
-}

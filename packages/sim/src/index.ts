@@ -23,6 +23,13 @@ export {
   sendUnknownOutcome,
 } from './client.ts';
 export {
+  countReachableNodes,
+  describeRemainingNodes,
+  hasCustomFaults,
+  listNodesWithRole,
+  listStoppedNodes,
+} from './cluster-status.ts';
+export {
   type ComparedRunConfigs,
   chooseRunsToCompare,
   findPropertyResult,
@@ -220,6 +227,7 @@ export {
 } from './scenario-description.ts';
 export { defineVariant, mergeVariantsIntoScenario } from './scenario-group.ts';
 export { getFirstNodeIdWithRole, pickRandomElement, pickRoundRobin } from './selection.ts';
+export { formatSettingValue, listSettingChanges } from './settings.ts';
 export { FaultFreePeriodTracker } from './stable-period.ts';
 export {
   createContrastConfig,

@@ -55,7 +55,7 @@ export interface SettingChange {
   readonly to: string | undefined;
 }
 
-/** Lists the settings that differ between two runs of one preset. Another spelling of the same value is no change. */
+/** Lists the settings that differ between two runs of one scenario. Another spelling of the same value is no change. */
 export function listSettingChanges(scenario: Scenario, before: RunConfig, after: RunConfig): SettingChange[] {
   const listValues = (config: RunConfig): Record<string, string> => ({
     ...stringifyRunSettings(scenario.presets[config.preset]?.settings),

@@ -1,5 +1,5 @@
 import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
-import { getViolationHeadline } from '@quorum/sim';
+import { getViolationHeadline, listStoppedNodes } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import type { SingleKeyParams } from '../params.ts';
 import type { SingleKeyMetrics } from './checks.ts';
@@ -22,6 +22,8 @@ function formatStampedeHeadline(run: Run): string {
   const reads = formatCountWithNoun(run.params.requests, 'read');
   if (run.verdicts.some(({ kind, holds }) => kind === 'eventually' && !holds))
     return `Some of the ${reads} are never answered`;
+  if (queryCount === 0 && listStoppedNodes(run).includes('db'))
+    return 'The database is down, so the key is never reloaded';
   if (findEvents(run, 'expire-lease').length > 0) return `A lease expires unused: ${queries} for ${reads}`;
   if (expiredAnswers > 0) return `${queries}, while ${expiredAnswers} of ${reads} get the expired value`;
   const result = `${queries} for ${reads}`;

@@ -36,7 +36,14 @@ export function formatRumorHeadline(run: SimulationRun<RumorParams, RumorMetrics
   const { rounds, residue } = run.metrics;
   const uninformedCount = Math.round(residue * nodes);
   if (story === 'delete') {
-    const { last } = findDeletion(run);
+    const { deleted, last } = findDeletion(run);
+    if (!deleted) return 'The item is never deleted';
+    const holders = new Set(
+      findEvents(run, 'learn value')
+        .filter(({ value }) => value === null)
+        .map(({ node }) => node),
+    ).add(deleted.node);
+    if (holders.size < nodes) return `The tombstone has reached ${holders.size} of ${nodes} nodes so far`;
     return last ? `The tombstone reaches ${last.node}, and the item stays deleted` : 'The item is deleted';
   }
   if (uninformedCount > 0 && interest > 0)

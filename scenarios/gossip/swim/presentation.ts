@@ -35,6 +35,9 @@ export function formatSwimHeadline(run: SimulationRun<SwimParams, SwimMetrics>):
       ? `${slow.nodes[0]} is slow, which leads to ${formatCountWithNoun(falsePositives, 'false positive')}`
       : `${slow.nodes[0]} is slow, but no node is evicted despite ${formatCountWithNoun(suspicionCount, 'suspicion')}`;
   }
+  // The branches below credit every false positive to the first node that failed.
+  if (falsePositives > 0 && getFaultEvents(run, 'partition', 'cut').length > 0)
+    return `A partition leads to ${formatCountWithNoun(falsePositives, 'false positive')}`;
   if (failure?.fault === 'pause') {
     if (falsePositives > 0)
       return `${failure.node} is only paused but is declared dead ${['once', 'twice'][falsePositives - 1] ?? `${falsePositives} times`}`;

@@ -1,5 +1,5 @@
 import type { ScenarioDisplayConfig, SimulationRun } from '@quorum/sim';
-import { getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
+import { getCompletedOperations, getFaultEvents, getViolationHeadline, listStoppedNodes } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { describeUnmodeledWipe } from '../faults.ts';
 import type { ReplicationMetrics } from './metrics.ts';
@@ -39,6 +39,10 @@ function formatHeadline(run: Run): string {
   }
   if (records_duplicated > 0)
     return `Without idempotence, the log gets ${formatCountWithNoun(records_duplicated, 'duplicate')}`;
+  if (findEvents(run, 'go offline', 'elect').at(-1)?.eventType === 'go offline')
+    return 'The partition stays offline, with no replica to elect';
+  if (listStoppedNodes(run).includes(elections.at(-1)?.leader ?? 'b1'))
+    return 'The leader is down, and no broker takes over';
   if (offline_ms > 0) return `The partition is offline for ${offline_ms} ms but loses no records`;
   if (findEvents(run, 'reject').length > 0)
     return `The leader rejects writes while fewer than ${minInsyncReplicas} replicas are in sync`;

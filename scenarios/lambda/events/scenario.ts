@@ -1,5 +1,6 @@
 import type { SimulationRun } from '@quorum/sim';
-import { defineVariant, getEventsOfKind } from '@quorum/sim';
+import { defineVariant, getEventsOfKind, listStoppedNodes } from '@quorum/sim';
+import { formatCountWithNoun } from '@quorum/util';
 import { validateAsyncOrStreamParams } from '../params.ts';
 import { findFirstSpanInState } from '../state-span.ts';
 import { findEvents } from './event-data.ts';
@@ -18,10 +19,13 @@ function formatAsyncInvocationHeadline(
   run: SimulationRun<AsyncInvocationParams, AsyncInvocationMetrics>,
 ): string {
   const { metrics } = run;
+  // The queue keeps the counts, so they are unknown while it is down.
+  if (listStoppedNodes(run).includes('queue'))
+    return 'The event queue is down, so no more events are delivered';
   const failedCount = metrics.events_dead + metrics.events_lost;
   return failedCount > 0
     ? `${failedCount} event${failedCount === 1 ? '' : 's'} ${run.params.deadLetters ? 'dead-lettered' : 'lost'} after ${run.params.retries + 1} attempts; ${metrics.events_done} succeeded`
-    : `${metrics.events_done} events succeeded in ${metrics.runs} invocations`;
+    : `${formatCountWithNoun(metrics.events_done, 'event')} succeeded in ${formatCountWithNoun(metrics.runs, 'invocation')}`;
 }
 
 /**

@@ -1,5 +1,11 @@
 import type { SimulationRun } from '@quorum/sim';
-import { defineVariant, getFaultEvents, parseDistribution, RESPONSE_STYLE } from '@quorum/sim';
+import {
+  countReachableNodes,
+  defineVariant,
+  getFaultEvents,
+  parseDistribution,
+  RESPONSE_STYLE,
+} from '@quorum/sim';
 import { formatCountWithNoun, formatSecondsAsDuration, formatUsAsDuration } from '@quorum/util';
 import { createNumberedNodes } from '../nodes.ts';
 import { validateS3ClientParams, validateS3OperationCount } from '../params.ts';
@@ -26,6 +32,8 @@ function formatS3ReplicationHeadline(run: SimulationRun<S3ReplicationParams, S3R
     return `Region failure loses ${lost_writes} of ${metrics.versions} writes, all from the last ${formatSecondsAsDuration(rpo_s)}`;
   if (lost_writes === 0)
     return `The Region fails, but all ${metrics.versions} writes were already replicated`;
+  if (countReachableNodes(run, ['us-east-1'], ['eu-west-1']) === 0)
+    return 'Replication stops, because one Region cannot reach the other';
   if (missed_threshold > 0)
     return `Replication lag reaches ${formatSecondsAsDuration(lag_max_s)}, and ${formatCountWithNoun(missed_threshold, 'write misses', 'writes miss')} the target`;
   return metrics.stale_remote_reads > 0

@@ -3,11 +3,17 @@
 import {
   type ComparedRunConfigs,
   findContrast,
+  formatSettingValue,
   formatTitledHeadline,
+  listEffectiveSettings,
+  listSettingChanges,
   type RunConfig,
   type RunSummary,
+  type Scenario,
+  validateAndResolveRunConfig,
 } from '@quorum/sim';
-import { capitalize } from '@quorum/util';
+import { capitalize, joinWithAnd } from '@quorum/util';
+import { isEqual } from 'es-toolkit';
 import { buttons, footnote, heading, privateReply, type Reply } from '../../chat/index.ts';
 import { simulateActions } from './actions.ts';
 import {
@@ -93,12 +99,34 @@ function describeComparison(
     return { title: formatTitledHeadline({ ...above, headline: contrast.label }), full: brief, brief };
   }
   const changes =
-    against.preset === runConfig.preset ? formatChanges(scenario, against, runConfig) : undefined;
+    against.preset === runConfig.preset
+      ? formatChanges(scenario, against, runConfig)
+      : formatPresetDifferences(scenario, runConfig, against);
   return {
     title: formatComparisonTitle(above),
     full: [...formatOutcomes(formatCheckResults), changes, formatMetricDifferences(above, below)],
     brief: [...outcomes, changes],
   };
+}
+
+/** A preset may change more than its title says, and a reader would credit the title with every difference. */
+function formatPresetDifferences(scenario: Scenario, top: RunConfig, bottom: RunConfig): string {
+  const [topSettings, bottomSettings] = [
+    listEffectiveSettings(scenario, top),
+    listEffectiveSettings(scenario, bottom),
+  ];
+  const differences = listSettingChanges(scenario, top, bottom)
+    // Two presets may simulate different systems, and a setting of only one of them can't be compared.
+    .filter(({ name }) => name === 'variant' || (name in topSettings && name in bottomSettings))
+    .map(
+      ({ name, from, to }) =>
+        `\`${name}\` (${formatSettingValue(scenario, name, from)} vs. ${formatSettingValue(scenario, name, to)})`,
+    );
+  const listFaults = (config: RunConfig) => validateAndResolveRunConfig(scenario, config).faults;
+  if (!isEqual(listFaults(top), listFaults(bottom))) differences.push('their faults');
+  return differences.length > 0
+    ? `The runs differ in ${joinWithAnd(differences)}.`
+    : 'The runs have the same settings and faults.';
 }
 
 const formatComparisonTitle = ({ title }: RunSummary): string =>

@@ -1,5 +1,5 @@
 import type { SimulationRun } from '@quorum/sim';
-import { defineVariant, getEventsOfKind, getViolationHeadline } from '@quorum/sim';
+import { countReachableNodes, defineVariant, getEventsOfKind, getViolationHeadline } from '@quorum/sim';
 import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
 import { createDynamoDbAppNodes } from '../app.ts';
 import { validateDynamoDbAppParams } from '../params.ts';
@@ -19,7 +19,10 @@ function formatGsiHeadline(run: SimulationRun<GsiParams, GsiMetrics>): string {
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
   const { stale_queries, index_lag_max_ms = 0 } = run.metrics;
-  const lagSummary = `The GSI lags by up to ${Math.round(index_lag_max_ms)} ms`;
+  const lagSummary =
+    countReachableNodes(run, ['table'], ['index']) === 0
+      ? 'The GSI stops receiving updates'
+      : `The GSI lags by up to ${Math.round(index_lag_max_ms)} ms`;
   return stale_queries > 0
     ? `${lagSummary}: ${formatCountWithNoun(stale_queries, 'stale query', 'stale queries')}`
     : `${lagSummary}, but no query is stale`;

@@ -1,6 +1,12 @@
 import type { SimulationRun } from '@quorum/sim';
-import { defineVariant, getCompletedOperations, getFaultEvents, getViolationHeadline } from '@quorum/sim';
-import { formatCountWithNoun, formatUsAsMs } from '@quorum/util';
+import {
+  defineVariant,
+  getCompletedOperations,
+  getFaultEvents,
+  getViolationHeadline,
+  listStoppedNodes,
+} from '@quorum/sim';
+import { formatCountWithNoun, formatUsAsMs, joinWithAnd } from '@quorum/util';
 import { createDynamoDbAppNodes, createNodesWithRole } from '../app.ts';
 import {
   CROSS_REGION_TIMINGS,
@@ -32,6 +38,10 @@ function formatMrecHeadline(run: SimulationRun<MrecParams, MrecMetrics>): string
   const violationHeadline = getViolationHeadline(run, VIOLATION_HEADLINES);
   if (violationHeadline) return violationHeadline;
   const { lost_updates, newer_lost = 0, stale_strong_reads } = run.metrics;
+  // A write that only a stopped Region has counts as lost, although no conflict discarded it.
+  const stopped = listStoppedNodes(run);
+  if (stopped.length > 0)
+    return `With ${joinWithAnd(stopped)} down, ${formatCountWithNoun(lost_updates, 'acknowledged write is', 'acknowledged writes are')} missing`;
   if (getFaultEvents(run, 'clock').length > 0 && newer_lost > 0)
     return `Clock skew: ${formatCountWithNoun(newer_lost, 'newer write')} overwritten by older data`;
   if (lost_updates > 0)
