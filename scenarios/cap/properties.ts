@@ -1,10 +1,4 @@
-import type {
-  CorrectnessProperty,
-  LiveSimulationState,
-  PropertyMonitor,
-  StateChange,
-  TraceEvent,
-} from '@quorum/sim';
+import type { CorrectnessProperty, PropertyMonitor, StateChange, TraceEvent } from '@quorum/sim';
 import { createHistoryConsistencyMonitor, FaultFreePeriodTracker } from '@quorum/sim';
 import type { ApReplicaState, VectorClockedVersion } from './ap-replica.ts';
 import type { CpReplicaState } from './cp-replica.ts';

@@ -5,7 +5,7 @@ import type { LockStates } from './roles.ts';
 
 export const metrics = {
   overlap_ms: {
-    title: 'time with two holders',
+    title: 'total time with two holders',
     unit: 'ms',
     description: 'time during which two or more clients believed they held the lock',
   },

@@ -86,7 +86,7 @@ export function getElectionHistory(run: SimulationRun<RaftParams>): RaftElection
     if ((event.fault === 'crash' || event.fault === 'pause') && event.nodes.includes(last.node))
       leaderLoss = { ...last, at: event.at, cause: event.fault };
     if (injectedTimes.has(event.at) && (event.fault === 'partition' || event.fault === 'cut')) {
-      if (leaderLoss?.term !== last.term && !measureMajority(run, event.at, last.node).hasMajority)
+      if (leaderLoss?.term !== last.term && isLeftInMinority(run, last.node, event.at))
         leaderLoss = { ...last, at: event.at, cause: 'partition' };
     } else if (event.fault === 'partition') {
       const leaderGroup = event.groups.find((g) => g.includes(last.node));
@@ -110,6 +110,10 @@ function measureMajority(run: SimulationRun<RaftParams>, atUs = run.durationUs, 
   const count = countReachableNodes(run, server ? [server] : members, members, atUs);
   return { members, count, hasMajority: 2 * count > members.length };
 }
+
+/** If no side has a majority at first, the leader's side may still gain one when a server restarts. */
+const isLeftInMinority = (run: SimulationRun<RaftParams>, leader: string, atUs: number): boolean =>
+  !measureMajority(run, measureMajority(run, atUs).hasMajority ? atUs : run.durationUs, leader).hasMajority;
 
 export function explainRaftFaults(run: SimulationRun<RaftParams>): string | undefined {
   const { members, count, hasMajority } = measureMajority(run);

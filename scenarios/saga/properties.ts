@@ -17,6 +17,7 @@ import {
   isSagaFullyApplied,
   isSagaFullyUndone,
   listUncompensatedSteps,
+  type SagaAuditEntry,
   type SagaAuditLog,
   updateSagaAuditLog,
 } from './audit-log.ts';
@@ -107,7 +108,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
       const observer = new SagaObserver();
       return {
         changed: (change, world) => {
-          observer.onStateChange(change, world);
+          observer.onStateChange(change);
           return undefined;
         },
         end(world) {
@@ -135,7 +136,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
       const stability = new StabilityTracker();
       return {
         changed: (change, world) => {
-          observer.onStateChange(change, world);
+          observer.onStateChange(change);
           return undefined;
         },
         event: (event) => {

@@ -4,6 +4,7 @@ import {
   getEventsOfKind,
   getFaultEvents,
   getViolationHeadline,
+  listStoppedNodes,
 } from '@quorum/sim';
 import { formatUsAsMs, joinWithAnd } from '@quorum/util';
 import { findEvents } from './event-data.ts';
@@ -80,7 +81,8 @@ export function formatHeadline(run: SimulationRun<TwoPhaseCommitParams, TwoPhase
   if (
     doubt &&
     doubt.endUs - doubt.startUs > 2000 * run.params.doubt &&
-    findCrash(run, (n) => n === COORDINATOR_NODE_ID)
+    findCrash(run, (n) => n === COORDINATOR_NODE_ID) &&
+    (doubt.outcome || listStoppedNodes(run).includes(COORDINATOR_NODE_ID))
   ) {
     const inDoubtCount = listInDoubtIntervals(run).filter(
       (x) => x.transactionId === doubt.transactionId && (doubt.outcome || !x.outcome),

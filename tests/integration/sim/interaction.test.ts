@@ -1,6 +1,7 @@
 import type { RunConfig } from '@quorum/sim';
 import {
   createRunConfig,
+  explainInjectedFaults,
   extendRunPastReaction,
   recordPlayback,
   validateAndResolveRunConfig,
@@ -47,6 +48,37 @@ describe('extending a run', () => {
     expect(
       extendRunPastReaction(scenarios.get('raft'), lateCrash, { shouldAbort: () => true }),
     ).toBeUndefined();
+  });
+});
+
+describe('a learner’s fault', () => {
+  test.each([
+    ['raft leader-crash crash:n2:700', /takes over.*no longer restarts.*3 of 5 .*still a majority/],
+    ['raft leader-crash crash:n2:700,restart:n2:700', /You rebooted n2 at 700 ms. The outcome is the same/],
+    ['raft leader-crash crash:n1.n2:430,restart:n1:500', /takes over.*a majority again/],
+    ['raft election cut:n1>@rest:200,cut:@rest>n1:200', /^The majority elects.*4 of 5/],
+    ['raft log-replication partition:n3|@rest:316', /^n1 is elected leader/],
+    [
+      'cap cp-partition partition:n3|@rest:467',
+      /no side has a majority.*isolated Replica 3.*no longer heals.*5 requests rejected/,
+    ],
+    ['cap pacelc-latency crash:n1:56', /^CP keeps serving with 2 of 3/],
+    ['paxos basic crash:a1:2', /still a majority.*The outcome is the same/],
+    ['paxos basic crash:a1.a2:2', /^No value is chosen.*1 of 3 .*not a majority/],
+    ['paxos basic crash:a1.a2:47', /^The chosen value stands/],
+    ['quorum r2w2 crash:n1:14', /the read is fresh.*enough for a new write/],
+    ['quorum r2w2 crash:n1.n2:14', /^The write commits, but the read never.*too few/],
+    ['two-phase-commit abort partition:p1|@rest:63', /^p1 gets no prepare request/],
+    ['two-phase-commit coordinator-crash partition:p1|@rest:130', /^The decision never reaches p1/],
+    ['kafka acks-1 partition:b2|@rest:270', /loses 2 .*The outcome is the same/],
+    ['kafka acks-1 crash:controller:270', /no broker takes over/],
+    ['crdt oversold partition:n2|@rest:250', /^The replicas have not converged/],
+    // The preset's partition omits the storage, which both clients must still reach.
+    ['lock split-brain partition:l3|@rest:220', /^Split brain.*The outcome is the same/],
+  ])('%s', (request, expected) => {
+    const [id = '', preset = '', inject = ''] = request.split(' ');
+    const run = scenarios.run(configure(id, preset, { inject }));
+    expect(`${run.scenario.presentation.headline(run)}. ${explainInjectedFaults(run)}`).toMatch(expected);
   });
 });
 

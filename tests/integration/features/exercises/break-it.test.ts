@@ -221,6 +221,28 @@ describe('injecting a fault into any run', () => {
     );
   });
 
+  it('names the faults and the earlier outcome, but not the length that they added', async () => {
+    const ana = new TestUser(() => site, 'Ana');
+    await ana.runCommand('/simulate raft');
+    for (const node of ['n1', 'n2']) {
+      do await ana.press('Key moment ⏭');
+      while (!ana.replyText.includes('**430 ms**'));
+      await ana.press('Break something here');
+      await chooseOption(ana, `crash.${node}`);
+    }
+    expect(ana.replyText).toMatch(
+      /No leader is elected.*You crashed n1 and n2 at 430 ms.*2 of 5 servers.*not a majority.*Before.*n1 takes over/s,
+    );
+    expect(ana.replyText).not.toContain('Changed:');
+  });
+
+  it('lists what else differs between two presets', async () => {
+    const ana = new TestUser(() => site, 'Ana');
+    expect(await ana.runCommand('/simulate saga against=choreographed')).toMatch(
+      /`refuse` \(shipping vs. payment\).*Time to compensate: [^·]*vs. \*\*29 ms/s,
+    );
+  });
+
   it('extends a run that would end before the cluster reacts', async () => {
     const ana = new TestUser(() => site, 'Ana');
     await ana.runCommand('/simulate raft preset=leader-crash seed=22 duration=860');

@@ -182,3 +182,9 @@ it('leaves room between crowded lanes for a partition’s line', () => {
   const lineY = Number(lines.find(({ stroke }) => stroke === 'fault')!.path.match(/[\d.]+/g)![1]);
   expect(boxes.filter(({ y, height }) => lineY > y - 3 && lineY < y + height + 3)).toEqual([]);
 });
+
+test('a contrast that is shown alone has only its own nodes, and its fault is a moment', () => {
+  const { view, keyMoments } = explainRun(runDefault('raft', { nodes: '3' }));
+  expect(view.lanes.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
+  expect(keyMoments[0]?.text).toBe('n3 crashes');
+});
