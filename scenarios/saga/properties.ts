@@ -107,7 +107,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
     monitor() {
       const observer = new SagaObserver();
       return {
-        changed: (change, world) => {
+        changed: (change) => {
           observer.onStateChange(change);
           return undefined;
         },
@@ -135,7 +135,7 @@ export const properties: Record<string, CorrectnessProperty<SagaParams, SagaStat
       const observer = new SagaObserver();
       const stability = new StabilityTracker();
       return {
-        changed: (change, world) => {
+        changed: (change) => {
           observer.onStateChange(change);
           return undefined;
         },

@@ -7,12 +7,12 @@ import type { TwoPhaseCommitStates } from './roles.ts';
 
 export const metrics = {
   blocked_ms: {
-    title: 'longest time in doubt',
+    title: 'longest time in doubt while running',
     unit: 'ms',
     description: 'longest time a participant was in doubt with its row locked',
   },
   decided_ms: {
-    title: 'time for all participants to decide',
+    title: 'time from the coordinator’s first message to the last decision',
     unit: 'ms',
     description:
       'mean time from the coordinator’s first message about a transaction until the last participant decides',

@@ -183,7 +183,7 @@ it('leaves room between crowded lanes for a partition’s line', () => {
   expect(boxes.filter(({ y, height }) => lineY > y - 3 && lineY < y + height + 3)).toEqual([]);
 });
 
-test('a contrast that is shown alone has only its own nodes, and its fault is a moment', () => {
+it('a contrast that is shown alone has only its own nodes, and its fault is a moment', () => {
   const { view, keyMoments } = explainRun(runDefault('raft', { nodes: '3' }));
   expect(view.lanes.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
   expect(keyMoments[0]?.text).toBe('n3 crashes');
