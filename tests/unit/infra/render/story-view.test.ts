@@ -78,9 +78,13 @@ it.each([
   expect(config.interventions).toMatchObject([{ nodes: [node] }]);
 });
 
-it('marks the servers that a contrast lacks', () => {
-  const { view, isWritten } = explainRun(runDefault('raft', { nodes: '3' }));
-  expect(view.lanes.at(-1)).toMatchObject({ node: 'n5', bars: [{ labels: ['not in this run'] }] });
+it('marks the servers that a contrast lacks only in a comparison, and makes its fault a moment', () => {
+  const run = runDefault('raft', { nodes: '3' });
+  const [, compared] = buildContrastViews(runDefault('raft', {}), run);
+  expect(compared?.lanes.at(-1)).toMatchObject({ node: 'n5', bars: [{ labels: ['not in this run'] }] });
+  const { view, keyMoments, isWritten } = explainRun(run);
+  expect(view.lanes.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
+  expect(keyMoments[0]?.text).toBe('n3 crashes');
   expect(isWritten).toBe(true);
 });
 
@@ -181,10 +185,4 @@ it('leaves room between crowded lanes for a partition’s line', () => {
   const { lines, boxes } = layoutOverview({ ...view, faults, messages: [], isCompact: true });
   const lineY = Number(lines.find(({ stroke }) => stroke === 'fault')!.path.match(/[\d.]+/g)![1]);
   expect(boxes.filter(({ y, height }) => lineY > y - 3 && lineY < y + height + 3)).toEqual([]);
-});
-
-it('a contrast that is shown alone has only its own nodes, and its fault is a moment', () => {
-  const { view, keyMoments } = explainRun(runDefault('raft', { nodes: '3' }));
-  expect(view.lanes.map(({ node }) => node)).toEqual(['n1', 'n2', 'n3']);
-  expect(keyMoments[0]?.text).toBe('n3 crashes');
 });
