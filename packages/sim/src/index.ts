@@ -23,6 +23,13 @@ export {
   sendUnknownOutcome,
 } from './client.ts';
 export {
+  countReachableNodes,
+  describeRemainingNodes,
+  hasCustomFaults,
+  listNodesWithRole,
+  listStoppedNodes,
+} from './cluster-status.ts';
+export {
   type ComparedRunConfigs,
   chooseRunsToCompare,
   findPropertyResult,
@@ -47,6 +54,8 @@ export {
   mayAffect,
   rejectWipedDisks,
 } from './exemptions.ts';
+export { explainInjectedFaults, listInjectedActions } from './fault-explanation.ts';
+export { REPAIR_BY_FAULT } from './fault-injection.ts';
 export { parseFaults } from './faults.ts';
 export { type KeyDistribution, parseKeyDistribution } from './keys.ts';
 export {
@@ -218,6 +227,7 @@ export {
 } from './scenario-description.ts';
 export { defineVariant, mergeVariantsIntoScenario } from './scenario-group.ts';
 export { getFirstNodeIdWithRole, pickRandomElement, pickRoundRobin } from './selection.ts';
+export { formatSettingValue, listSettingChanges } from './settings.ts';
 export { FaultFreePeriodTracker } from './stable-period.ts';
 export {
   createContrastConfig,
@@ -273,4 +283,10 @@ export {
   PendingOperationTracker,
 } from './trace-queries.ts';
 export type { Transcript, TranscriptEntry } from './transcript.ts';
-export { findNodeVocabulary, getNodeNames, rewordText } from './vocabulary.ts';
+export {
+  findNodeVocabulary,
+  getNodeNames,
+  rewordHeadline,
+  rewordSentence,
+  rewordText,
+} from './vocabulary.ts';

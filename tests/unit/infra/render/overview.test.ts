@@ -21,13 +21,18 @@ it('says that a crashed majority restarted before Raft elected a leader', () => 
   const run = scenarios.run({
     ...createRunConfig(scenarios.get('raft'), 'leader-crash', { seed: 22 }),
     settings: { duration: '1300' },
-    interventions: ['n1', 'n2'].map((node) => ({ atUs: 430_000, fault: 'crash', nodes: [node] })),
+    interventions: ['n1', 'n2'].map((node) => ({
+      atUs: 430_000,
+      fault: 'crash',
+      nodes: [node],
+      durationMs: 400,
+    })),
   });
   expect(
     chooseKeyMoments(run)
       .map(({ text }) => text)
       .join('\n'),
-  ).toMatch(/wins the election.*after n1, n2, n5 restart/);
+  ).toMatch(/wins the election.*after n1, n2 restart/);
 });
 
 it.each([
