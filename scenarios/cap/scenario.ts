@@ -107,6 +107,7 @@ export default defineScenario({
   ],
   describeNode,
   presentation: {
+    leadsWithCluster: true,
     lanes: ['quorum', 'eventual'],
     states: {
       serving: { tone: 'strong', legend: 'serving' },

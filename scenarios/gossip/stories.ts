@@ -60,7 +60,6 @@ export const stories: Stories = {
       ],
       windowMs: [280, 1650],
       span: { from: 2, to: 4, label: '{params.suspicionTimeout} ms to deny it' },
-      leadsWithCluster: true,
     },
     contrast: {
       label: 'Without the suspicion period',
@@ -170,7 +169,6 @@ export const stories: Stories = {
         ],
       },
       windowMs: [0, 420],
-      leadsWithCluster: true,
     },
     contrast: {
       label: 'If only the first node sends',

@@ -86,6 +86,7 @@ export default defineScenario({
   describeNode,
   countdowns: { election: 'election timeout' },
   presentation: {
+    leadsWithCluster: true,
     lanes: ['proposer', 'leader', 'acceptor', 'learner'],
     states: {
       'phase 1': { tone: 'warning', legend: 'phase 1', verb: 'starts phase 1 of' },

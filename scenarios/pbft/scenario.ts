@@ -83,6 +83,7 @@ export default defineScenario({
   describeNode,
   countdowns: { viewChangeTimeout: 'view change timeout' },
   presentation: {
+    leadsWithCluster: true,
     lanes: ['replica'],
     states: {
       primary: { tone: 'strong', legend: 'primary (orders requests)', staleLegend: 'old primary' },

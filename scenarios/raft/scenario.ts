@@ -136,6 +136,7 @@ export default defineScenario({
   describeNode,
   countdowns: { election: 'election timeout' },
   presentation: {
+    leadsWithCluster: true,
     lanes: ['server'],
     states: {
       follower: { tone: 'quiet', legend: 'follower' },

@@ -95,7 +95,6 @@ export const stories: Stories<SimulationRun<RaftParams>> = {
       ],
       windowMs: [350, 760],
       span: { from: 1, to: 3, label: '{gapMs} ms without a leader' },
-      leadsWithCluster: true,
     },
     contrast: {
       label: 'With a longer election timeout',

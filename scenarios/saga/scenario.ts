@@ -242,6 +242,7 @@ export default defineScenario({
   warnings: [{ metric: 'orders_stuck', text: 'order stuck' }],
   describeNode,
   presentation: {
+    leadsWithCluster: true,
     lanes: ['orchestrator', 'orders', 'broker', 'service', 'member'],
     states: {
       idle: { tone: 'quiet' },

@@ -278,6 +278,7 @@ export default defineScenario({
   createMetricsCollector,
   describeNode,
   presentation: {
+    leadsWithCluster: true,
     lanes: ['coordinator', 'participant'],
     states: {
       idle: { tone: 'quiet', legend: 'idle or working' },

@@ -1,25 +1,23 @@
-import { Power, RotateCcw } from 'lucide-react';
+import { RotateCcw } from 'lucide-react';
 import type { Fault } from './Inspector.tsx';
 import type { RunModel } from './run-model.ts';
 import { findLatest } from './time.ts';
 
 interface CrashButtonsProps {
   readonly model: RunModel;
-  /** What the picture calls each node, by ID. */
-  readonly laneNames?: ReadonlyMap<string, string>;
   readonly timeUs: number;
   onInject(faults: readonly Fault[]): void;
 }
 
 /** Crashes or restarts a node at the playhead with one click. */
-export function CrashButtons({ model, laneNames, timeUs, onInject }: CrashButtonsProps) {
+export function CrashButtons({ model, timeUs, onInject }: CrashButtonsProps) {
   const lanes = model.lanes.filter(({ faults }) => faults.includes('crash'));
   if (lanes.length === 0) return null;
   return (
     <div className="run-controls">
       <div>
         <strong>Break something here</strong>
-        {lanes.map(({ id, bars, faults }) => {
+        {lanes.map(({ id, menuName, bars, faults }) => {
           const isCrashed = findLatest(bars, timeUs)?.status === 'crashed';
           const fault = isCrashed ? 'restart' : 'crash';
           return (
@@ -29,8 +27,7 @@ export function CrashButtons({ model, laneNames, timeUs, onInject }: CrashButton
               disabled={!faults.includes(fault)}
               onClick={() => onInject([{ fault, nodes: [id] }])}
             >
-              {isCrashed ? <RotateCcw /> : <Power />} {isCrashed ? 'Restart' : 'Crash'} {id}
-              {laneNames?.has(id) && ` (${laneNames.get(id)})`}
+              {isCrashed && <RotateCcw />} {isCrashed ? 'Restart' : 'Crash'} {menuName}
             </button>
           );
         })}

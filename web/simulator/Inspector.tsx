@@ -1,6 +1,7 @@
 import type { InjectedFault, MessageDropReason } from '@quorum/sim';
 import { getNodeStateAt } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
+import { mapValues } from 'es-toolkit/object';
 import { Cable, Eraser, Pause, Play, Power, RotateCcw, Scissors, Send, Unplug, X } from 'lucide-react';
 import { type ComponentType, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../components/IconButton.tsx';
@@ -40,7 +41,7 @@ const MARGIN = 8;
 
 /** A popover beside the clicked node, link or message. Escape or a click elsewhere closes it. */
 export function Inspector(props: InspectorProps) {
-  const { selection, onClose } = props;
+  const { model, selection, onClose } = props;
   const popover = useRef<HTMLDivElement>(null);
   const close = useEffectEvent(onClose);
   useLayoutEffect(() => {
@@ -71,9 +72,9 @@ export function Inspector(props: InspectorProps) {
 
   const title =
     selection.kind === 'node'
-      ? selection.id
+      ? model.getName(selection.id)
       : selection.kind === 'link'
-        ? `${selection.a} ↔ ${selection.b}`
+        ? `${model.getName(selection.a)} ↔ ${model.getName(selection.b)}`
         : selection.kind === 'message'
           ? selection.message.type
           : 'Send a request';
@@ -148,7 +149,7 @@ const HEAL: FaultAction = {
 };
 
 function listRequestActions(
-  { id, userOperations = [], bars, operations }: NodeLane,
+  { id, menuName, userOperations = [], bars, operations }: NodeLane,
   timeUs: number,
 ): FaultAction[] {
   if (findLatest(bars, timeUs)?.status !== 'running') return [];
@@ -156,7 +157,7 @@ function listRequestActions(
   const isBusy = latest && (latest.endsAtUs > timeUs || latest.outcome === 'pending');
   return userOperations.map((operation) => ({
     icon: Send,
-    label: `Send ${operation} from ${id}`,
+    label: `Send ${operation} from ${menuName}`,
     hint: isBusy ? `Follows ${latest.callText}, which is in progress` : '',
     faults: [{ fault: 'request', nodes: [id], operation }],
   }));
@@ -178,13 +179,13 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
   const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
   const crash: FaultAction = {
     icon: Power,
-    label: `Crash ${id}`,
+    label: `Crash ${lane.menuName}`,
     hint: 'Loses its memory and keeps its disk',
     faults: [{ fault: 'crash', nodes }],
   };
   const isolate: FaultAction = {
     icon: Unplug,
-    label: `Isolate ${id}`,
+    label: `Isolate ${lane.menuName}`,
     hint: 'Cuts all of its links',
     faults: [
       { fault: 'cut', from: nodes, to: others },
@@ -196,7 +197,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
       crash,
       {
         icon: Pause,
-        label: `Pause ${id}`,
+        label: `Pause ${lane.menuName}`,
         hint: 'Freezes, as in a long GC pause',
         faults: [{ fault: 'pause', nodes }],
       },
@@ -205,7 +206,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
     paused: [
       {
         icon: Play,
-        label: `Resume ${id}`,
+        label: `Resume ${lane.menuName}`,
         hint: 'Continues where it left off',
         faults: [{ fault: 'resume', nodes }],
       },
@@ -214,7 +215,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
     crashed: [
       {
         icon: RotateCcw,
-        label: `Restart ${id}`,
+        label: `Restart ${lane.menuName}`,
         hint: 'Recovers its state from disk',
         faults: [{ fault: 'restart', nodes }],
       },
@@ -249,12 +250,16 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
           ...(countdown && {
             [capitalize(countdown.label)]: `${formatTime(countdown.firesAtUs - timeUs, model.duration)} left`,
           }),
-          ...getNodeStateAt(model.playback, lane, timeUs)?.fields,
+          ...mapValues(getNodeStateAt(model.playback, lane, timeUs)?.fields ?? {}, (value) =>
+            model.reword(value),
+          ),
         }}
       />
     </>
   );
 }
+
+const formatRoute = ({ getName }: RunModel, from: string, to: string) => `${getName(from)} → ${getName(to)}`;
 
 function LinkDetails({ a, b, ...props }: InspectorProps & { readonly a: string; readonly b: string }) {
   const { model, timeUs } = props;
@@ -271,7 +276,7 @@ function LinkDetails({ a, b, ...props }: InspectorProps & { readonly a: string; 
       : [{ icon: Scissors, label: 'Cut the link', hint: 'Drops messages in both directions', faults: cuts }]),
     ...open.map(([from, to], i) => ({
       icon: Scissors,
-      label: `Cut ${from} → ${to}`,
+      label: `Cut ${formatRoute(model, from, to)}`,
       hint: 'Drops messages in this direction only',
       faults: cuts.slice(i, i + 1),
     })),
@@ -282,7 +287,7 @@ function LinkDetails({ a, b, ...props }: InspectorProps & { readonly a: string; 
       <Fields
         fields={Object.fromEntries(
           directions.map(([from, to]) => [
-            `${from} → ${to}`,
+            formatRoute(model, from, to),
             isBlocked(network, from, to) ? 'blocked' : 'open',
           ]),
         )}
@@ -299,7 +304,7 @@ const DROP_REASONS: Readonly<Record<MessageDropReason, string>> = {
 };
 
 function MessageDetails({ model, message, onSeek }: InspectorProps & { readonly message: TimelineMessage }) {
-  const { id, from, to, at, settledAtUs, dropReason, legendLabel, label } = message;
+  const { id, from, to, at, settledAtUs, dropReason } = message;
   const body = model.playback.messageBodies[message.copyOf ?? id];
   const renderTime = (time: number) => (
     <button type="button" className="time-link" onClick={() => onSeek(time)}>
@@ -315,8 +320,8 @@ function MessageDetails({ model, message, onSeek }: InspectorProps & { readonly 
     <>
       <Fields
         fields={{
-          Kind: `${legendLabel}${label && ` (${label})`}${message.copyOf === undefined ? '' : ', duplicated by the network'}`,
-          Route: `${from} → ${to}`,
+          Kind: `${model.describeMessage(message)}${message.copyOf === undefined ? '' : ', duplicated by the network'}`,
+          Route: formatRoute(model, from, to),
           Sent: renderTime(at),
           ...(settledAtUs !== undefined && {
             [dropReason ? 'Dropped' : 'Received']: renderTime(settledAtUs),

@@ -21,9 +21,11 @@ function paintSectors(colors: readonly string[]): string {
 export const KeyRings = memo(function KeyRings({
   ownership: { rings, keys, text },
   palette,
+  reword,
 }: {
   readonly ownership: KeyOwnership;
   readonly palette: Palette;
+  reword(text: string): string;
 }) {
   const allLoads = rings.flatMap(({ loads }) => loads);
   const peakShare = Math.max(...allLoads.map(({ share }) => share));
@@ -40,7 +42,7 @@ export const KeyRings = memo(function KeyRings({
       <div className="viewport" tabIndex={0}>
         {rings.map(({ title, sectors, loads }, ringIndex) => (
           <figure key={title}>
-            <figcaption>{title}</figcaption>
+            <figcaption>{reword(title)}</figcaption>
             <div
               className="ring"
               style={{
@@ -57,7 +59,7 @@ export const KeyRings = memo(function KeyRings({
                   key={key.name}
                   className="key"
                   data-moved={movedKeys.includes(key)}
-                  title={`${key.name} is on ${key.owners[ringIndex]}`}
+                  title={reword(`${key.name} is on ${key.owners[ringIndex]}`)}
                   style={{
                     left: `${50 + KEY_ORBIT_PERCENT * Math.sin(2 * Math.PI * key.position)}%`,
                     top: `${50 - KEY_ORBIT_PERCENT * Math.cos(2 * Math.PI * key.position)}%`,
@@ -68,7 +70,7 @@ export const KeyRings = memo(function KeyRings({
             <ul>
               {loads.map(({ node, share }) => (
                 <li key={node}>
-                  <b>{node}</b>
+                  <b>{reword(node)}</b>
                   <span style={{ width: `${(50 * share) / peakShare}%`, background: getColor(node) }} />
                   {formatPercent(share)}
                 </li>
@@ -83,11 +85,11 @@ export const KeyRings = memo(function KeyRings({
           </b>
           {movedKeys.map(({ name, owners }) => (
             <span key={name}>
-              {name} <b>{owners.join(' → ')}</b>
+              {name} <b>{reword(owners.join(' → '))}</b>
             </span>
           ))}
         </p>
-        <p className="hint">{text}</p>
+        <p className="hint">{reword(text)}</p>
       </div>
     </section>
   );

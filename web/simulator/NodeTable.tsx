@@ -111,10 +111,11 @@ const NodeRows = memo(function NodeRows({
     .map((lane) => ({ lane, ...getNodeStateAt(playback, lane, timeUs) }));
   const logs = rows.flatMap(({ lane, log }) => (log ? [{ lane, log }] : []));
   const nameWidthPx = clamp(
-    Math.max(...rows.map(({ lane }) => lane.id.length), ...logs.map(({ log }) => log.title.length - 2)) * 8 +
+    Math.max(...rows.map(({ lane }) => lane.name.length), ...logs.map(({ log }) => log.title.length - 2)) *
+      8 +
       24,
     48,
-    140,
+    150,
   );
   const columnCount = Math.max(2, Math.floor((width - nameWidthPx - 24) / cellWidthPx));
   return (
@@ -136,7 +137,7 @@ const NodeRows = memo(function NodeRows({
               )}
               {Object.entries(fields).map(([label, value]) => (
                 <span key={label}>
-                  {label} <b>{value}</b>
+                  {model.reword(label)} <b>{model.reword(value)}</b>
                 </span>
               ))}
             </p>
@@ -155,13 +156,13 @@ function NodeName({
   const bar = findLatest(lane.bars, timeUs);
   const isCrashed = bar?.status === 'crashed';
   return (
-    <strong className="node-name" title={`${lane.id}: ${describeStatus(bar) || lane.role}`}>
+    <strong className="node-name" title={`${lane.name}: ${describeStatus(bar) || lane.role}`}>
       <span
         aria-hidden="true"
         style={{ color: palette[isCrashed ? 'fault text' : (bar?.tone ?? 'quiet')] }}
         data-sign={isCrashed ? '✕' : '●'}
       />
-      {lane.id}
+      {lane.name}
     </strong>
   );
 }

@@ -76,7 +76,7 @@ export const Checks = memo(function Checks({ model, onSeek }: ResultProps) {
               Jump to {formatTime(at, duration)}
             </button>
           )}
-          <span className="hint">{capitalize(verdict.detail)}</span>
+          <span className="hint">{capitalize(model.reword(verdict.detail))}</span>
           {!verdict.holds && verdict.exemptionReason && (
             <span className="hint">{verdict.exemptionReason}</span>
           )}

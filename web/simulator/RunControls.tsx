@@ -2,11 +2,12 @@ import type { RunControl } from '@quorum/sim';
 
 interface RunControlsProps {
   readonly controls: readonly RunControl[];
+  reword(text: string): string;
   onChange(settings: Readonly<Record<string, string>>): void;
 }
 
 /** The scenario's own buttons, such as its isolation levels. Each reruns the simulation in place. */
-export function RunControls({ controls, onChange }: RunControlsProps) {
+export function RunControls({ controls, reword, onChange }: RunControlsProps) {
   return (
     <div className="run-controls">
       {controls
@@ -23,7 +24,7 @@ export function RunControls({ controls, onChange }: RunControlsProps) {
                 aria-pressed={option.isSelected}
                 onClick={() => onChange(option.settings)}
               >
-                {option.label}
+                {reword(option.label)}
               </button>
             ))}
           </div>

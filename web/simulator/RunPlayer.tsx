@@ -62,8 +62,8 @@ export interface RunPlayerProps {
 }
 
 /**
- * Plays a finished run. It needs neither a worker nor a server. It opens on one picture and the run's key moments, and
- * Inspect shows every view. From a width of 820 px, they are side by side and fill the container's height.
+ * Plays a finished run. It needs neither a worker nor a server. It opens on the run's key moments, with its picture and
+ * perhaps its cluster, and Inspect shows every view. From a width of 820 px, they are side by side.
  */
 export function RunPlayer({
   playback,
@@ -79,15 +79,17 @@ export function RunPlayer({
   renderPicture,
   ref,
 }: RunPlayerProps) {
-  const model = useMemo(() => buildRunModel(playback), [playback]);
+  const model = useMemo(() => buildRunModel(playback, explanation?.wording), [playback, explanation]);
   const palette = THEME_PALETTES[useTheme()];
   const [isInspecting, setInspecting] = useState(false);
   const stops = explanation && !isInspecting ? explanation.moments : [];
+  const leadsWithCluster = explanation?.leadsWithCluster ?? false;
   const playhead = usePlayhead(
     model,
     stops,
     initialTimeUs ?? findFirstViolation(playback)?.at ?? 0,
     shouldAutoplay,
+    leadsWithCluster,
   );
   const { time, seek, pause } = playhead;
   useImperativeHandle(ref, () => playhead);
@@ -134,7 +136,9 @@ export function RunPlayer({
   };
 
   const viewProps = { model, palette, timeUs: time, onSeek: seek, onSelect: select };
-  const cluster = hasCluster && <Cluster {...viewProps} canInject={onChange !== undefined} />;
+  const cluster = hasCluster && (
+    <Cluster {...viewProps} timePerRealMs={playhead.timePerRealMs} canInject={onChange !== undefined} />
+  );
   const nodeTable = hasNodeState && <NodeTable {...viewProps} />;
   const timeline = (
     <Timeline
@@ -142,7 +146,9 @@ export function RunPlayer({
       selectedMessage={selection?.kind === 'message' ? selection.message : undefined}
     />
   );
-  const rings = playback.keyOwnership && <KeyRings ownership={playback.keyOwnership} palette={palette} />;
+  const rings = playback.keyOwnership && (
+    <KeyRings reword={model.reword} ownership={playback.keyOwnership} palette={palette} />
+  );
   const transcript = playback.transcript && (
     <TranscriptTable {...viewProps} transcript={playback.transcript} />
   );
@@ -163,6 +169,19 @@ export function RunPlayer({
       <Tabs label="Details of the run" tabs={tabs} selectedId={tab} onSelect={setTab} />
     </section>
   );
+
+  const transport = (
+    <div className="controls">
+      <Transport model={model} playhead={playhead} />
+      <Narration
+        model={model}
+        playhead={playhead}
+        stops={stops}
+        opening={introduction ? 'The run begins.' : (explanation?.story?.situation ?? playback.summary)}
+      />
+    </div>
+  );
+  const hasOverview = explanation && !isCompact && !isInspecting;
 
   return (
     <div
@@ -205,6 +224,7 @@ export function RunPlayer({
         {onChange && controls.length > 0 && (
           <RunControls
             controls={controls}
+            reword={model.reword}
             onChange={(settings) => onChange({ ...config, settings: { ...config.settings, ...settings } })}
           />
         )}
@@ -213,28 +233,19 @@ export function RunPlayer({
             This run is too long to show in full: {playback.truncationReason}.
           </p>
         )}
-        <div className="controls">
-          <Transport model={model} playhead={playhead} />
-          <Narration
-            model={model}
-            playhead={playhead}
-            stops={stops}
-            opening={introduction ? 'The run begins.' : (explanation?.story?.situation ?? playback.summary)}
-          />
-        </div>
+        {!(hasOverview && leadsWithCluster) && transport}
         {isCompact && details}
-        {explanation && !isCompact && !isInspecting && (
+        {hasOverview && (
           <div className="overview">
-            {explanation.leadsWithCluster && cluster}
+            {leadsWithCluster && transport}
+            {leadsWithCluster && cluster}
             {/* A computed picture doesn't show which keys moved, so the rings come first. */}
             {!explanation.story && rings}
             <section className="pane picture" aria-label="Picture">
               {renderPicture?.(time)}
             </section>
             <Story explanation={explanation} timeUs={time} onSeek={seek} />
-            {onChange && (
-              <CrashButtons model={model} laneNames={explanation.laneNames} timeUs={time} onInject={inject} />
-            )}
+            {onChange && <CrashButtons model={model} timeUs={time} onInject={inject} />}
             {transcript}
             {explanation.story && rings}
           </div>

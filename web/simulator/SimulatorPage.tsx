@@ -179,6 +179,8 @@ function Simulator({ id }: { readonly id: string }) {
         )}
         {playback && explanation ? (
           <RunPlayer
+            // Another preset opens as it would from a link, on its story and playing.
+            key={playback.config.preset}
             ref={playhead}
             playback={playback}
             explanation={explanation}

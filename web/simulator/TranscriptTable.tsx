@@ -1,9 +1,11 @@
 import type { Transcript, TranscriptEntry } from '@quorum/sim';
 import { useLayoutEffect, useRef } from 'react';
 import type { Palette } from './draw-timeline.ts';
+import type { RunModel } from './run-model.ts';
 import { countUntil } from './time.ts';
 
 interface TranscriptTableProps {
+  readonly model: RunModel;
   readonly transcript: Transcript;
   readonly palette: Palette;
   readonly timeUs: number;
@@ -12,6 +14,7 @@ interface TranscriptTableProps {
 
 /** Shows each node's actions in its own column. It scrolls with the playhead, and clicking an action moves the playhead there. */
 export function TranscriptTable({
+  model,
   transcript: { nodeIds, entries },
   palette,
   timeUs,
@@ -30,9 +33,9 @@ export function TranscriptTable({
   });
   const renderEntry = ({ at, text, result, tone }: TranscriptEntry) => (
     <button type="button" onClick={() => onSeek(at)}>
-      {(result !== undefined || !tone) && text}{' '}
+      {(result !== undefined || !tone) && model.reword(text)}{' '}
       {(result !== undefined || tone) && (
-        <b style={at <= timeUs ? getColors(tone) : undefined}>{result ?? text}</b>
+        <b style={at <= timeUs ? getColors(tone) : undefined}>{model.reword(result ?? text)}</b>
       )}
     </button>
   );
@@ -44,7 +47,7 @@ export function TranscriptTable({
             <tr>
               {nodeIds.map((node) => (
                 <th key={node} scope="col">
-                  {node}
+                  {model.getName(node)}
                 </th>
               ))}
             </tr>

@@ -31,7 +31,11 @@ export type TimelineLayout = ReturnType<typeof layoutTimeline>;
 /** Fits the lanes and charts to the available size in px. The result is taller if they need more room. */
 export function layoutTimeline(model: RunModel, range: TimeRange, width: number, availableHeight: number) {
   const { timelineLanes: lanes, charts } = model;
-  const left = clamp(Math.max(...lanes.map(({ id }) => id.length)) * 6.6 + 18, charts.length ? 48 : 36, 100);
+  const left = clamp(
+    Math.max(...lanes.map(({ name }) => name.length)) * 6.6 + 18,
+    charts.length ? 48 : 36,
+    120,
+  );
   const right = width - RIGHT_MARGIN;
   const top = AXIS_HEIGHT + MARKER_ROW_HEIGHT;
   const room = availableHeight - top - 6;
@@ -101,8 +105,17 @@ export function drawTimeline(canvas: TimelineCanvas, model: RunModel): void {
   const { context, layout, palette } = canvas;
   context.textBaseline = 'middle';
   drawAxis(canvas, model.duration);
-  for (const { id } of model.timelineLanes)
-    drawText(canvas, id, layout.left - 8, layout.toY(id), palette.text, 'right', BOLD_FONT, layout.left - 10);
+  for (const { id, name } of model.timelineLanes)
+    drawText(
+      canvas,
+      name,
+      layout.left - 8,
+      layout.toY(id),
+      palette.text,
+      'right',
+      BOLD_FONT,
+      layout.left - 10,
+    );
   model.charts.forEach((chart, i) => {
     drawChart(canvas, chart, layout.getChartTop(i));
   });
@@ -230,7 +243,7 @@ function drawLane(canvas: TimelineCanvas, { id, bars, operations }: NodeLane): v
 function drawBar(canvas: TimelineCanvas, bar: NodeStateBar, y: number): void {
   const { palette } = canvas;
   if (bar.status === 'running') {
-    const labels = [`${bar.state} · ${bar.detail}`, bar.state].slice(bar.detail ? 0 : 1);
+    const labels = [bar.label, bar.state];
     if (bar.state) drawBox(canvas, bar, y, labels, palette[bar.tone], palette[`on ${bar.tone}`]);
     return;
   }

@@ -2,7 +2,6 @@
 import {
   createContrastConfig,
   explainSettings,
-  findStory,
   formatFailedCheck,
   listContrasts,
   listFailedChecks,
@@ -12,7 +11,7 @@ import {
 } from '@quorum/sim';
 import { getElementOrThrow, InvalidInputError } from '@quorum/util';
 import { layoutOverview } from '../../src/infra/render/overview/layout.ts';
-import { buildContrastViews, explainRun, getLaneNames } from '../../src/infra/render/overview/story-view.ts';
+import { buildContrastViews, explainNodes, explainRun } from '../../src/infra/render/overview/story-view.ts';
 import type { OverviewView } from '../../src/infra/render/overview/view.ts';
 
 export type Explanation = ReturnType<typeof buildExplanation>;
@@ -20,10 +19,13 @@ export type Moment = Explanation['moments'][number];
 export type Contrast = ReturnType<typeof runContrast>;
 export type Picture = ReturnType<typeof layoutPicture>;
 
+/** A larger cluster is a tangle of links, so its run opens on the picture. */
+const MAX_NODES_TO_WATCH = 16;
+
 /** `story` and the moments' reasons are there only if the written story is true of this run. */
 export function buildExplanation(run: SimulationRun) {
   const { view, keyMoments, story } = explainRun(run);
-  const written = findStory(run);
+  const { vocabulary, presentation } = run.scenario;
   return {
     story,
     picture: layoutPicture(view),
@@ -33,9 +35,8 @@ export function buildExplanation(run: SimulationRun) {
       reason,
       isFailure: isAnomaly,
     })),
-    laneNames: new Map([...getLaneNames(run)].filter(([id, name]) => !repeatsId(name, id))),
-    // This outlasts the story, so that the cluster stays in place when the user crashes one of its nodes.
-    leadsWithCluster: written?.picture.leadsWithCluster ?? false,
+    wording: { ...explainNodes(run), terms: vocabulary?.terms },
+    leadsWithCluster: presentation.leadsWithCluster === true && run.actors.length <= MAX_NODES_TO_WATCH,
     contrastLabels: listContrasts(run.scenario, run.runConfig).map(({ label }) => label),
     changes: explainSettings(run),
   };
@@ -60,9 +61,6 @@ export function runContrast(run: SimulationRun, index: number, options: Simulati
   }));
   return { label: contrast.label, tradeOff: contrast.tradeOff, config, outcomes };
 }
-
-const repeatsId = (name: string, id: string) =>
-  name.toLowerCase().replaceAll(' ', '').includes(id.toLowerCase());
 
 function layoutPicture(view: OverviewView) {
   const { headline, fromUs, toUs } = view;

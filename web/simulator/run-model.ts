@@ -7,6 +7,7 @@ import type {
   StateStyle,
   TraceEvent,
   TraceEventOfKind,
+  Vocabulary,
 } from '@quorum/sim';
 import {
   type Countdown,
@@ -15,7 +16,9 @@ import {
   type Playback,
   type PlaybackChart,
   type PlaybackNode,
+  rewordText,
 } from '@quorum/sim';
+import { memoize } from 'es-toolkit/function';
 import { clamp } from 'es-toolkit/math';
 import { findLatest } from './time.ts';
 
@@ -25,8 +28,10 @@ export interface NodeStateBar {
   readonly status: 'running' | 'crashed' | 'paused';
   /** It is empty before the node's first state. A crashed node keeps the state in which it crashed. */
   readonly state: string;
-  readonly detail: string;
+  /** The state with its detail, such as `leader · term 2`. */
+  readonly label: string;
   readonly tone: StateStyle;
+  readonly isByzantine?: boolean;
 }
 
 export interface ClientOperationSpan {
@@ -40,6 +45,9 @@ export interface ClientOperationSpan {
 }
 
 export interface NodeLane extends PlaybackNode {
+  readonly name: string;
+  /** Its name on a button that injects a fault. */
+  readonly menuName: string;
   /** They cover the run without gaps. */
   readonly bars: NodeStateBar[];
   readonly operations: ClientOperationSpan[];
@@ -72,6 +80,12 @@ export interface TimelineChart extends Omit<PlaybackChart, 'series'> {
   })[];
 }
 
+/** What chat calls a run's nodes, by ID, and how it spells out the trace's shorthand. */
+interface Wording extends Pick<Vocabulary, 'terms'> {
+  readonly names: ReadonlyMap<string, string>;
+  readonly menuNames: ReadonlyMap<string, string>;
+}
+
 export type RunModel = ReturnType<typeof buildRunModel>;
 
 /** More nodes than this cannot be told apart on a screen. */
@@ -80,12 +94,21 @@ const MAX_LANES = 32;
 const REAL_FLIGHT_MS = 450;
 const REAL_DURATION_MS = { min: 15_000, max: 45_000 };
 
-export function buildRunModel(playback: Playback) {
+/** Without a wording, nodes keep their IDs, which are what a learner's own code sees and prints. */
+export function buildRunModel(
+  playback: Playback,
+  { names, menuNames, terms }: Wording = { names: new Map(), menuNames: new Map() },
+) {
+  const subject = { scenario: { vocabulary: { terms } } };
+  const reword = memoize((text: string) => rewordText(subject, names, text));
+  const getName = (id: string) => names.get(id) ?? id;
   const duration = findShownDuration(playback);
   const narrator = createPlaybackNarrator(playback);
   const { messagesById, typicalLatency } = indexMessages(playback, duration);
   const messages = [...messagesById.values()];
-  const lanes = buildLanes(playback, duration);
+  const lanes = buildLanes(playback, duration, reword).map(
+    (lane): NodeLane => ({ ...lane, name: getName(lane.id), menuName: menuNames.get(lane.id) ?? lane.id }),
+  );
   const realDuration = clamp(
     (REAL_FLIGHT_MS * duration) / typicalLatency,
     REAL_DURATION_MS.min,
@@ -95,6 +118,7 @@ export function buildRunModel(playback: Playback) {
   return {
     playback,
     duration,
+    typicalLatency,
     /** The virtual time that passes per millisecond of playback at normal speed. */
     timePerRealMs: duration / (messages.length > 1 ? realDuration : REAL_DURATION_MS.min),
     lanes,
@@ -122,8 +146,15 @@ export function buildRunModel(playback: Playback) {
     network: listNetworkStates(playback.events),
     charts: playback.charts.map(indexChart),
     steps: playback.events.filter(({ kind }) => kind !== 'sample'),
-    keyMoments: playback.keyMoments.map((moment) => ({ ...moment, isFailure: moment.kind !== 'state' })),
-    describe: (event: TraceEvent) => narrator.describe(event),
+    keyMoments: playback.keyMoments.map((moment) => ({
+      ...moment,
+      text: reword(moment.text),
+      isFailure: moment.kind !== 'state',
+    })),
+    describe: (event: TraceEvent) => reword(narrator.describe(event)),
+    describeMessage: (message: TimelineMessage) => reword(narrator.describeMessage(message)),
+    getName,
+    reword,
   };
 }
 
@@ -206,16 +237,16 @@ function indexMessages({ events, messageStyles }: Playback, duration: number) {
   return { messagesById, typicalLatency };
 }
 
-function buildLanes(playback: Playback, duration: number): NodeLane[] {
+function buildLanes(playback: Playback, duration: number, reword: (text: string) => string) {
   const initialBar: NodeStateBar = {
     at: 0,
     endsAtUs: duration,
     status: 'running',
     state: '',
-    detail: '',
+    label: '',
     tone: 'quiet',
   };
-  const lanes = new Map<string, NodeLane>(
+  const lanes = new Map<string, Omit<NodeLane, 'name' | 'menuName'>>(
     playback.nodes
       .slice(0, MAX_LANES)
       .map((node) => [node.id, { ...node, bars: [{ ...initialBar }], operations: [] }]),
@@ -240,18 +271,16 @@ function buildLanes(playback: Playback, duration: number): NodeLane[] {
     const { at } = event;
     if (event.kind === 'state') {
       const { state, detail } = event;
+      const label = reword(detail ? `${state} · ${detail}` : state);
       const tone = playback.stateStyles[state]?.tone ?? 'quiet';
-      startBar(
-        event.node,
-        at,
-        (bar) => (bar.state !== state || bar.detail !== detail) && { state, detail, tone },
-      );
+      startBar(event.node, at, (bar) => bar.label !== label && { state: reword(state), label, tone });
     } else if (event.kind === 'fault') {
       const { fault } = event;
       for (const node of event.nodes)
         startBar(node, at, ({ status }) => {
           if (fault === 'crash') return status !== 'crashed' && { status: 'crashed' };
           if (fault === 'restart') return status === 'crashed' && initialBar;
+          if (fault === 'byzantine') return { isByzantine: true };
           if (fault === 'pause') return status === 'running' && { status: 'paused' };
           return fault === 'resume' && status === 'paused' && { status: 'running' };
         });
@@ -259,7 +288,7 @@ function buildLanes(playback: Playback, duration: number): NodeLane[] {
       const operation: ClientOperationSpan = {
         at,
         endsAtUs: duration,
-        callText: formatOperationCall(event),
+        callText: reword(formatOperationCall(event)),
         outcome: 'pending',
         resultText: '',
         isCounterexample: counterexample.has(event.op),
@@ -299,8 +328,23 @@ export function findCountdown({ countdowns = [], bars }: NodeLane, timeUs: numbe
   return hasCrashed ? undefined : countdown;
 }
 
+const OUTCOME_WORDS = { pending: 'waiting', ok: 'OK', fail: 'failed', unknown: 'timed out' };
+
+/** Lists ways to say what a node is doing, the fullest first. A client without a state shows its latest request. */
+export function listCaptions({ bars, operations }: NodeLane, timeUs: number): string[] {
+  const bar = findLatest(bars, timeUs);
+  if (bar && bar.status !== 'running') return [bar.status];
+  if (bar?.isByzantine) return [`Byzantine ${bar.state}`, 'Byzantine'];
+  if (bar?.state) return [bar.label, bar.state];
+  const operation = findLatest(operations, timeUs);
+  if (!operation) return [];
+  const outcome = operation.endsAtUs > timeUs ? 'pending' : operation.outcome;
+  const word = OUTCOME_WORDS[outcome];
+  return [`${operation.callText}: ${(outcome === 'ok' && operation.resultText) || word}`, word];
+}
+
 /** Returns a node's state for display, such as `crashed (was leader)`. */
 export function describeStatus(bar: NodeStateBar | undefined): string {
-  if (!bar || bar.status === 'running') return [bar?.state, bar?.detail].filter(Boolean).join(' · ');
+  if (!bar || bar.status === 'running') return bar?.label ?? '';
   return bar.state ? `${bar.status} (was ${bar.state})` : bar.status;
 }

@@ -134,6 +134,7 @@ export function mergeVariantsIntoScenario<const V extends readonly ScenarioVaria
     listActiveMetrics: (params) => Object.keys(selectVariant(params).metrics),
     createMetricsCollector: (params) => selectVariant(params).createMetricsCollector(params),
     presentation: {
+      leadsWithCluster: variants.every((variant) => variant.presentation.leadsWithCluster),
       lanes: mergeOrderedLists(variants.map((variant) => variant.presentation.lanes)),
       states: mergeField('state', (variant) => variant.presentation.states, isSameJson),
       messages: mergeField('message', (variant) => variant.presentation.messages, isSameJson),

@@ -226,6 +226,8 @@ export type MessageStyle = 'quiet' | 'reply' | 'request' | 'grant' | 'data' | 'd
 export interface ScenarioDisplayConfig<P, M = NoMetrics> {
   /** The roles whose actors get a lane in the diagram, in order. Other roles' operations are drawn below. */
   readonly lanes: readonly string[];
+  /** Whether the messages are the point, so that the web app opens a run on the moving cluster. */
+  readonly leadsWithCluster?: boolean;
   /**
    * Maps a state name to its style and legend text. Unlisted states are `quiet`. `staleLegend` labels a node that
    * is still in this state after another entered it with a higher number in its detail (`leader, term 1` once
@@ -390,8 +392,6 @@ export interface StoryPicture {
   readonly windowMs?: readonly [from: number, to: number];
   /** A bracket between two moments, which are numbered from 1. */
   readonly span?: { readonly from: number; readonly to: number; readonly label: string };
-  /** Whether the messages are the point, so that the web app leads with the cluster. Its nodes are labeled by ID. */
-  readonly leadsWithCluster?: boolean;
 }
 
 export interface StoryLane {

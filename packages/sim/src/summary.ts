@@ -239,11 +239,11 @@ export class TraceNarrator {
       case 'fault':
         return describeFaultEvent(event);
       case 'send':
-        return `${event.from} sends ${this.#describeMessage(event)} to ${event.to}`;
+        return `${event.from} sends ${this.describeMessage(event)} to ${event.to}`;
       case 'deliver': {
         const sent = this.#sent.get(event.id);
         return sent
-          ? `${sent.to} receives ${this.#describeMessage(sent)} from ${sent.from}`
+          ? `${sent.to} receives ${this.describeMessage(sent)} from ${sent.from}`
           : 'a message arrives';
       }
       case 'drop': {
@@ -255,7 +255,7 @@ export class TraceNarrator {
           silenced: 'withheld by its sender',
         }[event.why];
         return sent
-          ? `${this.#describeMessage(sent)} from ${sent.from} to ${sent.to} is ${reason}`
+          ? `${this.describeMessage(sent)} from ${sent.from} to ${sent.to} is ${reason}`
           : `a message is ${reason}`;
       }
       case 'invoke':
@@ -280,7 +280,8 @@ export class TraceNarrator {
     return verb ? `${verb} ${detail}` : `is now ${state}, ${detail}`;
   }
 
-  #describeMessage(sent: TraceEventOfKind<'send'>): string {
+  /** Names a message and its payload, such as `Prepare (ballot 1)`. */
+  describeMessage(sent: TraceEventOfKind<'send'>): string {
     const look = this.#run.scenario.presentation.messages[sent.type];
     const name = look?.noun ?? look?.legend ?? sent.type;
     return sent.label ? `${name} (${sent.label})` : name;

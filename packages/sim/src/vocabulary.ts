@@ -59,7 +59,7 @@ const PARTITION_TERMS = [
 
 /** Replaces a scenario's shorthand, and the IDs in `names`, in computed text. */
 export function rewordText(
-  { scenario }: Pick<SimulationRun, 'scenario'>,
+  { scenario }: { readonly scenario: Pick<SimulationRun['scenario'], 'vocabulary'> },
   names: ReadonlyMap<string, string>,
   text: string,
 ): string {

@@ -101,6 +101,7 @@ export const rumorScenarioVariant = defineVariant({
   metrics: rumorMetrics,
   createMetricsCollector: createRumorMetricsCollector,
   presentation: {
+    leadsWithCluster: true,
     lanes: ['node'],
     states: {
       uninformed: { tone: 'quiet', legend: 'uninformed' },

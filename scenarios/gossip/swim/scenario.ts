@@ -98,6 +98,7 @@ export const swimScenarioVariant = defineVariant({
   metrics: swimMetrics,
   createMetricsCollector: createSwimMetricsCollector,
   presentation: {
+    leadsWithCluster: true,
     lanes: ['member'],
     states: {
       'seeing all alive': { tone: 'quiet', legend: 'sees all as alive' },

@@ -127,13 +127,7 @@ export function explainSummary(run: SimulationRun, options?: Parameters<typeof s
   const written = findWrittenPicture(run, tellStory(run));
   const names = nameNodes(run, written);
   const reword = (text: string) => rewordSentence(run, names, text);
-  // A fault ends the story and its roles, so the menu also gives the name that the next picture will use.
-  const menuNames = new Map(
-    [...getNodeNames(run)].map(([id, name]) => [
-      id,
-      names.get(id) === name ? name : `${names.get(id)} / ${name}`,
-    ]),
-  );
+  const menuNames = nameMenuNodes(run, names);
   const { step, ...summary } = summarizeRun(run, options);
   return {
     ...summary,
@@ -154,13 +148,20 @@ export function explainSummary(run: SimulationRun, options?: Parameters<typeof s
   };
 }
 
-/** Returns what the overview calls each node's lane, by ID. A lowercase name only continues the lane above it. */
-export function getLaneNames(run: SimulationRun): NodeNames {
-  const written = findWrittenPicture(run, tellStory(run));
-  const names = nameNodes(run, written);
-  const lanes = written?.lanes ?? run.actors.map(({ id }) => createNodeLane(run, names, id));
-  return new Map(lanes.filter(({ name }) => /^[A-Z]/.test(name)).map(({ node, name }) => [node, name]));
+/** Returns what a run's steps call each node, and what a menu of faults calls it, by ID. */
+export function explainNodes(run: SimulationRun): { names: NodeNames; menuNames: NodeNames } {
+  const names = nameNodes(run, findWrittenPicture(run, tellStory(run)));
+  return { names, menuNames: nameMenuNodes(run, names) };
 }
+
+/** A fault ends the story and its roles, so a menu also gives the name that the next picture will use. */
+const nameMenuNodes = (run: SimulationRun, names: NodeNames): NodeNames =>
+  new Map(
+    [...getNodeNames(run)].map(([id, name]) => [
+      id,
+      names.get(id) === name ? name : `${names.get(id)} / ${name}`,
+    ]),
+  );
 
 const rewordMoments = (run: SimulationRun, names: NodeNames, moments: readonly KeyMoment[]) =>
   moments.map((moment) => ({ ...moment, text: rewordSentence(run, names, moment.text) }));
