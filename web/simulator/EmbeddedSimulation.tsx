@@ -36,7 +36,7 @@ function Embed({ config, atUs, shouldAutoplay }: EmbeddedSimulationProps) {
   const prefersStillness = useMediaQuery('(prefers-reduced-motion: reduce)');
   const isPlaying = shouldAutoplay && !prefersStillness;
   const [request, setRequest] = useState<RunRequest>();
-  const { playback, explanation, extendedConfig, error, retry } = useSimulation(request);
+  const { playback, explanation, faultExplanation, extendedConfig, error, retry } = useSimulation(request);
   // A sample that plays by itself earns no mark. There is no Continue, which would lead away from the middle of a lesson.
   useRecordView(shouldAutoplay ? undefined : playback?.config);
   useEffect(() => {
@@ -57,6 +57,7 @@ function Embed({ config, atUs, shouldAutoplay }: EmbeddedSimulationProps) {
           isCompact
           playback={playback}
           explanation={explanation}
+          faultExplanation={faultExplanation}
           shouldAutoplay={isPlaying}
           initialTimeUs={
             isPlaying ? 0 : (atUs ?? explanation?.story?.moments[0]?.atUs ?? findHeadlineTime(playback))

@@ -2,6 +2,7 @@ import type { InjectedFault, MessageDropReason } from '@quorum/sim';
 import { getNodeStateAt } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
 import { mapValues } from 'es-toolkit/object';
+import { isEqual } from 'es-toolkit/predicate';
 import { Cable, Eraser, Pause, Play, Power, RotateCcw, Scissors, Send, Unplug, X } from 'lucide-react';
 import { type ComponentType, type ReactNode, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import { IconButton } from '../components/IconButton.tsx';
@@ -175,7 +176,6 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
   if (!lane) return null;
   const bar = findLatest(lane.bars, timeUs);
   const nodes = [id];
-  const others = model.playback.nodes.map((node) => node.id).filter((other) => other !== id);
   const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
   const crash: FaultAction = {
     icon: Power,
@@ -186,11 +186,8 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
   const isolate: FaultAction = {
     icon: Unplug,
     label: `Isolate ${lane.menuName}`,
-    hint: 'Cuts all of its links',
-    faults: [
-      { fault: 'cut', from: nodes, to: others },
-      { fault: 'cut', from: others, to: nodes },
-    ],
+    hint: 'Adds to any existing partition',
+    faults: [{ fault: 'partition', groups: [nodes, ['@rest']] }],
   };
   const actionsByStatus: Record<string, FaultAction[]> = {
     running: [
@@ -201,7 +198,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
         hint: 'Freezes, as in a long GC pause',
         faults: [{ fault: 'pause', nodes }],
       },
-      others.every((other) => isBlocked(network, id, other)) ? HEAL : isolate,
+      network.partitionGroups.some((group) => isEqual(group, nodes)) ? HEAL : isolate,
     ],
     paused: [
       {

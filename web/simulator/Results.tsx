@@ -124,8 +124,6 @@ export const Metrics = memo(function Metrics({ playback }: { readonly playback: 
   );
 });
 
-const listNodes = (ids: readonly string[] = []) => (ids.length > 3 ? `${ids.length} nodes` : ids.join(', '));
-
 /** Groups the faults by user action. Cutting a link in both directions takes two faults. */
 function groupFaults(faults: readonly InjectedFault[]) {
   const groups: { first: InjectedFault; second?: InjectedFault }[] = [];
@@ -144,7 +142,11 @@ function groupFaults(faults: readonly InjectedFault[]) {
 function describeFault(
   { fault, nodes, from, to, groups, wipe, operation }: InjectedFault,
   isTwoWay: boolean,
+  { getName }: RunModel,
 ): string {
+  const listNodes = (ids: readonly string[] = []) =>
+    ids.length > 3 ? `${ids.length} nodes` : ids.map(getName).join(', ');
+  if (groups?.[1]?.[0] === '@rest') return `Isolate ${listNodes(groups[0])}`;
   if (fault === 'request') return `Send ${operation} from ${listNodes(nodes)}`;
   if (fault === 'cut') return `Cut ${listNodes(from)} ${isTwoWay ? '↔' : '→'} ${listNodes(to)}`;
   return `${capitalize(wipe ? 'wipe' : fault)} ${groups?.map(listNodes).join(' | ') ?? listNodes(nodes)}`.trim();
@@ -160,7 +162,7 @@ export const InjectedFaults = memo(function InjectedFaults({
   return (
     <ul className="injected-faults" aria-label="Injected faults">
       {groupFaults(interventions).map(({ first, second }, i) => {
-        const text = `${describeFault(first, second !== undefined)} at ${formatTime(first.atUs, model.duration)}`;
+        const text = `${describeFault(first, second !== undefined, model)} at ${formatTime(first.atUs, model.duration)}`;
         return (
           <li key={i} data-fault={first.fault}>
             <button type="button" className="ghost" onClick={() => onSeek(first.atUs)}>

@@ -38,6 +38,8 @@ export interface RunPlayerProps {
   readonly playback: Playback;
   /** The run's story or computed moments, at each of which playback pauses. */
   readonly explanation?: Explanation;
+  /** What came of the faults that the user injected. */
+  readonly faultExplanation?: string;
   /** Where the playhead starts, in µs. The default is the first violation, or else the start of the run. */
   readonly initialTimeUs?: number;
   readonly shouldAutoplay?: boolean;
@@ -68,6 +70,7 @@ export interface RunPlayerProps {
 export function RunPlayer({
   playback,
   explanation,
+  faultExplanation,
   initialTimeUs,
   shouldAutoplay = false,
   isCompact,
@@ -113,11 +116,14 @@ export function RunPlayer({
   );
 
   const { config, controls = [] } = playback;
+  const outcome = useRef<HTMLDivElement>(null);
   const hasJustInjected = useRef(false);
   const inject = (faults: readonly Fault[]) => {
     pause();
     setSelection(undefined);
     hasJustInjected.current = true;
+    // On a phone, the result is a screen away from the buttons.
+    outcome.current?.scrollIntoView({ block: 'nearest' });
     onChange?.({
       ...config,
       interventions: [...config.interventions, ...faults.map((fault) => ({ ...fault, atUs: time }))],
@@ -192,7 +198,7 @@ export function RunPlayer({
       data-story={explanation?.story && !isInspecting}
     >
       <div className="frame">
-        <div className="outcome">
+        <div className="outcome" ref={outcome}>
           <strong aria-live="polite">{explanation?.picture.headline ?? playback.headline}</strong>
           <OutcomeBadge model={model} onSeek={seek} />
           {onChange && (
@@ -220,6 +226,9 @@ export function RunPlayer({
             </button>
           )}
         </div>
+        <p className="fault-explanation" aria-live="polite">
+          {faultExplanation}
+        </p>
         {introduction}
         {onChange && controls.length > 0 && (
           <RunControls

@@ -184,6 +184,7 @@ function Simulator({ id }: { readonly id: string }) {
             ref={playhead}
             playback={playback}
             explanation={explanation}
+            faultExplanation={simulation.faultExplanation}
             introduction={
               explanation.story ? (
                 <p className="introduction">
@@ -192,7 +193,9 @@ function Simulator({ id }: { readonly id: string }) {
               ) : changes ? (
                 <p className="introduction">{changes}</p>
               ) : (
-                <Introduction playback={playback} onCompare={(query) => startOver(`${path}?${query}`)} />
+                !simulation.faultExplanation && (
+                  <Introduction playback={playback} onCompare={(query) => startOver(`${path}?${query}`)} />
+                )
               )
             }
             renderPicture={(atUs) => <RunPicture picture={explanation.picture} timeUs={atUs} />}

@@ -60,7 +60,7 @@ export function layoutCluster(model: RunModel, size: Size) {
   return { ...size, nodes, isRing: !tiers, locate };
 }
 
-const measureName = (name: string) => name.length * CHARACTER_WIDTH.name + 16;
+const measureName = (name: string) => name.length * CHARACTER_WIDTH.name + 14;
 
 const keepInside = (x: number, width: number, drawing: Size) =>
   clamp(x, width / 2, drawing.width - width / 2);

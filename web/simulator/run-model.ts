@@ -16,6 +16,7 @@ import {
   type Playback,
   type PlaybackChart,
   type PlaybackNode,
+  rewordSentence,
   rewordText,
 } from '@quorum/sim';
 import { memoize } from 'es-toolkit/function';
@@ -148,10 +149,10 @@ export function buildRunModel(
     steps: playback.events.filter(({ kind }) => kind !== 'sample'),
     keyMoments: playback.keyMoments.map((moment) => ({
       ...moment,
-      text: reword(moment.text),
+      text: rewordSentence(subject, names, moment.text),
       isFailure: moment.kind !== 'state',
     })),
-    describe: (event: TraceEvent) => reword(narrator.describe(event)),
+    describe: (event: TraceEvent) => rewordSentence(subject, names, narrator.describe(event)),
     describeMessage: (message: TimelineMessage) => reword(narrator.describeMessage(message)),
     getName,
     reword,

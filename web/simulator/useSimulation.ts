@@ -65,6 +65,7 @@ export function useSimulation(request: RunRequest | undefined): Simulation {
     explanation,
     contrast: isRunning || error ? undefined : contrast,
     presetNotice: latest.presetNotice,
+    faultExplanation: latest.faultExplanation,
     command,
     extendedConfig: isRunning ? undefined : extendedConfig,
     settings,

@@ -29,6 +29,8 @@ export interface CompletedRun {
   readonly command: string | undefined;
   /** A longer version of the run, if it ends before the system has reacted to what the user injected. */
   readonly extendedConfig: RunConfig | undefined;
+  /** Names the faults that the user injected, if any, and compares the outcome with what it was without them. */
+  readonly faultExplanation: string | undefined;
   /** The value of each parameter that affects this run, as a user would type it. */
   readonly settings: Readonly<Record<string, string>>;
 }

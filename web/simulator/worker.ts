@@ -4,6 +4,7 @@ import type { Scenario } from '@quorum/sim';
 import {
   createRunConfig,
   describeScenario,
+  explainInjectedFaults,
   extendRunPastReaction,
   formatSimulateCommandArgs,
   listEffectiveSettings,
@@ -67,6 +68,7 @@ function runScenario(scenario: Scenario, request: RunRequest): CompletedRun {
         : undefined,
     command: args && `/simulate ${args}`,
     extendedConfig: extendRunPastReaction(scenario, playback.config, options),
+    faultExplanation: explainInjectedFaults(run, options),
     settings: listEffectiveSettings(scenario, playback.config),
   };
 }

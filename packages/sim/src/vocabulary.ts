@@ -57,12 +57,11 @@ const PARTITION_TERMS = [
   [/(the network) partitions into \{([^}]+)\} and \{([^}]+)\}/gi, '$1 separates $2 from $3'],
 ] as const;
 
+/** Rewording needs only a run's vocabulary, so a page can do it without the scenario's code. */
+type Subject = { readonly scenario: Pick<SimulationRun['scenario'], 'vocabulary'> };
+
 /** Replaces a scenario's shorthand, and the IDs in `names`, in computed text. */
-export function rewordText(
-  { scenario }: { readonly scenario: Pick<SimulationRun['scenario'], 'vocabulary'> },
-  names: ReadonlyMap<string, string>,
-  text: string,
-): string {
+export function rewordText({ scenario }: Subject, names: ReadonlyMap<string, string>, text: string): string {
   const { terms = [] } = scenario.vocabulary ?? {};
   return [...PARTITION_TERMS, ...terms]
     .reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text)
@@ -74,11 +73,8 @@ export function rewordText(
 }
 
 /** A sentence that still starts with an ID, such as `n1`, keeps its lowercase letter. */
-export const rewordSentence = (
-  run: SimulationRun,
-  names: ReadonlyMap<string, string>,
-  text: string,
-): string => rewordText(run, names, text).replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
+export const rewordSentence = (run: Subject, names: ReadonlyMap<string, string>, text: string): string =>
+  rewordText(run, names, text).replace(/^[a-z](?=[a-z]* )/, (letter) => letter.toUpperCase());
 
 export function rewordHeadline(
   run: SimulationRun,

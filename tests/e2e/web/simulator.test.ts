@@ -23,6 +23,9 @@ afterAll(() => workspace.close());
 const getButton = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const readPosition = () => page.getByRole('slider', { name: 'Position' }).inputValue();
 const readHeadline = () => page.locator('.outcome > strong').innerText();
+const readFaultExplanation = () => page.locator('.fault-explanation').innerText();
+const measureOverflow = () =>
+  page.locator('.run-player').evaluate((player) => player.scrollHeight - player.clientHeight);
 
 async function inspectRun(address: string): Promise<void> {
   await page.goto(address);
@@ -139,18 +142,30 @@ describe('a story', () => {
     expect(await page.getByText(/passed/i).count()).toBe(0);
     expect(await auditView(page, 'simulator-story')).toEqual([]);
 
-    await getButton('Crash payment (Card)').click();
-    await getButton('Restart payment (Card)').waitFor();
+    for (let i = 0; i < 3; i++) await getButton('Next event').click();
+    expect(await page.locator('.narration').innerText()).toContain(
+      'Card service is working on “refund card”',
+    );
+    await getButton('Crash Card service').click();
+    await getButton('Restart Card service').waitFor();
     await story.getByText('Card service crashes').waitFor();
     expect(await page.locator('.run-player').innerText()).not.toMatch(
       /undoes the order|Takeaway|If the card/,
     );
-    expect(await page.locator('.introduction').innerText()).toBe((await loadScenarios()).get('saga').summary);
+    expect(await readFaultExplanation()).toMatch(/^You crashed Card service/);
     await getButton('Inspect').click();
     await page
       .getByText(/^Passed: /)
       .first()
       .waitFor();
+  });
+
+  it('opens beside the cluster, which names its nodes and messages and fits the window', async () => {
+    await page.goto('/simulate/paxos?preset=basic');
+    await getButton(/Accept: in phase 2/).click();
+    await getButton('Acceptor 2: promised · ballot 1').waitFor();
+    expect(await page.locator('.message-label', { hasText: 'Accept (A in ballot 1)' }).count()).toBe(3);
+    expect(await measureOverflow()).toBe(0);
   });
 
   it('shows its contrast at an address of its own', async () => {
@@ -227,12 +242,30 @@ describe('a run that responds', () => {
     await getButton(/^n1: leader/).waitFor();
   });
 
+  it('says that a majority is gone, and what the outcome was before', async () => {
+    await page.goto('/simulate/raft?preset=leader-crash&inject=crash:n1:430&t=430');
+    await getButton('Crash n2').click();
+    await getButton('Restart n2').waitFor();
+    expect(await readFaultExplanation()).toMatch(/^You crashed n1 and n2.*2 of 5.*majority.*Before/);
+    expect(await page.locator('.run-player').innerText()).not.toContain('duration');
+    expect(await measureOverflow()).toBe(0);
+  });
+
+  it('adds an isolated node to the partition', async () => {
+    await page.goto('/simulate/cap?preset=cp-partition&t=466');
+    await getButton('Crash Client 3').waitFor();
+    await getButton(/^Replica 3: /).click();
+    await getButton(/^Isolate Replica 3/).click();
+    await getButton(/^Undo: Isolate Replica 3/).waitFor();
+    expect(await page.locator('.partition').innerText()).toContain('Replica 2 | Replica 3 | Replica 4');
+  });
+
   it('sends a request by keyboard', async () => {
     await inspectRun(`${lateCrash}&t=700`);
     await getButton('Send a request').press('Enter');
     expect(await auditView(page, 'simulator-request')).toEqual([]);
     await page.keyboard.press('Enter');
-    await getButton(/^Undo: Send put from c1/).waitFor();
+    await getButton(/^Undo: Send put from Client 1/).waitFor();
     expect(page.url()).toContain('inject=request:c1%2Fput:700');
   });
 
@@ -240,9 +273,9 @@ describe('a run that responds', () => {
     await page.goto('/simulate/consistent-hashing?preset=ring');
     await getButton('Add a server').press('Enter');
     await page.getByText('After: 6 servers').waitFor();
-    await getButton('Remove s1').press('Enter');
+    await getButton('Remove Server 1').press('Enter');
     await page
-      .getByText(/^s1 → s\d$/)
+      .getByText(/^Server 1 → Server \d$/)
       .first()
       .waitFor();
     expect(page.url()).toContain('change=add,add,remove:s1');
