@@ -104,21 +104,19 @@ export function Cluster(props: ClusterProps) {
           // biome-ignore lint/a11y/noSvgWithoutTitle: The drawing is a group of buttons, each with its own name.
           <svg>
             <Links model={model} layout={layout} network={network} onSelect={onSelect} />
-            <Messages {...props} layout={layout}>
-              {layout.nodes.map((node) => (
+            <Messages {...props} layout={layout} />
+            {layout.nodes.map((node) => (
+              <g key={node.lane.id}>
+                <CountdownRing node={node} timeUs={timeUs} />
                 <Node
-                  key={node.lane.id}
+                  node={node}
                   bar={findLatest(node.lane.bars, timeUs)}
-                  {...{ node, palette, onSelect }}
+                  palette={palette}
+                  onSelect={onSelect}
                 />
-              ))}
-              {layout.nodes.map((node) => (
-                <g key={node.lane.id}>
-                  <CountdownRing node={node} timeUs={timeUs} />
-                  <Caption {...placeCaption(node, timeUs, layout)} />
-                </g>
-              ))}
-            </Messages>
+                <Caption {...placeCaption(node, timeUs, layout)} />
+              </g>
+            ))}
           </svg>
         )}
       </div>
@@ -291,8 +289,8 @@ function labelMessages(
   return [...labels];
 }
 
-/** Draws the messages in flight over `children`, and their routes underneath, so that a paused picture shows where each is going. */
-function Messages({ children, ...props }: ClusterProps & ShapeProps & { readonly children: ReactNode }) {
+/** Draws the messages in flight with their routes, so that a paused picture shows where each is going. */
+function Messages(props: ClusterProps & ShapeProps) {
   const { model, layout, palette, timeUs, timePerRealMs } = props;
   const linger = DROP_LINGER_MS * model.timePerRealMs;
   const inFlight = model.messages
@@ -313,7 +311,6 @@ function Messages({ children, ...props }: ClusterProps & ShapeProps & { readonly
           {...connect(locateMessage(message, layout, 0), locateMessage(message, layout, 1))}
         />
       ))}
-      {children}
       {inFlight.map((message) => (
         <MessageDot key={message.id} {...props} message={message} />
       ))}

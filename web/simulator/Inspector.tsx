@@ -177,6 +177,8 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
   const bar = findLatest(lane.bars, timeUs);
   const nodes = [id];
   const network = findLatest(model.network, timeUs) ?? HEALTHY_NETWORK;
+  const hasPeers = model.lanes.some((other) => other.hasLane && other !== lane);
+  const isIsolated = network.partitionGroups.some((group) => isEqual(group, nodes));
   const crash: FaultAction = {
     icon: Power,
     label: `Crash ${lane.menuName}`,
@@ -186,7 +188,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
   const isolate: FaultAction = {
     icon: Unplug,
     label: `Isolate ${lane.menuName}`,
-    hint: 'Adds to any existing partition',
+    hint: 'Cuts it off from the other servers',
     faults: [{ fault: 'partition', groups: [nodes, ['@rest']] }],
   };
   const actionsByStatus: Record<string, FaultAction[]> = {
@@ -198,7 +200,7 @@ function NodeDetails({ id, ...props }: InspectorProps & { readonly id: string })
         hint: 'Freezes, as in a long GC pause',
         faults: [{ fault: 'pause', nodes }],
       },
-      network.partitionGroups.some((group) => isEqual(group, nodes)) ? HEAL : isolate,
+      ...(hasPeers ? [isIsolated ? HEAL : isolate] : []),
     ],
     paused: [
       {

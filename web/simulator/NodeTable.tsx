@@ -101,14 +101,13 @@ const NodeRows = memo(function NodeRows({
   timeUs,
   width,
 }: Omit<NodeTableProps, 'onSeek'> & { width: number }) {
-  const { playback } = model;
   const cellWidthPx = useMemo(
-    () => playback.logEntries.reduce((max, entry) => Math.max(max, estimateEntryWidthPx(entry)), 40),
-    [playback],
+    () => model.logEntries.reduce((max, entry) => Math.max(max, estimateEntryWidthPx(entry)), 40),
+    [model],
   );
   const rows = model.lanes
     .filter(({ snapshots, hasLane }) => hasLane || snapshots.length > 0)
-    .map((lane) => ({ lane, ...getNodeStateAt(playback, lane, timeUs) }));
+    .map((lane) => ({ lane, ...getNodeStateAt(model, lane, timeUs) }));
   const logs = rows.flatMap(({ lane, log }) => (log ? [{ lane, log }] : []));
   const nameWidthPx = clamp(
     Math.max(...rows.map(({ lane }) => lane.name.length), ...logs.map(({ log }) => log.title.length - 2)) *

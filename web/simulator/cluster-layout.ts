@@ -51,8 +51,9 @@ export function layoutCluster(model: RunModel, size: Size) {
   const height = clamp(size.height / Math.max(model.lanes.length, 9), 30, 46);
   const nodes = placements.map((placement): PlacedNode => {
     const { name } = placement.lane;
-    const nameLines = measureName(name) > placement.room * 0.75 ? name.split(/ (?=\S+$)/) : [name];
-    const width = Math.max(height, ...nameLines.map(measureName));
+    const nameLines = measureName(name) > placement.room * 0.65 ? name.split(/ (?=\S+$)/) : [name];
+    const nameWidth = Math.max(...nameLines.map(measureName));
+    const width = Math.max(height, clamp(placement.room - 6, nameWidth, nameWidth + 16));
     return { ...placement, x: keepInside(placement.x, width + 8, size), width, height, nameLines };
   });
   const nodesById = new Map(nodes.map((node) => [node.lane.id, node]));
@@ -60,7 +61,7 @@ export function layoutCluster(model: RunModel, size: Size) {
   return { ...size, nodes, isRing: !tiers, locate };
 }
 
-const measureName = (name: string) => name.length * CHARACTER_WIDTH.name + 14;
+const measureName = (name: string) => name.length * CHARACTER_WIDTH.name;
 
 const keepInside = (x: number, width: number, drawing: Size) =>
   clamp(x, width / 2, drawing.width - width / 2);
@@ -96,15 +97,12 @@ function placeTiers(tiers: readonly NodeLane[][], size: Size): Placement[] {
 function placeTier(tier: readonly NodeLane[], size: Size, offset: number, depth: number): Placement[] {
   return tier.map((lane, i) => {
     const share = (i + 0.5) / tier.length;
+    // Captions face outward, away from the links.
+    const hasCaptionAbove = isUpright(size) ? offset < depth : share < 0.5;
+    const y = LINE_HEIGHT + (size.height - 2 * LINE_HEIGHT) * share;
     return isUpright(size)
-      ? {
-          lane,
-          x: size.width * share,
-          y: offset,
-          room: size.width / tier.length,
-          hasCaptionAbove: offset < depth,
-        }
-      : { lane, x: offset, y: size.height * share - LINE_HEIGHT / 2, room: depth, hasCaptionAbove: false };
+      ? { lane, hasCaptionAbove, x: size.width * share, y: offset, room: size.width / tier.length }
+      : { lane, hasCaptionAbove, x: offset, y, room: depth };
   });
 }
 

@@ -144,6 +144,7 @@ export function buildRunModel(
         )
         .map((b) => [a.id, b.id] as const),
     ),
+    logEntries: playback.logEntries.map((entry) => ({ ...entry, label: reword(entry.label) })),
     network: listNetworkStates(playback.events),
     charts: playback.charts.map(indexChart),
     steps: playback.events.filter(({ kind }) => kind !== 'sample'),
@@ -337,11 +338,16 @@ export function listCaptions({ bars, operations }: NodeLane, timeUs: number): st
   if (bar && bar.status !== 'running') return [bar.status];
   if (bar?.isByzantine) return [`Byzantine ${bar.state}`, 'Byzantine'];
   if (bar?.state) return [bar.label, bar.state];
-  const operation = findLatest(operations, timeUs);
+  // A request may start in the very instant that the last one ends, which must not hide the result.
+  const previous = findLatest(operations, timeUs - 1);
+  const operation = previous?.endsAtUs === timeUs ? previous : findLatest(operations, timeUs);
   if (!operation) return [];
-  const outcome = operation.endsAtUs > timeUs ? 'pending' : operation.outcome;
+  const { endsAtUs, callText, resultText } = operation;
+  const outcome = endsAtUs > timeUs ? 'pending' : operation.outcome;
   const word = OUTCOME_WORDS[outcome];
-  return [`${operation.callText}: ${(outcome === 'ok' && operation.resultText) || word}`, word];
+  // A write may only echo its value.
+  const hasResult = outcome === 'ok' && resultText !== '' && !callText.endsWith(`=${resultText}`);
+  return [`${callText}: ${hasResult ? resultText : word}`, word];
 }
 
 /** Returns a node's state for display, such as `crashed (was leader)`. */

@@ -142,7 +142,7 @@ describe('a story', () => {
     expect(await page.getByText(/passed/i).count()).toBe(0);
     expect(await auditView(page, 'simulator-story')).toEqual([]);
 
-    for (let i = 0; i < 3; i++) await getButton('Next event').click();
+    for (let i = 0; i < 2; i++) await getButton('Next event').click();
     expect(await page.locator('.narration').innerText()).toContain(
       'Card service is working on “refund card”',
     );
