@@ -255,7 +255,7 @@ const Node = memo(function Node({
       <text className="name" fill={isCrashed ? palette.text : palette[`on ${tone}`]}>
         {nameLines.map((line, i) => (
           <tspan key={line} x={0} y={(i - (nameLines.length - 1) / 2) * LINE_HEIGHT}>
-            {line}
+            {line}{' '}
           </tspan>
         ))}
       </text>
