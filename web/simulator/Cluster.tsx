@@ -311,9 +311,6 @@ function Messages(props: ClusterProps & ShapeProps) {
           {...connect(locateMessage(message, layout, 0), locateMessage(message, layout, 1))}
         />
       ))}
-      {inFlight.map((message) => (
-        <MessageDot key={message.id} {...props} message={message} />
-      ))}
       {labelMessages(readable, props).map(([{ id, style }, { text, width, height, ...center }]) => (
         <g key={id} className="message-label" transform={translate(center)}>
           <rect
@@ -326,6 +323,9 @@ function Messages(props: ClusterProps & ShapeProps) {
           />
           <text>{text}</text>
         </g>
+      ))}
+      {inFlight.map((message) => (
+        <MessageDot key={message.id} {...props} message={message} />
       ))}
     </>
   );

@@ -39,6 +39,8 @@ const CHARACTER_WIDTH = { name: 7.2, caption: 6.3 };
 export const LINE_HEIGHT = 14;
 /** There is room for this many tiers, with this many nodes in each. */
 const MAX_GRID_SIZE = 5;
+/** A label sits this far to the side of its link, so that the message can be seen to pass. */
+const LABEL_OFFSET = 20;
 /** The room for the clients above a ring, or to its left. */
 const CLIENT_STRIP = { width: 110, height: 68 };
 
@@ -166,7 +168,7 @@ export function placeCaption(node: PlacedNode, timeUs: number, drawing: Size): T
 const isOverlapping = (a: Box, b: Box) =>
   2 * Math.abs(a.x - b.x) < a.width + b.width && 2 * Math.abs(a.y - b.y) < a.height + b.height;
 
-/** Finds a spot on a link that is clear of `taken`, if there is one. A label stays there, since moving text is hard to read. */
+/** Finds a spot beside a link that is clear of `taken`, if there is one. A label stays there, since moving text is hard to read. */
 export function placeLabel(
   text: string,
   [from, to]: readonly [Box, Box],
@@ -174,6 +176,6 @@ export function placeLabel(
   drawing: Size,
 ) {
   return [0.5, 0.7, 0.3]
-    .map((share) => placeText(text, interpolate(from, to, share), drawing))
+    .map((share) => placeText(text, interpolate(from, to, share, LABEL_OFFSET), drawing))
     .find((box) => !taken.some((other) => isOverlapping(box, other)));
 }
