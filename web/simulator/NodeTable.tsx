@@ -101,20 +101,20 @@ const NodeRows = memo(function NodeRows({
   timeUs,
   width,
 }: Omit<NodeTableProps, 'onSeek'> & { width: number }) {
-  const { playback } = model;
   const cellWidthPx = useMemo(
-    () => playback.logEntries.reduce((max, entry) => Math.max(max, estimateEntryWidthPx(entry)), 40),
-    [playback],
+    () => model.logEntries.reduce((max, entry) => Math.max(max, estimateEntryWidthPx(entry)), 40),
+    [model],
   );
   const rows = model.lanes
     .filter(({ snapshots, hasLane }) => hasLane || snapshots.length > 0)
-    .map((lane) => ({ lane, ...getNodeStateAt(playback, lane, timeUs) }));
+    .map((lane) => ({ lane, ...getNodeStateAt(model, lane, timeUs) }));
   const logs = rows.flatMap(({ lane, log }) => (log ? [{ lane, log }] : []));
   const nameWidthPx = clamp(
-    Math.max(...rows.map(({ lane }) => lane.id.length), ...logs.map(({ log }) => log.title.length - 2)) * 8 +
+    Math.max(...rows.map(({ lane }) => lane.name.length), ...logs.map(({ log }) => log.title.length - 2)) *
+      8 +
       24,
     48,
-    140,
+    150,
   );
   const columnCount = Math.max(2, Math.floor((width - nameWidthPx - 24) / cellWidthPx));
   return (
@@ -136,7 +136,7 @@ const NodeRows = memo(function NodeRows({
               )}
               {Object.entries(fields).map(([label, value]) => (
                 <span key={label}>
-                  {label} <b>{value}</b>
+                  {model.reword(label)} <b>{model.reword(value)}</b>
                 </span>
               ))}
             </p>
@@ -155,13 +155,13 @@ function NodeName({
   const bar = findLatest(lane.bars, timeUs);
   const isCrashed = bar?.status === 'crashed';
   return (
-    <strong className="node-name" title={`${lane.id}: ${describeStatus(bar) || lane.role}`}>
+    <strong className="node-name" title={`${lane.name}: ${describeStatus(bar) || lane.role}`}>
       <span
         aria-hidden="true"
         style={{ color: palette[isCrashed ? 'fault text' : (bar?.tone ?? 'quiet')] }}
         data-sign={isCrashed ? '✕' : '●'}
       />
-      {lane.id}
+      {lane.name}
     </strong>
   );
 }

@@ -179,9 +179,12 @@ function Simulator({ id }: { readonly id: string }) {
         )}
         {playback && explanation ? (
           <RunPlayer
+            // Another preset opens as it would from a link, on its story and playing.
+            key={playback.config.preset}
             ref={playhead}
             playback={playback}
             explanation={explanation}
+            faultExplanation={simulation.faultExplanation}
             introduction={
               explanation.story ? (
                 <p className="introduction">
@@ -190,7 +193,9 @@ function Simulator({ id }: { readonly id: string }) {
               ) : changes ? (
                 <p className="introduction">{changes}</p>
               ) : (
-                <Introduction playback={playback} onCompare={(query) => startOver(`${path}?${query}`)} />
+                !simulation.faultExplanation && (
+                  <Introduction playback={playback} onCompare={(query) => startOver(`${path}?${query}`)} />
+                )
               )
             }
             renderPicture={(atUs) => <RunPicture picture={explanation.picture} timeUs={atUs} />}
