@@ -1,7 +1,6 @@
 /** Compares this checkout with an earlier commit. It uses only the command line, so the two can differ in any internal way. */
 import { execFile } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { isDeepStrictEqual, promisify } from 'node:util';
 import { type BenchmarkResult, computeUpperMedian } from '../tests/support/runner/benchmark-result.ts';
 import { PROJECT_ROOT, resolveSubcommand, withCheckout } from '../tools/checkout.ts';
@@ -35,9 +34,7 @@ export function compareWithBaseline(
     ...(await comparePresets(root)),
     ...(isPresetsOnly ? [] : [...(await compareOtherOutputs(root)), ...(await compareSpeed(root))]),
   ];
-  return existsSync(join(baseline, 'package.json'))
-    ? compare(resolve(baseline))
-    : withCheckout(baseline, compare);
+  return withCheckout(baseline, compare);
 }
 
 /** Returns the arguments of `simulate` that describe each of the checkout's scenarios. */

@@ -2,6 +2,7 @@ import { Command } from '@commander-js/extra-typings';
 import { requireDefined } from '@quorum/util';
 import { EXIT_FAILURE, parseChoice, runCliProgram } from '../src/cli/command-line.ts';
 import type { BenchmarkResult } from '../tests/support/runner/benchmark-result.ts';
+import { withCheckout } from '../tools/checkout.ts';
 import { installMaintenanceTools } from '../tools/maintenance/install.mjs';
 import { LOAD_BENCHMARKS } from './load.ts';
 
@@ -41,6 +42,7 @@ const benchmarks: Record<string, () => Promise<BenchmarkResult[]>> = {
   },
   ...LOAD_BENCHMARKS,
   par: async () => (await import('./par.ts')).benchmarkChallengePars(),
+  'slack-stepping': async () => (await import('./waits/stepping.ts')).benchmarkSlackStepping(),
   speech: async () => (await import('./speech.ts')).benchmarkSpeechModel(),
   stalls: async () => (await import('./stalls/index.ts')).benchmarkMainThreadBlocks(),
   'stalls-discord': async () => (await import('./stalls/index.ts')).benchmarkAcksBesideAttack(),
@@ -81,6 +83,21 @@ program
     const { compareWithBaseline } = await import('./compare.ts');
     reportAndExit(
       await compareWithBaseline(baseline, { isPresetsOnly: presets === true }),
+      program.opts().json,
+    );
+  });
+
+program
+  .command('waits')
+  .description(
+    'Compares the waits for replies on Discord and Slack with an earlier commit, at 200 ms per call.',
+  )
+  .argument('[baseline]', 'a commit, or the folder of a built checkout', '52b8efd11')
+  .option('--members <count>', 'how many answer the daily question', '12')
+  .action(async (baseline, { members }) => {
+    const { compareWaits } = await import('./waits/compare.ts');
+    reportAndExit(
+      await withCheckout(baseline, (root) => compareWaits(root, Number(members))),
       program.opts().json,
     );
   });

@@ -23,10 +23,7 @@ const MEMBERS = range(6).map((i) => `Member${i}`);
 const ORGANIZER = 'Olga';
 const WAIT = { timeoutMs: 60_000, intervalMs: 50 };
 
-/**
- * Gives the first learner's answers and cards to all the others, with no review due. Each misses a different answer
- * of each day, so that they don't all share one cached picture.
- */
+/** Gives the first learner's answers and cards to all the others, with no review due. Each misses a different answer of each day. */
 function copyHistory(database: Database.Database): void {
   const copyRows = (table: string, condition: string, changes: Record<string, string>) => {
     const columns = database.pragma(`table_info(${table})`) as { name: string }[];

@@ -9,6 +9,7 @@ import {
   PermissionFlagsBits,
   PermissionsBitField,
 } from 'discord.js';
+import { memoize } from 'es-toolkit/function';
 import type { ChannelAccess, ListeningLimit } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode } from './api.ts';
@@ -16,13 +17,15 @@ import type { DiscordApplication } from './application.ts';
 import { type GuildCache, isThreadChannel } from './guilds.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
 
+type ChannelReader = Pick<DiscordApi, 'getChannel'>;
+
 const TEXT_CHANNEL_TYPES: readonly ChannelType[] = Constants.GuildTextBasedChannelTypes;
 const CREATE_THREADS_PERMISSION = [PermissionFlagsBits.CreatePublicThreads, 'Create Public Threads'] as const;
 
 /** Implements `Outbox.checkCanPost` for Discord. */
 export async function findReasonCannotPost(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  api: ChannelReader,
   guilds: GuildCache,
   required = getRequiredPostingPermissions(channelRef),
 ): Promise<string | undefined> {
@@ -63,12 +66,14 @@ const THREAD_PARENT_TYPES: readonly ChannelType[] = [ChannelType.GuildText, Chan
 /** Implements `Outbox.checkCanListen` for Discord, where the bot follows only threads and direct messages. */
 export async function findListeningLimit(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  { getChannel }: ChannelReader,
   guilds: GuildCache,
   intent: DiscordApplication['messageContentIntent'],
 ): Promise<ListeningLimit | undefined> {
   if (channelRef.isDirect) return undefined;
   if (channelRef.isBotAbsent) return { reason: 'I haven’t been added to this server or group chat.' };
+  // The checks share one read. It isn't kept, because a manager tries again right after changing a permission.
+  const api = { getChannel: memoize(getChannel) };
   // Commands are answered through a webhook, which needs no permissions, but messages are answered in the thread.
   const reason =
     (channelRef.thread ? undefined : await findReasonCannotOpenThread(channelRef, api, guilds)) ??
@@ -81,7 +86,7 @@ export async function findListeningLimit(
 
 async function findReasonCannotOpenThread(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  api: ChannelReader,
   guilds: GuildCache,
 ): Promise<string | undefined> {
   const reason = await findReasonCannotPost(channelRef, api, guilds, [CREATE_THREADS_PERMISSION]);

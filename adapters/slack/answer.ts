@@ -366,7 +366,7 @@ export function createSlackResponder(services: {
   };
 }
 
-export const replyHasFiles = ({ blocks, thread }: Reply) =>
+const replyHasFiles = ({ blocks, thread }: Reply) =>
   [...blocks, ...(thread?.firstMessage ?? [])].some((b) => b.kind === 'image' || b.kind === 'file');
 
 /**

@@ -15,13 +15,21 @@ export const SLACK_LIMITS = {
    * The calls per minute for the Tier 3 and Tier 4 methods that active users could exhaust. Slack guarantees
    * these rates and tolerates short bursts. See https://docs.slack.dev/apis/web-api/rate-limits#tier_t3.
    */
-  perMinute: { 'chat.update': 50, 'chat.delete': 50, 'files.info': 100 } as Readonly<
-    Record<string, number | undefined>
-  >,
+  perMinute: {
+    'chat.update': 50,
+    'chat.delete': 50,
+    'files.info': 100,
+    'files.getUploadURLExternal': 100,
+    'files.completeUploadExternal': 100,
+  } as Readonly<Record<string, number | undefined>>,
   /** Our own minimum interval between edits of a progress message. */
   progressIntervalMs: 2500,
   /** The chat.update calls per minute that we reserve for replies rather than progress updates. */
   reservedUpdates: 20,
+  /** The chat.delete calls per minute that we reserve for busy indicators, whose removal a reply waits for. */
+  reservedDeletes: 20,
+  /** The uploads and files.info calls per minute that we reserve for images that someone has asked for. */
+  reservedFileCalls: 50,
   /** See blocks/section-block. */
   section: 3000,
   /** See blocks/header-block. */

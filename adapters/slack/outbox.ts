@@ -55,6 +55,8 @@ export interface SlackOutbox
   ): Promise<unknown>;
   /** Uploads the images in the blocks. An image that fails to upload is shown as its alt text. */
   uploadImages(blocks: readonly MessageBlock[]): Promise<ImageIdLookup>;
+  /** Whether sending the blocks would have to wait for an upload. */
+  hasNewImage(blocks: readonly MessageBlock[]): boolean;
   edit(posted: PostedMessage, reply: Reply, target?: EditTarget): Promise<void>;
 }
 
@@ -284,6 +286,7 @@ export function createSlackOutbox(services: {
 
   return {
     uploadImages,
+    hasNewImage: (blocks) => blocks.some((block) => block.kind === 'image' && !uploads.isUploaded(block)),
     post,
     postMessage,
     edit,

@@ -1,8 +1,9 @@
-import type { AppLogger, Bot } from '../../src/chat/adapter.ts';
+import type { AppLogger, Bot, InterimReply } from '../../src/chat/adapter.ts';
 import { type AckMode, describeUnsavedReply, EMPTY_REPLY, type Reply } from '../../src/chat/index.ts';
 import { createConversationQueue, createKeyedQueue, getConversationKey } from '../../src/chat/ordering.ts';
-import { replyHasFiles } from './answer.ts';
+import { runSpeculatively, runWithRenderingListener } from '../../src/chat/request-context.ts';
 import type { DecodedSlackPayload } from './decode.ts';
+import { SLACK_LIMITS } from './limits.ts';
 import { toSlackErrorLogFields } from './refusal.ts';
 import type { SlackBusyIndicator } from './status.ts';
 import type { SlackWorkspace } from './workspace.ts';
@@ -38,7 +39,10 @@ export function createSlackPayloadProcessor({
     const isEphemeral = ackMode.type === 'reply' && ackMode.private && !event.channelRef.isDirect;
     let queueNotice: Promise<void> | undefined;
     let hasShownPlace = false;
-    const reply = await bot.handle(enriched.event, (notice) => {
+    // A notice already explains the wait, and an image that is rendered after the reply is not part of it.
+    let canAnnounceImage = true;
+    const showNotice = (notice: InterimReply) => {
+      canAnnounceImage = false;
       // An ephemeral notice can't be edited, and edits of the others would use up the rate limit that replies need.
       if (notice.isQueueNotice && hasShownPlace) return;
       hasShownPlace ||= notice.isQueueNotice === true;
@@ -46,7 +50,12 @@ export function createSlackPayloadProcessor({
       status.update(notice.progress || queueNotice ? EMPTY_REPLY : notice);
       if (notice.progress) progress.update(notice);
       releaseTurn();
-    });
+    };
+    const reply = await runWithRenderingListener(
+      () => canAnnounceImage && status.expectImage(),
+      () => bot.handle(event, showNotice),
+    );
+    canAnnounceImage = false;
     const alreadyShown = {
       enriched,
       status,
@@ -57,9 +66,10 @@ export function createSlackPayloadProcessor({
       const [isSent] = await Promise.all([responder.replyByDirectMessage(enriched, reply), queueNotice]);
       if (isSent) return alreadyShown;
     }
-    // Only file uploads are slow from here on. A busy indicator for anything else would waste the channel's
+    // Only new images are slow from here on. A busy indicator for anything else would waste the channel's
     // rate limit.
-    if (!reply || !replyHasFiles(reply)) status.update(EMPTY_REPLY);
+    if (reply && workspace.outbox.hasNewImage(reply.blocks)) status.expectImage();
+    else status.update(EMPTY_REPLY);
     return { enriched, status, reply };
   };
 
@@ -84,6 +94,10 @@ export function createSlackPayloadProcessor({
         await responder
           .followUp(enriched, reply.privateFollowUp)
           .catch((error: unknown) => log.info({ err: error }, 'failed to send a follow-up'));
+      if (reply)
+        runSpeculatively(() => prepareNextImages(reply, workspace)).catch((err: unknown) =>
+          log.info({ err }, 'failed to prepare an image'),
+        );
     } catch (error) {
       log.error(
         { ...toSlackErrorLogFields(error), kind: event.kind, channel: event.channelRef.channel },
@@ -98,4 +112,17 @@ export function createSlackPayloadProcessor({
       await status.end(false);
     }
   };
+}
+
+/** Starts to upload the images that may follow a reply, as long as the workspace has calls to spare. */
+async function prepareNextImages(reply: Reply, { api, outbox }: SlackWorkspace): Promise<void> {
+  const hasSpareCalls = () =>
+    ['files.getUploadURLExternal', 'files.info'].every(
+      (method) => api.getRemainingCalls(method) > SLACK_LIMITS.reservedFileCalls,
+    );
+  if (!reply.renderNextImages || !hasSpareCalls()) return;
+  for await (const image of reply.renderNextImages()) {
+    if (!hasSpareCalls()) return;
+    void outbox.uploadImages([image]);
+  }
 }

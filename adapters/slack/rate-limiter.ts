@@ -29,6 +29,11 @@ const ATTEMPT_TIMEOUT_MS = 30_000;
 /** The least recently used bucket is evicted first. */
 const MAX_TRACKED_BUCKETS = 5000;
 
+/** Slack counts a call when it arrives, which is a little after we do. */
+const WINDOW_MS = MINUTE_MS + 1000;
+/** A group can exhaust these, and their callers have no alternative, so they wait their turn instead of being refused. */
+const PACED_METHODS = new Set(['files.getUploadURLExternal', 'files.completeUploadExternal']);
+
 class RateLimitedError extends Error {}
 
 /**
@@ -43,9 +48,9 @@ export function createSlackRateLimiters(
   const callTimes = new LRUCache<string, number[]>({ max: MAX_TRACKED_BUCKETS });
 
   const send = async (bucket: string, url: string | URL | Request, init?: RequestInit) => {
-    await assertLeaseHeld();
     if (SLACK_LIMITS.perMinute[getApiMethod(url)] !== undefined)
       callTimes.set(bucket, [...getRecentCalls(bucket), now()]);
+    await assertLeaseHeld();
     const response = await trackPlatformCall(
       'slack',
       fetch(url, { ...init, signal: AbortSignal.timeout(ATTEMPT_TIMEOUT_MS) }),
@@ -57,17 +62,23 @@ export function createSlackRateLimiters(
     return response;
   };
   const getRecentCalls = (bucket: string) =>
-    (callTimes.get(bucket) ?? []).filter((at) => now() - at < MINUTE_MS);
+    (callTimes.get(bucket) ?? []).filter((at) => now() - at < WINDOW_MS);
+  const getPacingDelayMs = (bucket: string, method: string) => {
+    const limit = PACED_METHODS.has(method) && SLACK_LIMITS.perMinute[method];
+    const oldestAt = limit ? getRecentCalls(bucket).at(-limit) : undefined;
+    return oldestAt === undefined ? 0 : oldestAt + WINDOW_MS - now();
+  };
 
   return (workspaceId) => ({
     async fetch(url, init) {
-      const bucket = `${workspaceId} ${getApiMethod(url)}`;
-      if (!queue.isBusy(bucket)) {
+      const method = getApiMethod(url);
+      const bucket = `${workspaceId} ${method}`;
+      if (!queue.isBusy(bucket) && getPacingDelayMs(bucket, method) === 0) {
         const response = await send(bucket, url, init);
         if (response.status !== 429) return response;
       }
       const sendWhenOpen = async (attempt: number) => {
-        const waitMs = (blockedUntil.get(bucket) ?? 0) - now();
+        const waitMs = Math.max((blockedUntil.get(bucket) ?? 0) - now(), getPacingDelayMs(bucket, method));
         if (waitMs > 0) {
           recordMeasurement({ type: 'rate-limit-wait', platform: 'slack', durationMs: waitMs });
           await sleep(waitMs);

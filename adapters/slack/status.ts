@@ -1,3 +1,4 @@
+import { once } from 'es-toolkit/function';
 import type { AppLogger } from '../../src/chat/adapter.ts';
 import {
   type AckMode,
@@ -7,17 +8,22 @@ import {
   type Reply,
   reply,
 } from '../../src/chat/index.ts';
+import type { SlackApiClients } from './api.ts';
 import type { DecodedSlackPayload } from './decode.ts';
 import { replaceSlackStatusLine } from './encode.ts';
+import { SLACK_LIMITS } from './limits.ts';
 import { getSlackDirectChannel, type SlackOutbox } from './outbox.ts';
 import { postToResponseUrl } from './respond.ts';
 
 /** How long a user waits before the busy indicator appears. */
 const STATUS_DELAY_MS = 1000;
 const STATUS_TEXT = '⏳ Working on it…';
-/** A note can't be removed, so it waits longer than Slack takes to process an image. */
+/** A note can't be removed, so it waits longer. */
 const NOTE_DELAY_MS = 4000;
 export const SLOW_REPLY_NOTE = 'This is taking a little longer than usual.';
+/** A new image takes seconds. This leaves time to look up the user and to tell them so within the first. */
+const IMAGE_DELAY_MS = 400;
+export const IMAGE_NOTE = 'Preparing the picture…';
 
 /**
  * Tells the user, and nobody else, that a reply is being prepared. In a direct conversation, a new reply gets a
@@ -31,6 +37,8 @@ export interface SlackBusyIndicator {
    * empty reply stops the indicator from appearing.
    */
   update(notice: Reply): void;
+  /** Shows the indicator early, because the reply is waiting for an image. */
+  expectImage(): void;
   /** Call this just before sending the reply. It cancels the indicator and deletes the temporary message. */
   beforeSend(): Promise<void>;
   /** Removes the indicator. `wasReplaced` is true if the reply has already overwritten the status line. */
@@ -47,7 +55,15 @@ interface VisibleStatus {
 export function createSlackBusyIndicator(
   ackMode: AckMode,
   delivery: DecodedSlackPayload,
-  { outbox, log }: { readonly outbox: SlackOutbox; readonly log: AppLogger },
+  {
+    api,
+    outbox,
+    log,
+  }: {
+    readonly api: Pick<SlackApiClients, 'getRemainingCalls'>;
+    readonly outbox: SlackOutbox;
+    readonly log: AppLogger;
+  },
   sendNote: (note: Reply) => Promise<void>,
 ): SlackBusyIndicator {
   const { event, surface } = delivery;
@@ -58,7 +74,12 @@ export function createSlackBusyIndicator(
     return NO_INDICATOR;
   const isEphemeral =
     surface.ephemeral || (ackMode.type === 'reply' && ackMode.private && !channelRef.isDirect);
-  if (channelRef.isDirect && !isEphemeral) {
+  // After a crash, there may already be a temporary message to delete.
+  const canRemove =
+    ackMode.type === 'update' ||
+    crashedAttemptCount > 0 ||
+    api.getRemainingCalls('chat.delete') > SLACK_LIMITS.reservedDeletes;
+  if (channelRef.isDirect && !isEphemeral && canRemove) {
     const show = () =>
       ackMode.type === 'reply' ? postTemporaryMessage(event, outbox) : addStatusLine(delivery, log);
     return createRemovableIndicator(
@@ -76,28 +97,48 @@ export function createSlackBusyIndicator(
   return createRemovableIndicator(show, { delayMs: NOTE_DELAY_MS, mayExist: crashedAttemptCount > 1 }, log);
 }
 
-const NO_INDICATOR: SlackBusyIndicator = { update() {}, async beforeSend() {}, async end() {} };
+const NO_INDICATOR: SlackBusyIndicator = {
+  update() {},
+  expectImage() {},
+  async beforeSend() {},
+  async end() {},
+};
+
+/** Returns a `setTimeout` whose delays all count from this moment. */
+function createTimerFromNow() {
+  const startMs = performance.now();
+  return (act: () => void, delayMs: number) =>
+    setTimeout(act, Math.max(0, startMs + delayMs - performance.now()));
+}
 
 function createNoteIndicator(
   sendNote: (note: Reply) => Promise<void>,
   defaultNote: Reply,
 ): SlackBusyIndicator {
-  const dueAt = performance.now() + NOTE_DELAY_MS;
+  const schedule = createTimerFromNow();
   let timer: NodeJS.Timeout | undefined;
+  let imageTimer: NodeJS.Timeout | undefined;
   let sending = Promise.resolve();
-  const update = (note: Reply) => {
-    clearTimeout(timer);
-    const send = () => {
-      sending = sending.then(() => sendNote(note));
-    };
-    if (note.blocks.length > 0) timer = setTimeout(send, Math.max(0, dueAt - performance.now()));
+  const send = (note: Reply) => {
+    sending = sending.then(() => sendNote(note));
   };
+  const sendImageNote = once(() => send(reply(footnote(IMAGE_NOTE))));
   const end = () => {
     clearTimeout(timer);
+    clearTimeout(imageTimer);
     return sending;
   };
+  const update = (note: Reply) => {
+    clearTimeout(timer);
+    if (note.blocks.length > 0) timer = schedule(() => send(note), NOTE_DELAY_MS);
+    else clearTimeout(imageTimer);
+  };
+  const expectImage = () => {
+    void end();
+    imageTimer = schedule(sendImageNote, IMAGE_DELAY_MS);
+  };
   update(defaultNote);
-  return { update, beforeSend: end, end };
+  return { update, expectImage, beforeSend: end, end };
 }
 
 function createRemovableIndicator(
@@ -116,7 +157,8 @@ function createRemovableIndicator(
   // After a crash, look for the previous process's indicator immediately, so that it is removed even if the
   // reply is fast.
   if (mayExist) appear();
-  const timer = setTimeout(appear, delayMs);
+  const schedule = createTimerFromNow();
+  let timer = schedule(appear, delayMs);
   const end = async (shouldKeep: (status: VisibleStatus) => boolean) => {
     clearTimeout(timer);
     const status = await visible;
@@ -134,6 +176,10 @@ function createRemovableIndicator(
           return status;
         })
         .catch(logFailure);
+    },
+    expectImage() {
+      clearTimeout(timer);
+      timer = schedule(appear, IMAGE_DELAY_MS);
     },
     beforeSend: () => end((status) => status.update === undefined),
     async end(wasReplaced) {

@@ -17,6 +17,7 @@ import {
   type SlackMessage,
 } from './encode.ts';
 import { getImageReplyKey, SLACK_METADATA_EVENT_TYPE } from './history.ts';
+import { SLACK_LIMITS } from './limits.ts';
 import { toSlackErrorLogFields } from './refusal.ts';
 import type { SlackBotIdentity } from './register.ts';
 import {
@@ -101,7 +102,7 @@ export function createSlackMessageUpdater(services: {
   /** Deletes a message, or else empties it. It never rejects, because the caller would send the reply again. */
   const retire = async (edit: PendingEdit) => {
     const isGone =
-      api.getRemainingCalls('chat.delete') > 0 &&
+      api.getRemainingCalls('chat.delete') > SLACK_LIMITS.reservedDeletes &&
       (await api.client.chat.delete({ channel: edit.channelRef.channel, ts: edit.ts }).then(
         () => true,
         (error: unknown) => getSlackErrorCode(error) === 'message_not_found',

@@ -95,6 +95,8 @@ export const ignoreMissingFile = (error: unknown): undefined => {
 export interface ImageUploader {
   /** Returns the file id of an image that is ready, or nearly ready, to display. */
   getFileId(image: SlackUpload): Promise<string>;
+  /** Whether `getFileId` would resolve at once. */
+  isUploaded(image: SlackUpload): boolean;
   /**
    * Evicts the files that Slack no longer has. Call it after Slack rejects a message that references them.
    */
@@ -163,9 +165,13 @@ function createWorkspaceUploader(
     return file;
   };
 
+  const getKey = ({ bytes }: SlackUpload) =>
+    createHash('sha256').update(`${workspaceId} `).update(bytes).digest('base64');
+
   return {
+    isUploaded: (image) => cache.get(getKey(image))?.fileId !== undefined,
     getFileId(image) {
-      const key = createHash('sha256').update(`${workspaceId} `).update(image.bytes).digest('base64');
+      const key = getKey(image);
       const entry: CachedUpload = cache.get(key) ?? { pendingFileId: uploadAndWait(image) };
       cache.set(key, entry);
       entry.pendingFileId.then(

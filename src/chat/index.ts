@@ -197,6 +197,11 @@ export interface Reply {
   readonly isRejection?: true;
   readonly thread?: ReplyThread;
   /**
+   * Renders the images that this reply's buttons are likely to show next. Slack takes seconds to accept a new image, so
+   * its adapter uploads them while the user reads. They must hold nobody's data, and a stored reply loses this field.
+   */
+  renderNextImages?(): AsyncIterable<MessageBlock>;
+  /**
    * A deduplication key of at most 25 characters. It is stored with the message (as a Discord nonce or Slack
    * metadata) so that a repeated post can be detected. An edit with an empty key removes it.
    */

@@ -11,6 +11,7 @@ interface RequestContext {
   readonly claim?: WorkClaim;
   readonly requester?: Requester;
   readonly onParked?: () => void;
+  readonly onRendering?: () => void;
   readonly onPlayable?: (playable: object) => void;
 }
 
@@ -53,6 +54,8 @@ export interface Requester {
    * create a new identity.
    */
   readonly fairnessKey: readonly [string, string];
+  /** True if nobody has asked for the work yet, so that it gives way to all other work. */
+  readonly isSpeculative?: boolean;
   /** Aborts when the requester stops waiting. */
   readonly signal?: AbortSignal;
   /** Called in advance when the work is expected to take a long time. */
@@ -75,6 +78,15 @@ const SYSTEM_REQUESTER: Requester = { fairnessKey: ['', ''] };
 export const runAsRequester = <T>(requester: Requester, work: () => T): T =>
   runWithContext({ requester }, work);
 export const getCurrentRequester = (): Requester => storage.getStore()?.requester ?? SYSTEM_REQUESTER;
+
+/** Runs work whose result may never be needed. It belongs to no request, so it can outlast the one that started it. */
+export const runSpeculatively = <T>(work: () => T): T =>
+  storage.run({ requester: { ...SYSTEM_REQUESTER, isSpeculative: true } }, work);
+
+/** Runs the answer to an event so that `onRendering` hears when it starts to wait for a new image. */
+export const runWithRenderingListener = <T>(onRendering: () => void, work: () => T): T =>
+  runWithContext({ onRendering }, work);
+export const announceRendering = (): void => storage.getStore()?.onRendering?.();
 
 /** Runs the answer to an event so that `onParked` hears when it starts a long wait that takes no CPU time. */
 export const runWithParkingListener = <T>(onParked: () => void, work: () => T): T =>

@@ -1,7 +1,7 @@
 /** Compares the messages on the platforms and the users' data exports with what each episode expects. */
 
 import { POSSIBLE_DUPLICATE_NOTICE } from '../../adapters/slack/answer.ts';
-import { SLOW_REPLY_NOTE } from '../../adapters/slack/status.ts';
+import { IMAGE_NOTE, SLOW_REPLY_NOTE } from '../../adapters/slack/status.ts';
 import { type CountRange, type Episode, QUEUE_NOTICE_PATTERN, RETRY_REQUEST_PATTERN } from './episode.ts';
 import { findUserExport, sumColumn } from './flows.ts';
 import type { PostedBotMessage } from './platforms.ts';
@@ -36,7 +36,7 @@ export const auditEpisodes = (
 ];
 
 /** Matches the notes that stay in Slack after a slow request. */
-const SLOW_NOTE_PATTERN = new RegExp(`^(?:${SLOW_REPLY_NOTE}|This is a long run)`);
+const SLOW_NOTE_PATTERN = new RegExp(`^(?:${SLOW_REPLY_NOTE}|${IMAGE_NOTE}|This is a long run)`);
 
 function auditMessages(episode: Episode, uncertainWindows: readonly UncertainWindow[]): AuditFinding[] {
   if (episode.lost) return [{ kind: 'lost', description: episode.lost }];

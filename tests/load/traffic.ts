@@ -77,10 +77,6 @@ const createSimulateCommand: CommandFactory = (learner, rng) =>
     `/simulate ${pickRandom(SCENARIOS, rng)} seed=${Math.floor(rng() * 1e9)}`,
     hasImage,
   );
-const expectImageReply =
-  (line: string): CommandFactory =>
-  (learner) =>
-    createTypedCommand(learner, line, hasImage);
 const expectTextReply =
   (line: string, pattern: RegExp): CommandFactory =>
   (learner) =>
@@ -102,7 +98,7 @@ export const FULL_TRAFFIC_MIX: TrafficMix = [
   [3, expectTextReply('/help command=quiz', /quiz/)],
   [3, expectTextReply('/settings set', /UTC|zone/)],
   [1, expectTextReply('/leaderboard period=all', /leaderboard/i)],
-  [1, expectImageReply('/progress me')],
+  [1, expectTextReply('/progress me', /\d+% of/)],
 ];
 
 /** Latencies in milliseconds from when a command was due. Infinity means that it never happened. */

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MINUTE_MS } from '@quorum/util';
+import { noop } from 'es-toolkit/function';
 import { LRUCache } from 'lru-cache';
 import { listUserIds } from '../../bot/access.ts';
 import type { Outbox } from '../../chat/adapter.ts';
@@ -21,37 +22,47 @@ export const MAX_FORMER_MEMBERS = 40;
 const MEMBERSHIP_TTL_MS = MINUTE_MS;
 const LOOKUP_TIMEOUT_MS = 5000;
 
-const lookups = new LRUCache<string, { readonly at: number; readonly isMember: Promise<boolean> }>({
-  max: 10_000,
-});
+interface Lookup {
+  readonly at: number;
+  /** Resolves when the platform has answered, failed or run out of time. */
+  readonly finished: Promise<unknown>;
+  /** The platform's latest answer, which may be from an earlier lookup. */
+  isMember: boolean;
+}
 
-/** A learner counts as a member unless the platform says in time that all of their accounts there have left. */
+const lookups = new LRUCache<string, Lookup>({ max: 10_000 });
+
+/** A learner counts as a member until the platform has said that all of their accounts there have left. */
 async function isCurrentMember(
   learner: number,
   { platform, workspaceId }: WorkspaceIdentity,
   { store, outbox, now }: MembershipServices,
+  shouldWait: boolean,
 ): Promise<boolean> {
   const isWorkspaceMember = outbox(platform)?.isWorkspaceMember;
   if (!isWorkspaceMember) return true;
-  const answers = (await listUserIds(learner, { platform, workspaceId }, store)).map((id) => {
+  const accounts = (await listUserIds(learner, { platform, workspaceId }, store)).map((id) => {
     const key = `${getWorkspaceScope({ platform, workspaceId })} ${id}`;
-    const cached = lookups.get(key);
-    if (cached && now() - cached.at < MEMBERSHIP_TTL_MS) return cached.isMember;
-    const isMember = Promise.race([
-      isWorkspaceMember({ platform, workspaceId, id }).catch(() => true),
-      sleep(LOOKUP_TIMEOUT_MS, true, { ref: false }),
-    ]);
-    lookups.set(key, { at: now(), isMember });
-    return isMember;
+    const previous = lookups.get(key);
+    if (previous && now() - previous.at < MEMBERSHIP_TTL_MS) return previous;
+    const answered = isWorkspaceMember({ platform, workspaceId, id }).then((isMember) => {
+      lookup.isMember = isMember;
+    }, noop);
+    const finished = Promise.race([answered, sleep(LOOKUP_TIMEOUT_MS, undefined, { ref: false })]);
+    const lookup: Lookup = { at: now(), finished, isMember: previous?.isMember ?? true };
+    lookups.set(key, lookup);
+    return lookup;
   });
-  return answers.length === 0 || (await Promise.all(answers)).includes(true);
+  if (shouldWait) await Promise.all(accounts.map(({ finished }) => finished));
+  return accounts.length === 0 || accounts.some(({ isMember }) => isMember);
 }
 
 /**
  * Returns the first `limit` rows that belong to current members of the workspace, and the rows of the former members
  * who were skipped on the way. Later rows are not looked up.
  *
- * @param requester A learner who is known to be a member, because the request is theirs.
+ * @param requester The member who is waiting for the rows, if anyone is. They get the last known answers, which are refreshed
+ *   for the next request, because discord.js sends a server's lookups one at a time. A scheduled post waits instead.
  */
 export async function takeCurrentMembers<Row extends { readonly learner: number }>(
   rows: readonly Row[],
@@ -66,7 +77,10 @@ export async function takeCurrentMembers<Row extends { readonly learner: number 
   while (members.length < limit && unchecked.length > 0) {
     const batch = unchecked.splice(0, limit - members.length);
     const answers = await Promise.all(
-      batch.map(({ learner }) => learner === requester || isCurrentMember(learner, workspace, services)),
+      batch.map(
+        ({ learner }) =>
+          learner === requester || isCurrentMember(learner, workspace, services, requester === undefined),
+      ),
     );
     for (const [i, row] of batch.entries()) (answers[i] ? members : formerMembers).push(row);
   }

@@ -86,7 +86,7 @@ export async function loadNeighbors(
   const own = standings[index];
   if (!own) return [];
   const takeNearest = async (side: typeof standings) =>
-    (await takeCurrentMembers(side, NEIGHBORS_PER_SIDE, context.channelRef, context)).members;
+    (await takeCurrentMembers(side, NEIGHBORS_PER_SIDE, context.channelRef, context, own.learner)).members;
   const [above, below] = await Promise.all([
     takeNearest(standings.slice(0, index).reverse()),
     takeNearest(standings.slice(index + 1)),

@@ -1,10 +1,8 @@
 /** Presents a learner's marks in chat. */
 import { formatCountWithNoun, formatThousands } from '@quorum/util';
 import { createContinueButton } from '../../bot/links.ts';
-import { buttons, heading, type MessageBlock, text } from '../../chat/index.ts';
-import { QUESTIONS_PER_UNIT } from '../../content/syllabus.ts';
+import { buttons, footnote, heading, type MessageBlock, text } from '../../chat/index.ts';
 import { getWorkspaceScope } from '../../infra/db/index.ts';
-import { chartRenderJob } from '../../infra/render/jobs.ts';
 import { describeStanding } from '../leaderboard/index.ts';
 import type { UnitProgress } from './api.ts';
 import { measureMarks } from './marks.ts';
@@ -12,51 +10,33 @@ import { loadStudyState } from './plan.ts';
 import { describeUnits } from './progress.ts';
 import type { PlanContext } from './services.ts';
 
-const formatPart = (share: number): string =>
-  `${Math.round(share * QUESTIONS_PER_UNIT)}/${QUESTIONS_PER_UNIT}`;
+/** The symbols differ in shape and are equally wide, so they form columns at the start of a line. */
+const MARKS = {
+  done: { symbol: '✅', label: 'done' },
+  started: { symbol: '🔸', label: 'partly done' },
+  open: { symbol: '➖', label: 'not done' },
+};
 
-/** Says in words what a row of the picture shows. */
-export function formatUnitLine({
-  number,
-  title,
-  marks,
-  isCurrent,
-}: Omit<UnitProgress, 'isCurrent'> & { isCurrent?: boolean }): string {
-  const earned = marks
-    .filter(({ share }) => share > 0)
-    .map(({ kind, share }) => (share < 1 ? `${formatPart(share)} ${kind}` : kind));
-  const status = marks.every(({ share }) => share === 1) ? 'complete' : earned.join(', ') || 'not started';
-  return `${number}. ${title}${isCurrent ? ' (current)' : ''}: ${status}`;
-}
-
-/** The picture has no name or date, so members with the same marks share one rendering. */
-export async function renderMarks(
-  units: readonly UnitProgress[],
-  { workers }: PlanContext,
-): Promise<MessageBlock> {
-  const view = {
-    title: 'Your marks',
-    cells: units.flatMap(({ number, title, isCurrent, marks }) =>
-      marks.map(({ label, share }, column) => ({
-        unit: `${number}. ${title}`,
-        row: number - 1,
-        column,
-        label,
-        isCurrent,
-        share,
-        text: share === 1 ? '✓' : share > 0 ? formatPart(share) : '',
-      })),
-    ),
-  };
-  const { bytes, mime } = await workers.run(chartRenderJob, { name: 'progress', view });
-  return {
-    kind: 'image',
-    name: 'progress.png',
-    bytes,
-    mime,
-    title: view.title,
-    alt: units.map(formatUnitLine).join('\n'),
-  };
+/** Builds a row of marks for each unit, and the legend. */
+export function buildMarkGrid(
+  units: readonly (Omit<UnitProgress, 'isCurrent'> & { readonly isCurrent?: boolean })[],
+): MessageBlock[] {
+  const columns = units[0]?.marks.map(({ label }) => label) ?? [];
+  const rows = units.map(({ number, title, isCurrent, marks }) => ({
+    name: `${number}. ${title}${isCurrent ? ' (current)' : ''}`,
+    isCurrent,
+    cells: marks.map(({ share }) => (share === 1 ? MARKS.done : share > 0 ? MARKS.started : MARKS.open)),
+  }));
+  const lines = rows.map(
+    ({ name, isCurrent, cells }) =>
+      `${cells.map(({ symbol }) => symbol).join('')} ${isCurrent ? `**${name}**` : name}`,
+  );
+  const grid = { columns: ['Unit', ...columns], rows: rows.map(({ name, cells }) => [name, ...cells]) };
+  const legend = Object.values(MARKS).map(({ symbol, label }) => `${symbol} ${label}`);
+  return [
+    { kind: 'text', markdown: lines.join('\n'), grid },
+    footnote([`Left to right: ${columns.join(', ').toLowerCase()}`, ...legend].join(' · ')),
+  ];
 }
 
 /** Sums up the learner's own season, which ran from `from` until `to` (epoch milliseconds). */
@@ -81,7 +61,7 @@ export async function buildSeasonSummary(
       `You got **${rightCount}** of ${formatCountWithNoun(answers.length, 'answer')} right, and earned **${formatThousands(points)}** points.`,
     ),
     text(await describeStanding(context, { board, phrase: 'for the season' })),
-    await renderMarks(describeUnits(state), context),
+    ...buildMarkGrid(describeUnits(state)),
     buttons(createContinueButton()),
   ];
 }

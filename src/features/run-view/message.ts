@@ -4,6 +4,7 @@
 
 import type { RunConfig, Scenario, ToldStory } from '@quorum/sim';
 import {
+  createContrastConfig,
   explainSettings,
   formatPropertyResult,
   formatSimulateCommandArgs,
@@ -40,7 +41,13 @@ import { JobTimeoutError } from '../../infra/workers/errors.ts';
 import { simulateActions } from './actions.ts';
 import { formatBrokenGuarantee, formatCheckResults, formatFailuresBriefly } from './checks.ts';
 import { SELECT_MENU_LIMITS } from './fault-picker.ts';
-import { type RunOverview, runOverviewJob, runTimelineImageJob, timelineAnimationJob } from './jobs.ts';
+import {
+  comparisonOverviewJob,
+  type RunOverview,
+  runOverviewJob,
+  runTimelineImageJob,
+  timelineAnimationJob,
+} from './jobs.ts';
 import { formatMetrics } from './metrics.ts';
 import type { RunViewContext } from './services.ts';
 import { recordSimulationView } from './viewed.ts';
@@ -58,7 +65,9 @@ export const simulateAndShowRun = (
   context: RunViewContext,
   view: RunViewOptions = {},
 ): Promise<Reply> =>
-  buildRunReply(runConfig, context, view).catch((error) => offerShorterRun(error, runConfig, context));
+  buildRunReply(runConfig, context, view)
+    .then((shown) => ({ ...shown, renderNextImages: () => renderNextImages(runConfig, context, view) }))
+    .catch((error) => offerShorterRun(error, runConfig, context));
 
 export const showAnimatedRun = (runConfig: RunConfig, context: RunViewContext): Promise<Reply> =>
   buildAnimationReply(runConfig, context).catch((error) => offerShorterRun(error, runConfig, context));
@@ -94,6 +103,26 @@ async function loadOverview(
     ? [story.situation, ...moments, story.why]
     : [...moments, ...summary.verdicts.map(formatPropertyResult)];
   return { ...overview, summary: { ...summary, story: lines } };
+}
+
+/** Renders the next key moment and the contrast. Only a preset has them prepared, because everyone shares its images. */
+async function* renderNextImages(runConfig: RunConfig, context: RunViewContext, view: RunViewOptions) {
+  const scenario = context.scenarios.get(runConfig.scenario);
+  if (!isPresetRun(scenario, runConfig)) return;
+  const { keyMoments } = await loadOverview(runConfig, context, view);
+  const next = keyMoments.find(({ index }) => index > (view.step ?? -1));
+  if (next) {
+    const { picture, summary } = await loadOverview(runConfig, context, { step: next.index });
+    yield buildRunImageBlock(runConfig, picture, summary);
+  }
+  const against = createContrastConfig(scenario, runConfig);
+  if (against) {
+    const { picture, above, below } = await context.workers.run(comparisonOverviewJob, {
+      runConfig,
+      against,
+    });
+    yield buildRunImageBlock(runConfig, picture, above, below);
+  }
 }
 
 async function buildRunReply(

@@ -5,7 +5,6 @@
  * it. `overview/` draws a smaller one for phones from the same parts.
  * `render.ts` turns a layout into an image, and `charts/` holds the Vega-Lite charts. `drawing/` draws a learner's whiteboard.
  */
-export type { ChartViews } from './charts/index.ts';
 
 /** The key of the threads' environment data that makes `convertSvgToImage` skip rasterizing. Chat can't show SVG. */
 export const SVG_IMAGES_KEY = 'quorum/svg-images';

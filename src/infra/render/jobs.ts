@@ -2,7 +2,7 @@ import type { Drawing } from '../../lib/drawing.ts';
 import { recordImageJobMetric } from '../ops/job-metrics.ts';
 import type { WorkerJobDescriptor } from '../workers/job.ts';
 import type { FigureSource } from './figure.ts';
-import type { ChartViews, RenderedImage } from './index.ts';
+import type { RenderedImage } from './index.ts';
 import type { ColorTheme } from './palette.ts';
 import type { TimelineView } from './timeline/view.ts';
 
@@ -23,15 +23,6 @@ export function defineRenderJob<Input>(name: string): WorkerJobDescriptor<Themed
 export function getImageByteCount({ picture }: { readonly picture: RenderedImage }): number {
   return picture.bytes.length;
 }
-
-export type ChartJobInput = {
-  [Name in keyof ChartViews]: {
-    readonly name: Name;
-    readonly view: ChartViews[Name];
-  };
-}[keyof ChartViews];
-
-export const chartRenderJob = defineRenderJob<ChartJobInput>('chart');
 
 /** Renders a run that was simulated elsewhere, such as a run of a learner's code. */
 export const timelineViewRenderJob = defineRenderJob<TimelineView>('timeline-view');

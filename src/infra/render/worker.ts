@@ -1,15 +1,11 @@
 import { defineJobHandler, type JobHandler } from '../workers/job.ts';
-import { renderChartSvg } from './chart.ts';
 import { renderDrawingSvg } from './drawing/picture.ts';
 import { prepareFigureSvg } from './figure.ts';
-import { chartRenderJob, drawingRenderJob, figureRenderJob, timelineViewRenderJob } from './jobs.ts';
+import { drawingRenderJob, figureRenderJob, timelineViewRenderJob } from './jobs.ts';
 import { renderFigureSvg } from './recorded-chart.ts';
 import { convertSvgToImage, convertSvgToPng, renderTimelineView } from './render.ts';
 
 export const renderJobHandlers: readonly JobHandler[] = [
-  defineJobHandler(chartRenderJob, async ({ name, view, theme }) =>
-    convertSvgToPng(await renderChartSvg(name, view, theme)),
-  ),
   defineJobHandler(drawingRenderJob, async ({ drawing, theme }) =>
     convertSvgToPng(await renderDrawingSvg(drawing, theme)),
   ),

@@ -4,6 +4,7 @@ import { InvalidInputError } from '@quorum/util';
 import { LRUCache } from 'lru-cache';
 import { type MONITORED_QUEUES, recordMeasurement } from '../../chat/metrics.ts';
 import {
+  announceRendering,
   getCurrentChatEvent,
   getCurrentRequester,
   getParkingListener,
@@ -98,7 +99,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
   function schedule(
     job: UntypedJob,
     input: unknown,
-    { fairnessKey }: Requester,
+    { fairnessKey, isSpeculative = false }: Requester,
     execution: SharedJobExecution<unknown>,
   ): Promise<JobResponse> {
     let queue: (typeof MONITORED_QUEUES)[number] | undefined;
@@ -110,7 +111,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
     const onEnter = (lane: LaneName, jobsAhead: number) => {
       // Turning other requests away would not shorten a wait for a separate thread.
       if (lane !== 'fast') getParkingListener()?.();
-      if (lane === 'interactive') return;
+      if (lane === 'interactive' || isSpeculative) return;
       countIn(job.isVerdict ? 'judging' : lane === 'slow' ? 'long_runs' : 'pictures');
       if (lane === 'slow') execution.announceWait({ budgetMs: slowJobBudgetMs, jobsAhead });
     };
@@ -120,6 +121,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
         descriptor: job,
         input,
         fairnessKey,
+        isSpeculative: () => isSpeculative && !execution.isNeeded,
         signal: execution.signal,
         onProgress: (stages) => execution.announceProgress(stages),
         onEnter: AsyncResource.bind(onEnter),
@@ -140,6 +142,7 @@ export function createWorkerPool(options: WorkerPoolOptions): WorkerPool {
       recordOutcome(job, 'cached');
       return cached.output;
     }
+    if (job.isThemed) announceRendering();
     const requester = getCurrentRequester();
     const existing = executions.get(key);
     if (existing && !existing.signal.aborted) return existing.join(requester, onProgress);

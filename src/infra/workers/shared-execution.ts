@@ -18,6 +18,11 @@ export class SharedJobExecution<Output> {
     return this.#controller.signal;
   }
 
+  /** Whether any of its waiters is more than speculative. */
+  get isNeeded(): boolean {
+    return [...this.#waiters].some(({ requester }) => !requester.isSpeculative);
+  }
+
   /** Tells current and future waiters that the job is slow. */
   announceWait(wait: JobWaitEstimate): void {
     this.#expectedWait = wait;

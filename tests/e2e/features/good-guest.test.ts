@@ -8,6 +8,7 @@ import { getListedDesign, getRequirement, startFromLobby } from '../../support/a
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { earnPoints } from '../../support/group/steps.ts';
+import { run } from '../../support/platforms/guest-bot.ts';
 import { silentLog } from '../../support/runner/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 
@@ -148,20 +149,23 @@ describe.each(platforms)('on %s', (_name, start) => {
     const { platform } = workspace.adapter;
     for (const [name, { id }] of Object.entries({ Ana: ana, Ben: ben }))
       await earnPoints(group.join(id, { name }, { platform, workspaceId: workspace.workspaceId }));
+    const lookups = vi.spyOn(workspace.adapter, 'isWorkspaceMember');
     for (const [isMember, names] of [
       [false, ['Ana']],
       [true, ['Ana', 'Ben']],
     ] as const) {
       workspace.setMembership('Ben', isMember);
       group.now += 60_000;
-      await ana.command('/leaderboard');
-      const board = await see(ana, `${names.length} learner`);
+      // This board comes from the last known answers, and starts the lookups that the next one uses.
+      await run(ana, '/leaderboard', isMember ? /1 learner/ : /2 learners/);
+      await Promise.all(lookups.mock.results.map(({ value }) => value));
+      const board = await run(ana, '/leaderboard', /\d learner/);
       expect(board.text.match(/\w+(?= · 2 points)/g)).toEqual(names);
       expect(board).toMatchObject({ images: [], buttons: expect.arrayContaining(['All time', 'My rank']) });
     }
     await ben.press(await see(ben, '2 learners'), 'All time');
     expect((await see(ben, 'Leaderboard: all time')).private).toBe(true);
-    expect(await countVisible(ana, 'Leaderboard: this week')).toBe(2);
+    expect(await countVisible(ana, 'Leaderboard: this week')).toBe(4);
   });
 
   it('keeps the interviewer’s guide in one private message', async () => {

@@ -56,7 +56,7 @@ export async function createTestApp(
   const scenarios = createScenarioRegistry([]);
   const workers = createFakeWorkers(scenarios);
   const parts = { ...SAMPLE_CONTENT, store, commands, scenarios, workers, now, outbox, sleep };
-  return { ...(await createTestCore(parts)), workers, charts: workers.charts };
+  return { ...(await createTestCore(parts)), workers };
 }
 
 let eventCount = 0;

@@ -24,13 +24,8 @@ import {
   timelineAnimationJob,
 } from '../../../src/features/run-view/jobs.ts';
 import { recordingImageJob } from '../../../src/history-files/jobs.ts';
-import type { ChartViews, RenderedImage } from '../../../src/infra/render/index.ts';
-import {
-  chartRenderJob,
-  drawingRenderJob,
-  figureRenderJob,
-  timelineViewRenderJob,
-} from '../../../src/infra/render/jobs.ts';
+import type { RenderedImage } from '../../../src/infra/render/index.ts';
+import { drawingRenderJob, figureRenderJob, timelineViewRenderJob } from '../../../src/infra/render/jobs.ts';
 import {
   explainComparison,
   explainRun,
@@ -65,11 +60,8 @@ export function computeJobOutput(job: string, input: unknown): unknown {
   return TEXT_JOB_HANDLERS.find(({ jobName }) => jobName === job)!.execute(input as never, UNLIMITED_BUDGET);
 }
 
-/** A worker pool that runs stubs in the test's own thread. It records every chart instead of rendering it. */
+/** A worker pool that runs stubs in the test's own thread. */
 export class FakeWorkers implements WorkerPool {
-  readonly charts: { [Name in keyof ChartViews]: ChartViews[Name][] } = {
-    progress: [],
-  };
   readonly #stubs = new Map<string, (input: never) => unknown>();
 
   constructor() {
@@ -81,7 +73,6 @@ export class FakeWorkers implements WorkerPool {
         await sleep(ACKNOWLEDGMENT_MS);
         return replayOrCompute(jobName, input, compute);
       });
-    this.stub(chartRenderJob, ({ name, view }) => this.#recordChart(name, view));
     this.stub(drawingRenderJob, () => PIXEL_PICTURE);
     this.stub(figureRenderJob, () => PIXEL_PICTURE);
     this.stub(stressPictureJob, async (request) => ({
@@ -105,11 +96,6 @@ export class FakeWorkers implements WorkerPool {
   }
 
   async close(): Promise<void> {}
-
-  #recordChart<Name extends keyof ChartViews>(name: Name, view: ChartViews[Name]): RenderedImage {
-    this.charts[name].push(view);
-    return PIXEL_PICTURE;
-  }
 }
 
 export function createOverviewOutput(run: SimulationRun, step?: number) {

@@ -81,6 +81,8 @@ export class FakeDiscordRestApi {
   chooseRefusal: (call: DiscordRestCall) => DiscordRejectionError | undefined = () => undefined;
   /** `connectMs` makes every request wait for a new connection, and `responseMs` delays responses, including errors. */
   latency: { readonly connectMs?: number; readonly responseMs?: number } = {};
+  /** Awaited before each request takes effect, so that a benchmark can delay and count them. */
+  beforeRequest?: () => Promise<void>;
   /** Every request so far, oldest first. */
   readonly requests: RecordedDiscordRequest[] = [];
   /** Errors in the fake server itself, which invalidate a test's results. */
@@ -148,6 +150,7 @@ export class FakeDiscordRestApi {
     }
     try {
       const bytes = await readBody(request);
+      await this.beforeRequest?.();
       const sent = parseBody(bytes, request.headers['content-type']);
       body = sent.body;
       const route = this.#routes.find((r) => r.method === method && r.pattern.test(path));

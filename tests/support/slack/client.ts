@@ -1,4 +1,4 @@
-import { SLOW_REPLY_NOTE } from '../../../adapters/slack/status.ts';
+import { IMAGE_NOTE, SLOW_REPLY_NOTE } from '../../../adapters/slack/status.ts';
 import type { VisibleMessage } from '../../contracts/adapter.ts';
 import type { SlackJson } from './blockkit.ts';
 import {
@@ -15,8 +15,8 @@ export function listVisibleMessages(world: FakeSlackWorkspace, user: FakeSlackUs
     .filter((m) => {
       const channel = world.channels.get(m.channel)!;
       if (!m.byBot || m.gone || !channel.members.has(user.id)) return false;
-      // This private note depends only on the machine's load, so a test that wants it reads the workspace's messages.
-      if (m.only !== undefined && m.text === SLOW_REPLY_NOTE) return false;
+      // These private notes depend on timing, so a test that wants them reads the workspace's messages.
+      if (m.only !== undefined && [SLOW_REPLY_NOTE, IMAGE_NOTE].includes(m.text)) return false;
       return m.only === undefined || m.only === user.id;
     })
     .map((m) => toVisibleSlackMessage(world, m));

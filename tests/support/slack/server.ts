@@ -39,6 +39,8 @@ export class FakeSlackServer extends SlackEventDispatcher {
   readonly calls: { readonly method: string; readonly error?: string }[] = [];
   /** Called for every request that has no planned failure, and may return a fault to inject. */
   chooseFault: (path: string, world: FakeSlackWorkspace) => SlackApiFault | undefined = () => undefined;
+  /** Awaited before each request takes effect, so that a benchmark can delay and count them. */
+  beforeRequest?: () => Promise<void>;
   private readonly faults: { readonly method: string; readonly fault: SlackApiFault }[] = [];
   private readonly internalErrors: string[] = [];
   private readonly http: Server;
@@ -107,6 +109,7 @@ export class FakeSlackServer extends SlackEventDispatcher {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk as Buffer);
     const body = Buffer.concat(chunks);
+    await this.beforeRequest?.();
     const send = (status: number, result: SlackJson | string, headers: Record<string, string> = {}) =>
       response
         .writeHead(status, {

@@ -15,8 +15,7 @@ export interface RecordedBarsView {
 const { background, text, muted, rule, neutral, blue, red, green } = FIGURE_COLORS;
 const FONT_SIZE = 16;
 const labelStyle = { labelFontSize: FONT_SIZE, labelColor: text, labelPadding: 6 } as const;
-/** Lessons separate thousands with commas, unlike the other charts. */
-const formatNumber = "replace(format(datum.value, ',~f'), /\\s/g, ',')";
+const formatNumber = "format(datum.value, ',~f')";
 
 /** The padding is fixed, so that the time axes of stacked panels line up. */
 const createPanelFrame = (padding: Record<'top' | 'right' | 'bottom' | 'left', number>) => ({

@@ -202,6 +202,8 @@ describe('/exercise break', () => {
       }),
     );
     onTestFinished(() => outbox.mockRestore());
+    // The first board starts the lookups without waiting for them.
+    await playSolution(max, 'same-token', addNeedlessMove);
     const solved = await playSolution(max, 'same-token', addNeedlessMove);
     expect(solved).not.toContain('Ned');
     expect(solved).toContain('**1** · Max (you): 2 moves');

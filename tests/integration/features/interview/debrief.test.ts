@@ -88,7 +88,7 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
   await ana.runCommand('/mock end');
   expect(await ana.press('My debrief')).toContain('was accepted.');
   expect(ana.replyText).not.toMatch(/out of 100|Operations|Assessed by/);
-  expect(await ana.runCommand('/progress')).toMatch(/caching \(current\): .*problem\n/);
+  expect(await ana.runCommand('/progress')).toMatch(/✅➖ .*caching \(current\)/);
 });
 
 it('records whether the candidate found the colleague’s bug, also if they review the design afterward', async () => {
@@ -118,7 +118,7 @@ it('advises the largest gap, and brings the missed questions back in /review and
   expect(await takeInterview(ana, 'api', 'codes')).toMatch(
     inOrder('cost you the offer', '✗ Missed', advice, 'Assessed by you', 'Practice next', term.slice(1)),
   );
-  expect(await ana.runCommand('/progress')).toMatch(/problem, interview.*Review 2 due/s);
+  expect(await ana.runCommand('/progress')).toMatch(/✅✅ .*Review 2 due/s);
   expect(await ana.runCommand('/review')).toContain(getTopic(problem, 'api').question);
 });
 

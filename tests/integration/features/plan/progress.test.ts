@@ -131,7 +131,8 @@ describe('progress', () => {
     expect(await ana.run('/progress')).toMatch(
       inOrder(
         `20% of the ${listUnits().length} units`,
-        `${listUnits().length}. ${listUnits().at(-1)!.title}: questions`,
+        `➖➖✅➖➖ ${listUnits().length}. ${listUnits().at(-1)!.title}`,
+        'simulation, reading, questions, problem, interview · ✅ done',
         'Next: Simulation',
         `${5 * listUnits().length} questions that you were asked`,
       ),

@@ -20,7 +20,6 @@ import {
   timelineAnimationJob,
 } from '../../../../src/features/run-view/jobs.ts';
 import { loadScenarios } from '../../../../src/infra/content-loader.ts';
-import { chartRenderJob } from '../../../../src/infra/render/jobs.ts';
 import { renderTimeline } from '../../../../src/infra/render/render.ts';
 import { startWorkers } from '../../../../src/infra/start-workers.ts';
 import { JobTimeoutError } from '../../../../src/infra/workers/errors.ts';
@@ -162,22 +161,8 @@ describe('rendering in a worker', () => {
     ).rejects.toBeInstanceOf(InvalidInputError);
   });
 
-  it('still produces summaries, charts and animations after an error', { tags: 'slow' }, async () => {
+  it('still produces summaries and animations after an error', { tags: 'slow' }, async () => {
     expect((await generousPool.run(simulationSummaryJob, { runConfig })).verdicts.length).toBeGreaterThan(0);
-    const view = {
-      title: 'This week',
-      cells: [{ row: 0, column: 0, unit: 'Clocks', label: 'Reading', isCurrent: true, share: 1, text: '✓' }],
-    };
-    expect((await generousPool.run(chartRenderJob, { name: 'progress', view })).width).toBe(692);
-    expect(
-      (
-        await generousPool.run(chartRenderJob, {
-          name: 'progress',
-          view: { ...view, cells: [] },
-          theme: 'light',
-        })
-      ).mime,
-    ).toBe('image/png');
     const { picture } = await generousPool.run(timelineAnimationJob, { runConfig });
     expect(Buffer.from(picture.bytes.subarray(0, 6)).toString()).toBe('GIF89a');
   });

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { DecodedSlackPayload } from '../../../../adapters/slack/decode.ts';
 import type { SlackOutbox } from '../../../../adapters/slack/outbox.ts';
-import { createSlackBusyIndicator, SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
+import { createSlackBusyIndicator, IMAGE_NOTE, SLOW_REPLY_NOTE } from '../../../../adapters/slack/status.ts';
 import {
   type AckMode,
   buttons,
@@ -24,9 +24,26 @@ it.each<{
   ms: number;
   notice?: Reply;
   crashes?: number;
+  hasImage?: boolean;
   expected: string[];
 }>([
-  { name: 'nothing while an image is processed', ms: 3500, notice: CANCEL, expected: [] },
+  { name: 'nothing for an image that is nearly ready', ms: 300, hasImage: true, expected: [] },
+  {
+    name: 'a note within a second for a private image',
+    ackMode: { type: 'reply', private: true },
+    ms: 500,
+    hasImage: true,
+    expected: [IMAGE_NOTE],
+  },
+  { name: 'one note for a slow image', ms: 60_000, hasImage: true, expected: [IMAGE_NOTE] },
+  {
+    name: 'Cancel after that note',
+    ms: 5000,
+    hasImage: true,
+    notice: CANCEL,
+    expected: [IMAGE_NOTE, '[Cancel]'],
+  },
+  { name: 'nothing for a short wait', ms: 3500, notice: CANCEL, expected: [] },
   { name: 'one note for a slow command', ms: 60_000, expected: [SLOW_REPLY_NOTE] },
   { name: 'Cancel for a long run', ms: 5000, notice: CANCEL, expected: ['[Cancel]'] },
   {
@@ -44,7 +61,7 @@ it.each<{
     crashes: 1,
     expected: ['post to U1', 'edit to [Cancel]', 'remove'],
   },
-])('shows $name in a channel', async ({ ackMode = PUBLIC, ms, notice, crashes, expected }) => {
+])('shows $name in a channel', async ({ ackMode = PUBLIC, ms, notice, crashes, hasImage, expected }) => {
   const shown: string[] = [];
   const outbox = {
     post: async ({ channel }: ChannelRef) => shown.push(`post to ${channel}`),
@@ -55,9 +72,10 @@ it.each<{
   const status = createSlackBusyIndicator(
     ackMode,
     { event, surface: {} } as DecodedSlackPayload,
-    { outbox, log },
+    { api: { getRemainingCalls: () => 50 }, outbox, log },
     async ({ blocks }) => void shown.push(toPlainText(blocks)),
   );
+  if (hasImage) status.expectImage();
   if (notice) status.update(notice);
   await vi.advanceTimersByTimeAsync(ms);
   await status.beforeSend();

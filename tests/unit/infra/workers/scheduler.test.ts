@@ -53,7 +53,13 @@ function createPool({ isMemoryScarce = false } = {}) {
     }
   }
 
-  function send(user: string, cpuMs: number, traits: object = VERDICT, group = user) {
+  function send(
+    user: string,
+    cpuMs: number,
+    traits: object = VERDICT,
+    group = user,
+    isSpeculative?: () => boolean,
+  ) {
     const controller = new AbortController();
     const job = {
       outcome: undefined as unknown,
@@ -66,6 +72,7 @@ function createPool({ isMemoryScarce = false } = {}) {
         input: cpuMs,
         fairnessKey: [group, user],
         signal: controller.signal,
+        isSpeculative,
         onEnter() {},
         onPlaceChange: (place) => job.places.push(place),
       })
@@ -85,6 +92,15 @@ function createPool({ isMemoryScarce = false } = {}) {
 
   return { advance, send, waitFor, time: (...args: Parameters<typeof send>) => waitFor(send(...args)) };
 }
+
+it('lets an image overtake speculative ones, unless someone has come to need them', async () => {
+  const { send, time, waitFor } = createPool();
+  const needed = new Set<number>();
+  const jobs = range(5).map((i) => send('', 300, {}, '', () => !needed.has(i)));
+  expect(await time('ana', 300, {})).toBe(300 + STEP_MS);
+  needed.add(4);
+  expect(await waitFor(jobs[4]!)).toBe(600);
+});
 
 describe.each([2, 5, 30])('beside the endless jobs of %i accounts', (count) => {
   it.each([300, 700, 1500])('a verdict of %i ms waits only until they have been screened', async (ms) => {

@@ -23,7 +23,7 @@ import { loadStudyHistory } from '../../history.ts';
 import { markUnits, measureMarks } from '../../marks.ts';
 import { chooseNextTask } from '../../next-task.ts';
 import { loadProgress } from '../../progress.ts';
-import { formatUnitLine, renderMarks } from '../../progress-view.ts';
+import { buildMarkGrid } from '../../progress-view.ts';
 import type { PlanContext, PlanServices } from '../../services.ts';
 
 const { quiz: quizActions, review: reviewActions, puzzle: puzzleActions } = crossFeatureActions;
@@ -95,7 +95,7 @@ async function showOwnProgress(context: PlanContext): Promise<Reply> {
   ];
   return privateReply(
     heading(`${percent}% ${caption}`),
-    await renderMarks(units, context),
+    ...buildMarkGrid(units),
     ...buildNextTaskBlocks(task, context),
     text(
       [
@@ -193,7 +193,7 @@ async function showMemberProgress(other: Learner, context: PlanContext): Promise
   );
   return privateReply(
     heading(`${disambiguateName(other)}’s progress: ${measureMarks(units)}% of the ${units.length} units`),
-    text(units.map(formatUnitLine).join('\n')),
+    ...buildMarkGrid(units),
     text(formatPointsAndStreak(memory)),
   );
 }

@@ -1,0 +1,118 @@
+/** Compares how long members wait for everyday replies with version 4.0. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { getElementOrThrow, MINUTE_MS, requireDefined } from '@quorum/util';
+import { range, sortBy } from 'es-toolkit';
+import type { BenchmarkResult } from '../../tests/support/runner/benchmark-result.ts';
+import type { FakeSlackServer } from '../../tests/support/slack/server.ts';
+import { PROJECT_ROOT } from '../../tools/checkout.ts';
+import { expectAtMost } from '../footprint.ts';
+import {
+  ORGANIZER,
+  READING_MS,
+  type SlowGroup,
+  type Wait,
+  withDiscordGroup,
+  withSlackGroup,
+} from './group.ts';
+
+interface TargetedWait extends Wait {
+  readonly maxRatio?: number;
+  readonly maxTrips?: number;
+  readonly maxSignMs?: number;
+}
+type Waits = Record<string, TargetedWait>;
+
+const [ANA, BEN] = ['Member0', 'Member1'];
+
+/** Lets the member read a reply, during which the calls that follow it end. */
+const read = async (wait: Promise<Wait>): Promise<Wait> => sleep(READING_MS, await wait);
+
+/** Has every member answer the daily question, and returns the median wait. */
+async function answerDailyQuestion(group: SlowGroup, memberCount: number): Promise<Wait> {
+  await group.run(ORGANIZER, '/daily post at=10:00 timezone=UTC', /Schedule created/);
+  const { message: post } = await read(group.run(ORGANIZER, '/daily now', /\[A\b/));
+  const waits: Wait[] = [];
+  for (const i of range(memberCount)) {
+    waits.push(await group.press(`Member${i}`, post, /^A\b/, /streak/));
+    await sleep(1000);
+  }
+  return getElementOrThrow(sortBy(waits, ['ms']), memberCount >> 1);
+}
+
+async function measureDiscord(group: SlowGroup, memberCount: number): Promise<Waits> {
+  const answer = await answerDailyQuestion(group, memberCount);
+  await sleep(MINUTE_MS + 1000);
+  const board = await read(group.run(ANA, '/leaderboard', /Leaderboard/));
+  const card = await read(group.run(ANA, '/mock start', /\[Join/));
+  const joined = await read(group.press(BEN, card.message, /^Join/, /Member1.*\[Start\]/s));
+  const started = await group.press(ANA, joined.message, /^Start$/, /before you start/);
+  return {
+    'daily answer': { ...answer, maxTrips: 2 },
+    '/leaderboard': { ...board, maxRatio: 0.25, maxTrips: 2 },
+    '/mock start': card,
+    Join: joined,
+    Start: { ...started, maxTrips: 6 },
+  };
+}
+
+async function measureSlack(group: SlowGroup, slack: FakeSlackServer, memberCount: number): Promise<Waits> {
+  // Every image is ready at its first check, which is the baseline's best case.
+  slack.world.processing = [1500, 1500];
+  const answer = await read(answerDailyQuestion(group, memberCount));
+  const progress = await read(group.run(ANA, '/progress', /I sent you|partly done/));
+  const run = await read(group.run(ANA, '/simulate raft', /\[Key moment/));
+  const first = await read(group.press(ANA, run.message, /Key moment/, /I sent you/));
+  const step = requireDefined(group.listMessages(ANA).at(-1), 'the first key moment');
+  const next = await read(group.press(ANA, step, /Key moment/, /Key moment 2/));
+  const whatIf = await read(group.press(ANA, run.message, /^With/, /I sent you/));
+  const unprepared = await group.press(ANA, next.message, /Step ▶/, /^(?!.*Key moment 2).*\[Step/s);
+  return {
+    'daily answer': { ...answer, maxTrips: 2 },
+    '/progress': { ...progress, maxRatio: 0.2, maxTrips: 1 },
+    'first /simulate': { ...run, maxSignMs: 1000 },
+    'Key moment': { ...first, maxRatio: 0.3, maxTrips: 3 },
+    'next key moment': { ...next, maxRatio: 0.3, maxTrips: 1 },
+    'what-if': { ...whatIf, maxRatio: 0.3, maxTrips: 3 },
+    Step: { ...unprepared, maxSignMs: 1000 },
+  };
+}
+
+function compareWait(name: string, own: TargetedWait, baseline: Wait): BenchmarkResult[] {
+  const report = (detail: string, value: number, unit: string, limit?: number) =>
+    limit
+      ? expectAtMost(`${name}: ${detail}`, value, unit, limit)
+      : { name: `${name}: ${detail}`, value, unit };
+  return [
+    report(
+      `${Math.round(own.ms)} ms against ${Math.round(baseline.ms)}`,
+      own.ms / baseline.ms,
+      'x',
+      own.maxRatio,
+    ),
+    own.maxSignMs
+      ? report(`first sign, against ${Math.round(baseline.signMs)} ms`, own.signMs, 'ms', own.maxSignMs)
+      : report(`trips, against ${baseline.trips}`, own.trips, 'trips', own.maxTrips),
+  ];
+}
+
+/**
+ * Both servers run at once, so that they share the machine's load. Apart from the daily answer, each figure is one sample.
+ *
+ * @param baselineRoot A built checkout.
+ */
+export async function compareWaits(baselineRoot: string, memberCount: number): Promise<BenchmarkResult[]> {
+  const platforms = {
+    Discord: (root: string) => withDiscordGroup(root, (group) => measureDiscord(group, memberCount)),
+    Slack: (root: string) => withSlackGroup(root, (group, slack) => measureSlack(group, slack, memberCount)),
+  };
+  const rows: BenchmarkResult[] = [];
+  for (const [platform, measure] of Object.entries(platforms)) {
+    const runs = [measure(baselineRoot), measure(PROJECT_ROOT)] as const;
+    // If one fails, the other must still stop its server.
+    await Promise.allSettled(runs);
+    const [baseline, own] = await Promise.all(runs);
+    for (const [name, wait] of Object.entries(own))
+      rows.push(...compareWait(`${platform}, ${name}`, wait, requireDefined(baseline[name], name)));
+  }
+  return rows;
+}
