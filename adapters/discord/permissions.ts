@@ -31,7 +31,11 @@ export async function findReasonCannotPost(
 ): Promise<string | undefined> {
   try {
     const guild = channelRef.isDirect ? undefined : await guilds.get(channelRef.workspaceId);
-    const channel = await api.getChannel(channelRef.thread ?? channelRef.channel);
+    // A thread has its parent's permissions, so both are read in one trip.
+    const [channel, parent] = await Promise.all([
+      api.getChannel(channelRef.thread ?? channelRef.channel),
+      channelRef.thread === undefined ? undefined : api.getChannel(channelRef.channel),
+    ]);
     if (!guild) return undefined;
     if (!('guild_id' in channel) || channel.guild_id !== channelRef.workspaceId)
       return 'That channel belongs to another server.';
@@ -40,7 +44,9 @@ export async function findReasonCannotPost(
       return `The thread “${channel.name}” is locked.`;
     if (guild.botPermissions & PermissionFlagsBits.Administrator) return undefined;
     const permissionSource = (
-      isThreadChannel(channel) && channel.parent_id ? await api.getChannel(channel.parent_id) : channel
+      isThreadChannel(channel) && channel.parent_id
+        ? (parent ?? (await api.getChannel(channel.parent_id)))
+        : channel
     ) as APITextChannel;
     const granted = applyPermissionOverwrites(
       guild.botPermissions,

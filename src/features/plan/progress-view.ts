@@ -23,7 +23,8 @@ export function buildMarkGrid(
 ): MessageBlock[] {
   const columns = units[0]?.marks.map(({ label }) => label) ?? [];
   const rows = units.map(({ number, title, isCurrent, marks }) => ({
-    name: `${number}. ${title}${isCurrent ? ' (current)' : ''}`,
+    // A whole title would wrap on a phone and break the columns, so a row names the unit's first subject.
+    name: `${number}. ${title.replace(/(,| and) .*/, '')}`,
     isCurrent,
     cells: marks.map(({ share }) => (share === 1 ? MARKS.done : share > 0 ? MARKS.started : MARKS.open)),
   }));
@@ -31,11 +32,15 @@ export function buildMarkGrid(
     ({ name, isCurrent, cells }) =>
       `${cells.map(({ symbol }) => symbol).join('')} ${isCurrent ? `**${name}**` : name}`,
   );
-  const grid = { columns: ['Unit', ...columns], rows: rows.map(({ name, cells }) => [name, ...cells]) };
+  const grid = {
+    columns: ['Unit', ...columns],
+    rows: rows.map(({ name, isCurrent, cells }) => [isCurrent ? `${name} (current)` : name, ...cells]),
+  };
   const legend = Object.values(MARKS).map(({ symbol, label }) => `${symbol} ${label}`);
   return [
     { kind: 'text', markdown: lines.join('\n'), grid },
-    footnote([`Left to right: ${columns.join(', ').toLowerCase()}`, ...legend].join(' · ')),
+    footnote(`Left to right: ${columns.join(', ').toLowerCase()}`),
+    footnote(legend.join(' · ')),
   ];
 }
 

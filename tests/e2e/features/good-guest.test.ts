@@ -2,13 +2,15 @@
 
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { startDiscordAdapter } from '../../../adapters/discord/index.ts';
+import { IMAGE_NOTE } from '../../../adapters/slack/status.ts';
 import type { Bot, PlatformAdapter } from '../../../src/chat/adapter.ts';
 import type { TestChatUser, VisibleMessage } from '../../contracts/adapter.ts';
 import { getListedDesign, getRequirement, startFromLobby } from '../../support/app/interviews.ts';
+import { PIXEL_PICTURE } from '../../support/app/workers.ts';
 import { startFakeDiscord } from '../../support/discord/index.ts';
 import { openSampleGroup } from '../../support/group/index.ts';
 import { earnPoints } from '../../support/group/steps.ts';
-import { run } from '../../support/platforms/guest-bot.ts';
+import { press, run } from '../../support/platforms/guest-bot.ts';
 import { silentLog } from '../../support/runner/log.ts';
 import { startSlackOverSocket } from '../../support/slack/start.ts';
 
@@ -77,6 +79,26 @@ const platforms: [string, (bot: Bot) => Promise<TestWorkspace>][] = [
   ['Discord', startDiscord],
   ['Slack', startSlack],
 ];
+
+it('uploads a preset’s next images to Slack while the member reads, and announces only a new one', async () => {
+  const { workspace, group, ana } = await open(startSlack);
+  const { world } = workspace;
+  world.processing = [0, 0];
+  // Uploads are cached by their contents, so each image needs bytes of its own.
+  const runJob = group.services.workers.run.bind(group.services.workers);
+  vi.spyOn(group.services.workers, 'run').mockImplementation(async (job, input) => {
+    const bytes = Buffer.concat([PIXEL_PICTURE.bytes, Buffer.from(JSON.stringify(input))]);
+    return { ...((await runJob(job, input)) as object), picture: { ...PIXEL_PICTURE, bytes } };
+  });
+  const story = await run(ana, '/simulate raft', /Raft/);
+  await expect.poll(() => world.files.size).toBe(3);
+  await run(ana, '/simulate raft nodes=3', /Raft/);
+  await press(ana, story, story.buttons[1]!, /Trade-off/);
+  expect(world.files.size).toBe(4);
+  const moment = await press(ana, story, 'Key moment ⏭', /Key moment 1/);
+  expect([...world.files.values()].slice(1, 3).map(({ bytes }) => bytes)).toContain(moment.images[0]!.bytes);
+  expect(world.messages.filter(({ text }) => text === IMAGE_NOTE)).toHaveLength(2);
+});
 
 describe.each(platforms)('on %s', (_name, start) => {
   it('welcomes a newcomer privately, and shows the details of a run on request', async () => {

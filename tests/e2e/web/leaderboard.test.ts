@@ -54,4 +54,8 @@ it('draws a week of seven posts as a table whose marks have names, on its page a
   const row = page.getByRole('row', { name: /^Ana shared an answer played (didn’t play ){5}25$/ });
   await row.getByRole('rowheader').waitFor();
   expect(await auditView(page, 'leaderboard-in-chat')).toEqual([]);
+  await page.locator('textarea').fill('/progress me');
+  await page.keyboard.press('Enter');
+  await page.getByRole('rowheader', { name: '1. Estimation (current)' }).waitFor();
+  expect(await auditView(page, 'progress-in-chat')).toEqual([]);
 });

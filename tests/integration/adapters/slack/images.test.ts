@@ -36,7 +36,11 @@ async function postFirstImage() {
       encode: encodeSlackBlocks,
       messageCache: createSlackMessageCache(),
       // This skips the wait for Slack to process an image.
-      files: { getFileId: (image) => uploadSlackFile(api, image), isUploaded: () => false, async evictMissingFiles() {} },
+      files: {
+        getFileId: (image) => uploadSlackFile(api, image),
+        isUploaded: () => false,
+        async evictMissingFiles() {},
+      },
     });
   const outbox = restart();
   const posted = await outbox.post(

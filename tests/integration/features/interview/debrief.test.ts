@@ -88,7 +88,7 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
   await ana.runCommand('/mock end');
   expect(await ana.press('My debrief')).toContain('was accepted.');
   expect(ana.replyText).not.toMatch(/out of 100|Operations|Assessed by/);
-  expect(await ana.runCommand('/progress')).toMatch(/✅➖ .*caching \(current\)/);
+  expect(await ana.runCommand('/progress')).toMatch(/✅➖ \*\*1\. Estimation/);
 });
 
 it('records whether the candidate found the colleague’s bug, also if they review the design afterward', async () => {

@@ -132,7 +132,8 @@ describe('progress', () => {
       inOrder(
         `20% of the ${listUnits().length} units`,
         `➖➖✅➖➖ ${listUnits().length}. ${listUnits().at(-1)!.title}`,
-        'simulation, reading, questions, problem, interview · ✅ done',
+        'simulation, reading, questions, problem, interview',
+        '✅ done',
         'Next: Simulation',
         `${5 * listUnits().length} questions that you were asked`,
       ),

@@ -1,24 +1,16 @@
 import { range } from 'es-toolkit/math';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createSlackRateLimiters } from '../../../../adapters/slack/rate-limiter.ts';
-import { SlackRateLimiter } from '../../../support/slack/rate-limits.ts';
 
-const clock = vi.hoisted(() => ({ now: 0 }));
-vi.mock('node:timers/promises', () => ({
-  async setTimeout(ms: number) {
-    await new Promise(setImmediate);
-    clock.now += ms;
-  },
-}));
-
-it('holds back the uploads that Slack would refuse', async () => {
-  const method = 'files.getUploadURLExternal';
-  const slack = new SlackRateLimiter();
-  const send = vi
-    .spyOn(globalThis, 'fetch')
-    .mockImplementation(async () => new Response('', { status: slack.checkLimit(method, 't4', '', clock.now) ? 429 : 200 }));
+it('holds back a minute’s 101st upload, but no other workspace’s', async () => {
+  const send = vi.spyOn(globalThis, 'fetch').mockImplementation(async () => new Response());
   onTestFinished(() => send.mockRestore());
-  const limiter = createSlackRateLimiters(() => clock.now)('T1');
-  await Promise.all(range(250).map(() => limiter.fetch(`https://slack.com/api/${method}`)));
-  expect(send).toHaveBeenCalledTimes(250);
+  let now = 0;
+  const getLimiter = createSlackRateLimiters(() => now);
+  const upload = (body: string) =>
+    getLimiter(body).fetch('https://slack.com/api/files.getUploadURLExternal', { body });
+  await Promise.all(range(100).map(() => upload('busy')));
+  now = 60_999;
+  await Promise.all([upload('busy'), upload('quiet')]);
+  expect(send.mock.calls.slice(100).map(([, init]) => init?.body)).toEqual(['quiet', 'busy']);
 });
