@@ -199,6 +199,8 @@ async function audit({ group, members, posts }: Cast, simulation: Simulation): P
     text.match(new RegExp(Object.values(NAMES).join('|'), 'g'))?.join() ?? '';
   const winners = [diligent, postsOnly, latecomer].map(({ name }) => name).join();
   check('winners', listNames(/Winners.*/.exec(endings[0]!.text)![0]), winners);
+  // The first board may still show the member who left.
+  await diligent.press(endings[0]!, /^Season leaderboard$/, /Leaderboard.*Chen/is);
   const board = await postsOnly.press(endings[0]!, /^Season leaderboard$/, /Leaderboard.*Chen/is);
   check('the final leaderboard', listNames(board.text), `${winners},${guesser.name}`);
   check('progress after doing everything', /\d+%/.exec((await readProgress(diligent)).text)![0], '100%');

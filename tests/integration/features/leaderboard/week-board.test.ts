@@ -79,6 +79,8 @@ it('shows two neighbors on each side, without hidden or former members', async (
   for (const [index, member] of members.entries()) await answerPost(member, index < 10);
   group.chat.isWorkspaceMember = async ({ id }) => id !== 'NeighborN';
   await members[13]!.run('/settings public=off');
+  // The first reply doesn't wait to hear who has left, but it already leaves out the hidden member.
+  expect(await play(members[12]!, '/leaderboard', 'My rank')).toMatch(/NeighborN\n.*You.*\n.*NeighborQ/);
   const shown = await play(members[12]!, '/leaderboard', 'My rank');
   expect(shown.match(/Neighbor.|You(?=\*)/g)).toEqual([
     'NeighborK',
