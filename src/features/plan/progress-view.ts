@@ -13,7 +13,7 @@ import type { PlanContext } from './services.ts';
 /** The symbols differ in shape and are equally wide, so they form columns at the start of a line. */
 const MARKS = {
   done: { symbol: '✅', label: 'done' },
-  started: { symbol: '🔸', label: 'partly done' },
+  started: { symbol: '🔶', label: 'partly done' },
   open: { symbol: '➖', label: 'not done' },
 };
 

@@ -41,7 +41,7 @@ describe('/progress', () => {
       inOrder('1 of the 2 questions', 'Weak topics:** Clocks (0 of 1).', '1-day streak', 'Review 1 due'),
     );
     expect(ana.reply?.private).toBe(true);
-    expect(ana.replyText.match(/^[✅🔸➖]{5} /gmu)).toHaveLength(listUnits().length);
+    expect(ana.replyText.match(/^[✅🔶➖]{5} /gmu)).toHaveLength(listUnits().length);
     await ana.press('Practice weak spots');
     expect(ana.replyText).toContain('clocks · level 4');
   });
