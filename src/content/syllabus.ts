@@ -10,7 +10,7 @@ import { type SectionRef, sectionSchema } from './section-ref.ts';
 import { readYamlFile } from './yaml.ts';
 
 export const SYLLABUS_FILE = 'content/syllabus.yaml';
-export const QUESTIONS_PER_UNIT = 5;
+const QUESTIONS_PER_UNIT = 5;
 const UNITS_PER_AMAZON_ROUND = 3;
 
 /** A preset that has a story. */
