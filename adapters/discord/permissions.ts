@@ -9,6 +9,7 @@ import {
   PermissionFlagsBits,
   PermissionsBitField,
 } from 'discord.js';
+import { memoize } from 'es-toolkit/function';
 import type { ChannelAccess, ListeningLimit } from '../../src/chat/adapter.ts';
 import type { ChannelRef, ChatUser } from '../../src/chat/index.ts';
 import { type DiscordApi, hasDiscordErrorCode } from './api.ts';
@@ -16,19 +17,25 @@ import type { DiscordApplication } from './application.ts';
 import { type GuildCache, isThreadChannel } from './guilds.ts';
 import { DISCORD_ERROR_CODES } from './limits.ts';
 
+type ChannelReader = Pick<DiscordApi, 'getChannel'>;
+
 const TEXT_CHANNEL_TYPES: readonly ChannelType[] = Constants.GuildTextBasedChannelTypes;
 const CREATE_THREADS_PERMISSION = [PermissionFlagsBits.CreatePublicThreads, 'Create Public Threads'] as const;
 
 /** Implements `Outbox.checkCanPost` for Discord. */
 export async function findReasonCannotPost(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  api: ChannelReader,
   guilds: GuildCache,
   required = getRequiredPostingPermissions(channelRef),
 ): Promise<string | undefined> {
   try {
     const guild = channelRef.isDirect ? undefined : await guilds.get(channelRef.workspaceId);
-    const channel = await api.getChannel(channelRef.thread ?? channelRef.channel);
+    // A thread has its parent's permissions, so both are read in one trip.
+    const [channel, parent] = await Promise.all([
+      api.getChannel(channelRef.thread ?? channelRef.channel),
+      channelRef.thread === undefined ? undefined : api.getChannel(channelRef.channel),
+    ]);
     if (!guild) return undefined;
     if (!('guild_id' in channel) || channel.guild_id !== channelRef.workspaceId)
       return 'That channel belongs to another server.';
@@ -37,7 +44,9 @@ export async function findReasonCannotPost(
       return `The thread “${channel.name}” is locked.`;
     if (guild.botPermissions & PermissionFlagsBits.Administrator) return undefined;
     const permissionSource = (
-      isThreadChannel(channel) && channel.parent_id ? await api.getChannel(channel.parent_id) : channel
+      isThreadChannel(channel) && channel.parent_id
+        ? (parent ?? (await api.getChannel(channel.parent_id)))
+        : channel
     ) as APITextChannel;
     const granted = applyPermissionOverwrites(
       guild.botPermissions,
@@ -63,12 +72,14 @@ const THREAD_PARENT_TYPES: readonly ChannelType[] = [ChannelType.GuildText, Chan
 /** Implements `Outbox.checkCanListen` for Discord, where the bot follows only threads and direct messages. */
 export async function findListeningLimit(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  { getChannel }: ChannelReader,
   guilds: GuildCache,
   intent: DiscordApplication['messageContentIntent'],
 ): Promise<ListeningLimit | undefined> {
   if (channelRef.isDirect) return undefined;
   if (channelRef.isBotAbsent) return { reason: 'I haven’t been added to this server or group chat.' };
+  // The checks share one read. It isn't kept, because a manager tries again right after changing a permission.
+  const api = { getChannel: memoize(getChannel) };
   // Commands are answered through a webhook, which needs no permissions, but messages are answered in the thread.
   const reason =
     (channelRef.thread ? undefined : await findReasonCannotOpenThread(channelRef, api, guilds)) ??
@@ -81,7 +92,7 @@ export async function findListeningLimit(
 
 async function findReasonCannotOpenThread(
   channelRef: ChannelRef,
-  api: DiscordApi,
+  api: ChannelReader,
   guilds: GuildCache,
 ): Promise<string | undefined> {
   const reason = await findReasonCannotPost(channelRef, api, guilds, [CREATE_THREADS_PERMISSION]);
