@@ -270,8 +270,6 @@ type BlockContent =
       readonly options: readonly SelectOption[];
       readonly min?: number;
       readonly max?: number;
-      /** The values that start out ticked where the menu becomes checkboxes. */
-      readonly ticked?: readonly string[];
     }
   /** A footnote, displayed as small gray text below the other blocks. */
   | { readonly kind: 'footnote'; readonly markdown: string }
@@ -290,9 +288,8 @@ export type BlockRole =
   | 'chat-only'
   /** It is removed once the interview has moved on. */
   | 'turn'
-  /** These menus become checkboxes, with which candidates tick their points during an interview and after it. */
+  /** This menu becomes checkboxes, with which a candidate ticks their points during an interview. */
   | 'assessment'
-  | 'reassessment'
   /** This heading starts a debrief, which has a view of its own. */
   | 'debrief'
   /** It says that the interview is over. A thread from version 4.0 can repeat it, and the room shows it once. */
@@ -330,8 +327,6 @@ export interface Button {
   readonly style?: 'primary' | 'danger';
   readonly disabled?: boolean;
   readonly role?: ButtonRole;
-  /** The web app's page for the same thing, such as `/learn/raft`, which a debrief opens instead of pressing. */
-  readonly pagePath?: string;
   /** Set if the message only asks to confirm this button. The web app shows this plain text in a dialog instead. */
   readonly confirmation?: { readonly question: string; readonly consequence: string };
 }

@@ -1,6 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import mock from '../../src/features/interview/commands/index.ts';
-import { formatFactSubject } from '../../src/features/interview/conversation/facts.ts';
 import { getTopic } from '../../src/features/interview/preparation/agenda.ts';
 import {
   confirmEnd,
@@ -87,11 +86,12 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       await pressAfter('interview started', 'End interview');
       await confirmEnd(ana);
       await ana.press(await waitForText('That’s the end of the interview'), 'My debrief');
-      const verified = `✓ Asked about: ${formatFactSubject(first.factId)}`;
+      const verified = 'Verified by Quorum';
       const debrief = await waitForText(verified);
       expect(debrief.private).toBe(true);
       expect(debrief.text).toContain('was rejected');
-      expect(debrief.text).toMatch(new RegExp(`✓[^✗]*${api.points[0]!.term}, ${api.points[1]!.term}`));
+      await ana.press(debrief, 'Details');
+expect((await waitForText('✓ Made')).text).toMatch(new RegExp(`✓[^✗]*${api.points[0]!.term}, ${api.points[1]!.term}`));
       expect((await ben.waitForMessages(() => true)).some((m) => m.text.includes(verified))).toBe(false);
       expect(site.errors).toEqual([]);
     }, 120_000);

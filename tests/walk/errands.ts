@@ -49,7 +49,7 @@ export const ERRANDS: readonly Errand[] = [
     'a behavioral round',
     [1, 1, 0],
     `A /mock start round=behavioral, B Join, A Start, ${STORIES}, B Next story, B Finish`,
-    `${giveFeedback('B')}, A Assess my stories`,
+    `${giveFeedback('B')}, A My debrief`,
   ),
   defineErrand(
     'an Amazon round',

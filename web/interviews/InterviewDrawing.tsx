@@ -1,6 +1,8 @@
+import { useState } from 'react';
 import useSWR from 'swr';
 import type { InterviewRoom } from '../../src/features/interview/api.ts';
 import { isDrawingEmpty } from '../../src/lib/drawing.ts';
+import { Dialog } from '../components/Dialog.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { DrawingComparison } from '../drawing/DrawingComparison.tsx';
 import { LOAD_ONCE } from '../lib/api.ts';
@@ -22,4 +24,28 @@ export function InterviewDrawing({ room }: { readonly room: InterviewRoom }) {
   if (!drawing || isDrawingEmpty(drawing)) return null;
   const author = room.role === 'candidate' ? undefined : room.people[0]?.name;
   return <DrawingComparison drawing={drawing} problemId={room.problemId} author={author} />;
+}
+
+/** Offers that comparison to those who have no debrief. */
+export function CompareDrawingButton({ room }: { readonly room: InterviewRoom }) {
+  const { data: drawing } = useInterviewDrawing(room);
+  const [isOpen, setOpen] = useState(false);
+  if (!drawing || isDrawingEmpty(drawing)) return null;
+  return (
+    <>
+      <button type="button" onClick={() => setOpen(true)}>
+        Compare drawing
+      </button>
+      {isOpen && (
+        <Dialog
+          title="Compare drawing"
+          className="comparison"
+          closesOnBackdrop
+          onClose={() => setOpen(false)}
+        >
+          <InterviewDrawing room={room} />
+        </Dialog>
+      )}
+    </>
+  );
 }

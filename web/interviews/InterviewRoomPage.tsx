@@ -2,7 +2,8 @@ import './room.css';
 import { useEffect, useState } from 'react';
 import useSWR from 'swr';
 import { Redirect, useParams, useSearchParams } from 'wouter';
-import type { InterviewRoom } from '../../src/features/interview/api.ts';
+import type { InterviewRoom, InterviewVenue } from '../../src/features/interview/api.ts';
+import type { DebriefRef } from '../../src/features/interview/api.ts';
 import { useChatStore } from '../chat/store.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { ContinueLink } from '../components/NextTask.tsx';
@@ -12,12 +13,14 @@ import { pollEvery } from '../lib/api.ts';
 import { ApiResponseError, isTransientError } from '../lib/http.ts';
 import { useIsWideScreen } from '../lib/media-query.ts';
 import { Agenda } from './Agenda.tsx';
+import { AskAboutInterview } from './AskAboutInterview.tsx';
 import { FORMAT_NAMES, interviewApi } from './api.ts';
 import { Clock } from './Clock.tsx';
-import { Debrief, nameDebrief } from './Debrief.tsx';
+import { Debrief } from './Debrief.tsx';
 import { CandidateDesignPane, LiveDesignPane } from './DesignPane.tsx';
 import { GuidePane } from './GuidePane.tsx';
-import { InterviewDrawing } from './InterviewDrawing.tsx';
+import { CompareDrawingButton, InterviewDrawing } from './InterviewDrawing.tsx';
+import { NextInterview } from './RoomLink.tsx';
 import { RoomHeader, StoryProgress, VenuePane } from './RoomParts.tsx';
 import type { Seat } from './Transcript.tsx';
 
@@ -52,16 +55,41 @@ function PendingRoom({ error, retry }: { readonly error: unknown; retry(): unkno
   return <PendingPage query={{ error: shown, mutate: retry }} />;
 }
 
-/** A finished interview opens on its debrief. The choice of the transcript is in the address, so a reload keeps it. */
+/** A candidate's finished interview opens on its debrief. The choice of the transcript is in the address, so a reload keeps it. */
 const useWantsTranscript = (): boolean => useSearchParams()[0].get('view') === 'transcript';
 
 function ViewSwitch({ seat }: { readonly seat: Seat }) {
   const [, setParams] = useSearchParams();
   const wantsTranscript = useWantsTranscript();
+  if (seat.role !== 'candidate') return null;
   return (
     <button type="button" onClick={() => setParams(wantsTranscript ? {} : { view: 'transcript' })}>
-      Show {wantsTranscript ? nameDebrief(seat).toLowerCase() : 'transcript'}
+      Show {wantsTranscript ? 'debrief' : 'transcript'}
     </button>
+  );
+}
+
+interface EndBarProps {
+  readonly round: DebriefRef;
+  readonly venue: InterviewVenue;
+  readonly seat: Seat;
+}
+
+function EndBar({ round, venue, seat }: EndBarProps) {
+  const wantsTranscript = useWantsTranscript();
+  const isCandidate = seat.role === 'candidate';
+  return (
+    <footer className="continue-bar toolbar">
+      <ContinueLink isSecondary={isCandidate} />
+      {isCandidate && wantsTranscript && <AskAboutInterview round={round} />}
+      {'channel' in venue && (
+        <NextInterview
+          conversation={venue}
+          interviewId={seat.interviewId}
+          showsThread={!isCandidate || wantsTranscript}
+        />
+      )}
+    </footer>
   );
 }
 
@@ -87,8 +115,8 @@ function DesignRoom({ id }: { readonly id: number }) {
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
 
   const { room, receivedAt } = query.data;
-  const { role, debriefAction, lacksModel } = room;
-  const seat = { interviewId: id, role, status: room.clock.status, debriefAction, lacksModel };
+  const { role, lacksModel } = room;
+  const seat = { interviewId: id, role, status: room.clock.status, lacksModel };
   const isOver = seat.status === 'over';
   const hasGuide = room.role !== 'candidate' && room.role !== 'onlooker';
   const panes = [
@@ -126,11 +154,12 @@ function DesignRoom({ id }: { readonly id: number }) {
         details={[FORMAT_NAMES[room.format], room.levelName, ...people].join(' · ')}
       >
         {isOver ? <ViewSwitch seat={seat} /> : <Agenda room={room} refresh={() => query.mutate()} />}
+        {isOver && role !== 'candidate' && <CompareDrawingButton room={room} />}
         <Clock clock={room.clock} receivedAt={receivedAt} />
       </RoomHeader>
       {query.error && <ErrorMessage error={query.error} />}
-      {isOver && !wantsTranscript ? (
-        <Debrief venue={room.venue} roomRef={{ interviewId: id }} seat={seat}>
+      {isOver && role === 'candidate' && !wantsTranscript ? (
+        <Debrief round={{ interviewId: id }}>
           <InterviewDrawing room={room} />
         </Debrief>
       ) : isWide ? (
@@ -144,11 +173,7 @@ function DesignRoom({ id }: { readonly id: number }) {
       ) : (
         <Tabs label="Interview room" tabs={panes} selectedId={tab} onSelect={setTab} />
       )}
-      {isOver && role !== 'onlooker' && (
-        <footer className="continue-bar">
-          <ContinueLink />
-        </footer>
-      )}
+      {isOver && role !== 'onlooker' && <EndBar round={{ interviewId: id }} venue={room.venue} seat={seat} />}
     </div>
   );
 }
@@ -177,16 +202,16 @@ function BehavioralRoom({ id }: { readonly id: number }) {
     [mutate],
   );
   if (!query.data) return <PendingRoom error={query.error} retry={() => query.mutate()} />;
-  const { venue, title, timeText, interviewId, role, debriefAction, lacksModel, ...progress } = query.data;
-  const seat: Seat = { role, debriefAction, lacksModel, status: progress.isOver ? 'over' : 'running' };
+  const { venue, title, timeText, interviewId, role, lacksModel, ...progress } = query.data;
+  const seat: Seat = { role, lacksModel, status: progress.isOver ? 'over' : 'running' };
   if (interviewId !== undefined) return <Redirect href={`/interviews/${interviewId}`} replace />;
   return (
     <div className="interview-room behavioral">
       <RoomHeader title={title} details={progress.isOver ? 'Ended' : timeText}>
         {progress.isOver ? <ViewSwitch seat={seat} /> : <StoryProgress {...progress} />}
       </RoomHeader>
-      {progress.isOver && !wantsTranscript ? (
-        <Debrief venue={venue} roomRef={{ roundId: id }} seat={seat} />
+      {progress.isOver && role === 'candidate' && !wantsTranscript ? (
+        <Debrief round={{ roundId: id }} />
       ) : (
         <div className="room-panes">
           <section aria-label="Conversation">
@@ -194,11 +219,7 @@ function BehavioralRoom({ id }: { readonly id: number }) {
           </section>
         </div>
       )}
-      {progress.isOver && (
-        <footer className="continue-bar">
-          <ContinueLink />
-        </footer>
-      )}
+      {progress.isOver && <EndBar round={{ roundId: id }} venue={venue} seat={seat} />}
     </div>
   );
 }

@@ -11,8 +11,7 @@ import { RichText } from '../components/RichText.tsx';
 
 interface Checklist {
   readonly menu: BlockOf<'select'>;
-  /** Without this row, the menu's last option stands for none. */
-  readonly noneRow?: BlockOf<'buttons'>;
+  readonly noneRow: BlockOf<'buttons'>;
   /** It is absent if the menu is only being repeated, as after a pause. */
   readonly list?: BlockOf<'text'>;
 }
@@ -23,14 +22,12 @@ const isNumberedList = (node: RichTextNode): node is RichTextElement =>
 const listNumberedItems = (list: Checklist['list']): RichTextElement[] =>
   list?.words.find(isNumberedList)?.has?.filter((item) => typeof item === 'object') ?? [];
 
-const listPoints = ({ menu, noneRow }: Checklist) => (noneRow ? menu.options : menu.options.slice(0, -1));
-
 export function findChecklist({ blocks }: WebChatMessage): Checklist | undefined {
-  const index = blocks.findIndex(({ role }) => role === 'assessment' || role === 'reassessment');
+  const index = blocks.findIndex(({ role }) => role === 'assessment');
   const [list, menu, next] = [blocks[index - 1], blocks[index], blocks[index + 1]];
-  if (menu?.kind !== 'select') return undefined;
-  const checklist = { menu, noneRow: next?.kind === 'buttons' ? next : undefined };
-  return list?.kind === 'text' && listNumberedItems(list).length === listPoints(checklist).length
+  if (menu?.kind !== 'select' || next?.kind !== 'buttons') return undefined;
+  const checklist = { menu, noneRow: next };
+  return list?.kind === 'text' && listNumberedItems(list).length === menu.options.length
     ? { ...checklist, list }
     : checklist;
 }
@@ -45,27 +42,18 @@ export function renderChecklistBlock(block: WebMessageBlock, message: WebChatMes
 
 function PointChecklist({ menu, noneRow, list, message }: Checklist & { readonly message: WebChatMessage }) {
   const actions = use(MessageActionsContext);
-  const items = listNumberedItems(list).map(splitMark);
-  const [values, setValues] = useState(
-    menu.ticked ?? menu.options.flatMap(({ value }, i) => (items[i]?.isMade ? value : [])),
-  );
-  function save() {
-    if (values.length > 0) return actions?.activate(message, menu.action, values);
-    const noneButton = noneRow?.buttons[0];
-    if (noneButton) return actions?.activate(message, noneButton.action);
-    return actions?.activate(
-      message,
-      menu.action,
-      menu.options.slice(-1).map(({ value }) => value),
-    );
-  }
-  const saveLabel = menu.role === 'assessment' ? 'Continue' : 'Save';
+  const items = listNumberedItems(list);
+  const [values, setValues] = useState<string[]>([]);
+  const save = () =>
+    values.length > 0
+      ? actions?.activate(message, menu.action, values)
+      : actions?.activate(message, noneRow.buttons[0]?.action ?? menu.action);
   return (
     <fieldset className="points" aria-label={menu.placeholder}>
       <div className="prose">
         <RichText nodes={list?.words.filter((node) => !isNumberedList(node)) ?? []} />
       </div>
-      {listPoints({ menu, noneRow }).map(({ value, label }, i) => (
+      {menu.options.map(({ value, label }, i) => (
         <label key={value}>
           <input
             type="checkbox"
@@ -75,19 +63,13 @@ function PointChecklist({ menu, noneRow, list, message }: Checklist & { readonly
             }
           />
           <span className="prose">
-            <RichText nodes={items[i]?.words ?? [label]} />
+            <RichText nodes={items[i]?.has ?? [label]} />
           </span>
         </label>
       ))}
       <ActionButton className={values.length > 0 ? 'primary' : undefined} onActivate={save}>
-        {values.length > 0 ? saveLabel : 'None of these'}
+        {values.length > 0 ? 'Continue' : 'None of these'}
       </ActionButton>
     </fieldset>
   );
-}
-
-/** After the interview, a point starts with the mark that it got, which its checkbox shows instead. */
-function splitMark({ has: [first = '', ...rest] = [] }: RichTextElement) {
-  if (typeof first !== 'string') return { isMade: false, words: [first, ...rest] };
-  return { isMade: first.startsWith('✓'), words: [first.replace(/^[✓✗] /, ''), ...rest] };
 }

@@ -68,7 +68,7 @@ export function VenuePane({ venue, seat }: VenuePaneProps) {
       <p className="hint">
         {seat.status !== 'over'
           ? 'Keep talking there. This room follows the interview as it goes.'
-          : `The interview is over.${seat.role === 'candidate' ? ' Your debrief is there too.' : ''}`}
+          : 'The interview is over.'}
       </p>
       {venue.url && (
         <a className="button" href={venue.url} target="_blank" rel="noreferrer">

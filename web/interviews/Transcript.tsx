@@ -19,7 +19,7 @@ import { findChecklist, renderChecklistBlock } from './PointChecklist.tsx';
 import { SetupTip } from './SetupTip.tsx';
 
 /** The user's place in a room. */
-export interface Seat extends Pick<InterviewRoom, 'role' | 'debriefAction' | 'lacksModel'> {
+export interface Seat extends Pick<InterviewRoom, 'role' | 'lacksModel'> {
   /** A behavioral round has none. */
   readonly interviewId?: number;
   readonly status: InterviewClock['status'];
@@ -32,7 +32,7 @@ export const Transcript = memo(function Transcript({
   ...seat
 }: Required<ConversationRef> & Seat) {
   const isWide = useIsWideScreen();
-  const { role, status, debriefAction, lacksModel } = seat;
+  const { role, status, lacksModel } = seat;
   const isOver = status === 'over';
   const isAnswering = role === 'candidate' && !isOver;
   return (
@@ -45,7 +45,9 @@ export const Transcript = memo(function Transcript({
         isTranscript
         acceptsDrawings={isAnswering && seat.interviewId !== undefined}
         isUrgent={hasControls}
-        filterMessages={(messages) => listTranscript(messages, { thread, debriefAction, isOver })}
+        filterMessages={(messages) =>
+          listTranscript(messages, { thread, isInterviewer: role === 'interviewer', isOver })
+        }
         renderControls={(messages) =>
           !isOver && <Controls {...seat} message={messages.findLast(hasControls)} />
         }

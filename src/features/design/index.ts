@@ -36,6 +36,7 @@ export {
   buildCounterexampleBlocks,
   buildJudgeText,
   buildVerdictBlocks,
+  encodeCounterexample,
   offerCounterexample,
 } from './judge/verdicts.ts';
 export { breakLinks } from './own-problems/escape.ts';

@@ -15,7 +15,7 @@ export type InterviewIdArgs = z.output<typeof interviewArgs>;
 
 /** `position` is the question that the button leaves. See `getPosition`. Buttons from earlier versions have none. */
 const nextArgs = interviewArgs.extend({ position: z.string().optional() });
-/** A select supplies the positions of the ticked points, and a button none. */
+/** A select supplies the ticked points, and a button none. */
 const assessArgs = interviewArgs.extend({ topic: z.string(), tag: uniquenessTagArg });
 
 const dismissArgs = interviewArgs.extend({
@@ -82,6 +82,9 @@ const ownActions = defineActions('mock', {
   quit: interviewArgs,
   /** Shows the debrief. A select supplies the interview as its value instead. */
   card: interviewArgs.partial(),
+  /** `details` shows what the debrief's first message leaves out, and `ask-about` asks the language model about it. */
+  details: interviewArgs,
+  'ask-about': interviewArgs,
   reference: interviewArgs,
   /** A select supplies the topic as its value instead. */
   review: interviewArgs.extend({ topic: z.string().optional(), tag: uniquenessTagArg }),

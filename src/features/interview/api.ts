@@ -4,6 +4,8 @@ import type { Verdict } from '@quorum/judge/verdict';
 import type { ColorTheme } from '../../infra/render/palette.ts';
 import type { Drawing } from '../../lib/drawing.ts';
 
+export type * from './debrief/api.ts';
+
 /** 3 is SDE II, 4 is Senior SDE and 5 is Principal. */
 type ProblemLevel = 3 | 4 | 5;
 
@@ -138,8 +140,6 @@ export interface InterviewRoom {
   readonly section: string;
   readonly checklist: readonly ChecklistItem[];
   readonly clock: InterviewClock;
-  /** The action of the button that opens the debrief. Partners who swap roles have two such buttons in one thread. */
-  readonly debriefAction: string;
   /** Whether a language model would lead this, if the operator had set one up. */
   readonly lacksModel: boolean;
   readonly draft: DesignDraft;
@@ -160,7 +160,7 @@ export interface InterviewRoom {
   readonly submission?: RoomSubmission;
 }
 
-export interface BehavioralRoom extends Pick<InterviewRoom, 'role' | 'debriefAction' | 'lacksModel'> {
+export interface BehavioralRoom extends Pick<InterviewRoom, 'role' | 'lacksModel'> {
   readonly title: string;
   /** Says how much time the stories have left. */
   readonly timeText: string;
@@ -229,8 +229,6 @@ export interface SheetPage {
 type NoInput = Record<string, never>;
 type InterviewInput = { readonly interviewId: number };
 
-export type RoomRef = InterviewInput | { readonly roundId: number };
-
 export type InterviewApi = {
   'mock/problems': { input: NoInput; output: { readonly problems: readonly ProblemSummary[] } };
   /** `problem` is an id, an alias or a title. */
@@ -284,8 +282,6 @@ export type InterviewApi = {
   /** Returns the candidate's drawing, live or as it was at the end. It is empty if they drew nothing. */
   'mock/drawing': { input: InterviewInput; output: { readonly drawing: Drawing } };
   'mock/behavioral-room': { input: { readonly roundId: number }; output: BehavioralRoom };
-  /** Posts the debrief's button in a thread that lacks it, as when the interview expired or was ended from elsewhere. */
-  'mock/offer-debrief': { input: RoomRef; output: NoInput };
   /** Tells whether the operator has installed the speech model. */
   'mock/speech': { input: NoInput; output: { readonly isAvailable: boolean } };
   /**

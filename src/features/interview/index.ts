@@ -10,7 +10,7 @@
  *    - Otherwise, Quorum leads from `conversation/` and `reading/`, or a model from `interviewer/`. `views/` shows those.
  *    - `drawing/` takes a picture, and `design/` takes a written design to the judge.
  * 4. `credit/` records who took part, and decides once, in `conclude.ts`, for whom a round counts.
- * 5. `feedback/` collects the interviewers' verdicts for the private `debrief/`.
+ * 5. `feedback/` collects the interviewers' verdicts for the private `debrief/`, whose `load.ts` builds it as data.
  *
  * `behavioral/` is the Leadership Principles round, which has its own state machine, and `amazon/` joins one to a design.
  * `commands/` is the chat interface, and its `endpoints/` serve MCP and the web app, as `api.ts` declares. `access.ts`

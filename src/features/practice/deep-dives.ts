@@ -80,6 +80,9 @@ export function buildDeepDiveQuestion(instanceId: string): Question | undefined 
   };
 }
 
+export const formatDeepDiveCardId = (problemId: string, deepDiveId: string): string =>
+  `dive/${problemId}/${deepDiveId}`;
+
 /**
  * Logs how a deep dive was assessed in an interview or a sketch, and makes a missed one due for review at once. It joins the
  * caller's transaction. It does nothing if the same key and deep dive were recorded before, or the learner was erased.
@@ -103,7 +106,7 @@ export async function recordDeepDiveResult(
   if (!learner) return;
   const at = services.now();
   const model = await learning.loadMemoryModel(learnerId, at);
-  const question = `dive/${problemId}/${deepDiveId}`;
+  const question = formatDeepDiveCardId(problemId, deepDiveId);
   const grade = isRecalled ? 3 : 1;
   await store.answers.record(
     {

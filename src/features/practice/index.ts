@@ -20,6 +20,7 @@ export { formatAnkiExport } from './anki.ts';
 export { findDuePuzzle, toBugCardId } from './bug-cards.ts';
 export { buildDailyReviewBlocks } from './daily-review.ts';
 export {
+  formatDeepDiveCardId,
   isDeepDiveRecalled,
   recordDeepDiveResult,
 } from './deep-dives.ts';
@@ -28,6 +29,7 @@ export { offerFix } from './fix.ts';
 export { buildAnswerFormById, buildAnswerSelectOptions, parseAnswerForm } from './forms.ts';
 export { scheduleCardOnceMissed } from './fsrs/index.ts';
 export { countDaysUntil } from './fsrs/learner-models.ts';
+export { findInterviewQuestion } from './interview-questions.ts';
 export { type AnsweredQuizItem, createLearningService, type LearningService } from './learning.ts';
 export {
   DAILY_REVIEW_LIMITS,

@@ -49,6 +49,8 @@ export type ModelTurnResult =
 
 export interface InterviewerModel {
   readonly name: string;
+  /** Where requests go, in words that can follow “sent to”. */
+  readonly destination: string;
   /** Tells a candidate where their transcript goes. Show it before they write anything. */
   readonly notice: string;
   /** Says the same of a design that is described outside an interview. */
@@ -122,6 +124,7 @@ export function createInterviewerModel(
 
   return {
     name: modelName,
+    destination: describeHost(url),
     notice: `A language model (${modelName}) conducts this interview, so everything that you enter in it is sent to ${describeHost(url)}.`,
     translationNotice: `A language model (${modelName}) writes it down, so your words, the problem and any design that you are changing are sent to ${describeHost(url)}.`,
     async takeTurn(turn) {

@@ -164,6 +164,9 @@ describe('after the upgrade', () => {
     await pressAndWait(user, 'mock:transcript:2');
     expect(await readAll(user)).toContain('Debrief:');
     expect(await readAll(user)).not.toMatch(/NaN|undefined/);
+    expect(await user.call('mock/debrief', { interviewId: 2 })).toMatchObject({
+      rows: expect.arrayContaining([expect.objectContaining({ title: 'Requirements' })]),
+    });
     expect(await user.call('mock/room', { interviewId: 2 })).toMatchObject({
       draft: { text: 'An unfinished design' },
     });

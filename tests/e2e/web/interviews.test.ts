@@ -389,7 +389,7 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   await getDiagramNode(page, 'Never charge twice').waitFor();
 
   // The debrief opens without a press, and only once.
-  const made = getDebrief(page).getByText(`✓ Made: ${getTopic(problem, 'api').points[0]!.term}`);
+  const made = getDebrief(page).getByText(`✓ ${getTopic(problem, 'api').points[0]!.term}`);
   await made.waitFor();
   await page.reload();
   await made.waitFor();
@@ -398,16 +398,17 @@ it('goes from a problem to a solo interview, its debrief and a review of what wa
   expect(await auditView(page, 'solo-room-debrief')).toEqual([]);
   await getButton(page, 'Show transcript').click();
   await waitForText(page, 'A retry gets the stored result.');
-  expect(await page.getByRole('log').textContent()).not.toMatch(/<!--|✓ Made|\/mock/);
+  expect(await page.getByRole('log').textContent()).not.toMatch(/<!--|Practice next|\/mock/);
   await getButton(page, 'Show debrief').click();
-  await getDebrief(page).getByRole('combobox').selectOption('api');
-  await getButton(page, 'Submit').click();
-  expect(await page.getByRole('checkbox').first().isChecked()).toBe(true);
-  await getButton(page, 'Save').click();
+  await made.click();
+  await waitForText(page, 'A retry gets the stored result.');
+  await page.getByRole('checkbox').first().uncheck();
+  await made.waitFor({ state: 'detached' });
   await getButton(page, 'Optional quiz').click();
-  await getButton(page, 'A').click();
-  await getButton(page, 'Back to the debrief').click();
-  await getButton(page, 'Open the problem').click();
+  await page.getByRole('button', { name: /^A\. / }).click();
+  await waitForText(page, /Correct\.|Not quite\./);
+  await getButton(page, 'Close').click();
+  await page.getByRole('link', { name: 'Open the problem' }).click();
   await page.waitForURL(`**/problems/${PROBLEM_ID}`);
 
   await page.goto('/quiz?mode=review');
@@ -500,20 +501,21 @@ it('shows the design live in a pair interview, and the guide only to the intervi
   await getButton(interviewer, 'End').click();
   await getButton(interviewer, 'End interview').click();
   await getButton(interviewer, 'Give feedback').first().waitFor();
-  await waitForText(candidate, '✓ Made');
+  for (const { term } of points.slice(0, 2)) await waitForText(candidate, `✓ ${term}`);
   expect(await getButton(candidate, 'Give feedback').count()).toBe(0);
-  const made = /✓ Made: .*/.exec(await getDebrief(candidate).innerText())?.[0];
-  for (const { term } of points.slice(0, 2)) expect(made).toContain(term);
   expect(await auditView(interviewer, 'pair-wrap-up')).toEqual([]);
   await getButton(interviewer, 'Give feedback').click();
   await interviewer.getByRole('radio', { name: 'Hire', exact: true }).check();
   await interviewer.getByLabel('What worked').fill('Clear keys.');
   await getButton(interviewer, 'Send').click();
   await getDebrief(candidate).getByText('Clear keys.').waitFor();
-  expect(await interviewer.getByText('✓ Made').count()).toBe(0);
+  expect(await interviewer.getByText('Practice next').count()).toBe(0);
   await getButton(candidate, 'Show transcript').click();
   await candidate.getByRole('log').waitFor();
   expect(await candidate.getByText('That’s the end of the interview.').count()).toBe(1);
+  await getButton(candidate, 'Show debrief').click();
+  await getButton(candidate, 'Practice now').click();
+  await candidate.locator('.quiz-page').getByText(question).waitFor();
   for (const page of [candidate, interviewer]) await page.context().close();
 }, 240_000);
 
@@ -554,15 +556,15 @@ it('takes a story in one press for each answer, asks in a dialog before ending, 
   await getButton(page, 'End round').click();
   await page.getByRole('dialog').getByRole('button', { name: 'End now' }).click();
   const checkboxes = getDebrief(page).getByRole('checkbox');
-  await checkboxes.first().check();
+  for (const index of [0, 1, 2, 3]) await checkboxes.nth(index).check();
   expect(await checkboxes.count()).toBe(8);
   expect(await auditView(page, 'behavioral-debrief')).toEqual([]);
-  await getButton(page, 'Save').click();
-  await waitForText(page, 'this story still needs');
+  await waitForText(page, 'It still needs this');
 
   await page.goto('/interviews');
   await page.getByRole('link', { name: 'Debrief' }).click();
-  expect(await checkboxes.first().isChecked()).toBe(true);
+  await checkboxes.first().waitFor();
+  expect(await getDebrief(page).getByRole('checkbox', { checked: true }).count()).toBe(4);
   expect(await page.getByText('The scope that your level calls for').count()).toBe(1);
   await page.context().close();
 }, 120_000);

@@ -99,9 +99,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await play(ana, 'Done', 'More', 'Doesn’t apply', 'None of these', 'More', 'Design brief');
     await ana.fill('Write it down');
     await play(ana, 'End interview', 'End now', 'My debrief');
-    await ana.choose('Compare an answer with a strong one', /./);
+    await ana.choose('Review an answer', /./);
     await ana.press('None of these');
-    await ana.press(ana.controls.find(({ action }) => action.startsWith('mock:quiz'))!);
+    await play(ana, 'Details', 'Optional quiz');
     await ana.run('/mock history');
   },
   async 'a panel'(group, ana, ben) {
@@ -119,7 +119,7 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.fill('Answer', writtenAnswer);
     await ana.run('/mock end');
     await ben.fill('Give feedback', { feedback: PRIVATE_MARKER });
-    await ana.press('Assess my stories');
+    await play(ana, 'My debrief', 'Assess my story');
     await ana.choose('Choose all that your story shows', /./);
     await ana.run('/mock history');
   },

@@ -1,11 +1,10 @@
 /** The endpoints of the web app's problem page. They share their logic with `/design submit`. */
 
 import { MAX_DESIGN_LENGTH } from '@quorum/judge/notation';
-import { TEST_NAMES, type Verdict } from '@quorum/judge/verdict';
+import { TEST_NAMES } from '@quorum/judge/verdict';
 import * as z from 'zod';
 import { allowAll } from '../../../bot/command.ts';
 import { defineEndpoints } from '../../../bot/endpoints.ts';
-import { encodeImage } from '../../../infra/render/index.ts';
 import type { DesignSubmission, JudgeApi, SubmissionDetails } from '../api.ts';
 import { getShownVerdict, MAX_DISPUTE_NOTE_LENGTH } from '../browser.ts';
 import { stressJob } from '../jobs.ts';
@@ -26,7 +25,7 @@ import {
   submitDesign,
 } from '../judge/submissions.ts';
 import { toJobInput } from '../judge/targets.ts';
-import { renderCounterexample } from '../judge/verdicts.ts';
+import { encodeCounterexample } from '../judge/verdicts.ts';
 import type { DesignContext, DesignServices } from '../services.ts';
 
 export const targetSchema = z.object({ problem: z.string().max(200), followUp: z.int().min(0) });
@@ -134,9 +133,4 @@ export async function describeSubmission(
     status: await loadProblemStatus(submission, context),
     diagram: await encodeCounterexample(getShownVerdict(submission), context),
   };
-}
-
-async function encodeCounterexample(verdict: Verdict, context: DesignContext) {
-  const image = await renderCounterexample(verdict, context);
-  return image && { ...encodeImage(image.picture), alt: image.alt };
 }

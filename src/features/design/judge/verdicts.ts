@@ -7,6 +7,7 @@ import { createTimeoutVerdict, type Verdict } from '@quorum/judge/verdict';
 import { footnote, heading, type MessageBlock, type Platform, text } from '../../../chat/index.ts';
 import { offerPlayable } from '../../../chat/request-context.ts';
 import type { ImageWithAltText } from '../../../infra/render/index.ts';
+import { encodeImage } from '../../../infra/render/index.ts';
 import { buildSequenceView } from '../../../infra/render/judge/sequence.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
 import type { JobProgressListener } from '../../../infra/workers/job.ts';
@@ -68,7 +69,7 @@ export async function fitRejectedDesign(
 }
 
 /** Draws the counterexample in the theme of the current request. Only a race has a diagram. */
-export async function renderCounterexample(
+async function renderCounterexample(
   verdict: Verdict,
   { workers }: WorkerServices,
   { isAbridged = false } = {},
@@ -86,6 +87,12 @@ export async function buildCounterexampleBlocks(
   if (!diagram) return [];
   const { bytes, mime } = diagram.picture;
   return [{ kind: 'image', name: 'counterexample.png', bytes, mime, alt: diagram.alt }];
+}
+
+/** Returns the same diagram for the browser, as a data URL with its size in pixels. */
+export async function encodeCounterexample(verdict: Verdict, context: WorkerServices) {
+  const image = await renderCounterexample(verdict, context);
+  return image && { ...encodeImage(image.picture), alt: image.alt };
 }
 
 /** Lets an assistant play the verdict's steps, if it has any. Call it only for a reply that shows the verdict. */

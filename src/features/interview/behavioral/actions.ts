@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { defineActions, integerArg } from '../../../bot/action-id.ts';
+import { defineActions, integerArg, uniquenessTagArg } from '../../../bot/action-id.ts';
 import { INTERVIEW_LEVELS } from '../../../content/problems/index.ts';
 import { ROUND_CONTROLS } from './state-machine.ts';
 
@@ -29,12 +29,14 @@ export const behavioralActionSchemas = {
   'star-refresh': roundArgs.extend({ view: z.literal('full').optional() }),
   'star-steer': moveArgs,
   'star-feedback': roundArgs,
-  /** Opens a model's feedback on story `page`, or else its checklist. A select supplies the round as its value. */
+  /** Opens the debrief or, with a `view` or a later `page`, that story. A select supplies the round, or else the row. */
   'star-summary': roundArgs
     .partial()
     .extend({ page: integerArg.default(0), view: z.enum(['checklist']).optional() }),
   /** The select's values are the ids of the criteria that the story meets. */
-  'star-assess': roundArgs.extend({ page: integerArg.default(0) }),
+  'star-assess': roundArgs.extend({ page: integerArg.default(0), tag: uniquenessTagArg }),
+  /** Asks the language model about the round. */
+  'star-ask': roundArgs,
 };
 
 export const behavioralActions = defineActions('mock', behavioralActionSchemas);

@@ -19,7 +19,6 @@ import {
   text,
 } from '../../../chat/index.ts';
 import { INTERVIEW_LEVELS, LEADERSHIP_PRINCIPLES } from '../../../content/problems/index.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
 import { countDaysBetween } from '../../../lib/time/index.ts';
 import { confirmJoin, createCardThread } from '../card/invitation.ts';
 import { syncCard } from '../card/live-card.ts';
@@ -31,16 +30,17 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
+import { assessFromDebrief, createAskHandler, showStoryDebrief } from '../commands/debrief.ts';
 import { recordPresence } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
 import { loadWholeRound } from '../credit/round.ts';
+import { formatStoryRowId } from '../debrief/rows.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../feedback/announce.ts';
 import { createGuideReply } from '../guide/guide.ts';
 import { getTargetLevel } from '../preparation/level.ts';
 import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import {
-  createRoundNotFoundError,
   getRoundRole,
   joinRoundPolicy,
   loadRound,
@@ -51,8 +51,7 @@ import {
   storyFeedbackPolicy,
 } from './access.ts';
 import { behavioralActions } from './actions.ts';
-import { formatStoryCoverage, listPastRounds } from './history.ts';
-import { findModel, requestFeedback } from './model.ts';
+import { listPastRounds } from './history.ts';
 import { moveRoundToPrivate } from './private-place.ts';
 import { type Principle, searchPrinciples, toPrincipleSlug } from './question-bank.ts';
 import {
@@ -61,16 +60,8 @@ import {
   formatBehavioralRoomId,
   formatThreadSubject,
   isRoundOver,
-  listToldStories,
   nameRound,
 } from './round.ts';
-import {
-  buildFeedbackBlocks,
-  buildPageLinks,
-  buildSelfAssessmentBlocks,
-  formatSelfAssessment,
-  recordSelfAssessment,
-} from './self-assessment.ts';
 import { describeEnd, formatCurrentPrompt } from './state-machine.ts';
 import { closeRound } from './timekeeper.ts';
 import { askToEndRound, leaveRound, playRoundMove } from './turn.ts';
@@ -327,50 +318,14 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
       );
     },
   },
-  'star-summary': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run(interaction, context) {
-      const { page, view } = interaction.args;
-      // The room finds the first page by this role, and overwrites it on the next visit.
-      const reply: typeof privateReply = (...blocks) =>
-        privateReply(
-          ...blocks.map((block, i) =>
-            i === 0 && page === 0 && !view ? { ...block, role: 'debrief' as const } : block,
-          ),
-        );
-      const round = await loadRound(interaction, context);
-      const assessed = !view && (await requestFeedback(round, page, context));
-      if (assessed === 'over-budget')
-        return reply(
-          text(`*${USAGE_LIMIT_TEXT}, so assess the story yourself.*`),
-          ...buildSelfAssessmentBlocks(round, page),
-        );
-      const feedback = assessed && buildFeedbackBlocks(assessed, page);
-      if (feedback) return reply(...feedback);
-      const hasFailed = !view && findModel(round, context) && listToldStories(round.state)[page];
-      const notice = text(
-        '*The language model gave no feedback. Assess the story yourself, or try again later.*',
-      );
-      return reply(...(hasFailed ? [notice] : []), ...buildSelfAssessmentBlocks(round, page));
-    },
-  },
+  'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
   'star-assess': {
     policy: selfAssessmentPolicy,
-    ackMode: 'private',
-    async run({ args: { roundId, page }, selectedValues }, context) {
-      const updated = await context.store.behavioralRounds.update(roundId, ({ state }) => ({
-        state: recordSelfAssessment(state, page, selectedValues),
-      }));
-      if (!updated) throw createRoundNotFoundError();
-      const { round } = updated;
-      return privateReply(
-        text(formatSelfAssessment(getElementOrThrow(listToldStories(round.state), page))),
-        text(formatStoryCoverage(await listPastRounds(context))),
-        ...buildPageLinks(round, page),
-      );
-    },
+    ackMode: 'update',
+    run: ({ args: { roundId, page }, selectedValues }, context) =>
+      assessFromDebrief({ roundId }, formatStoryRowId(page), selectedValues, context),
   },
+  'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
 };
 
 /** A guide falls behind when someone else moves the round on, and a press then only brings it up to date. */

@@ -27,7 +27,7 @@ export const listPastRounds = ({ store, learner }: InterviewContext): Promise<Be
   store.behavioralRounds.listByLearner(learner.id, MAX_REMEMBERED_ROUNDS);
 
 /** Groups the principles by the status of the candidate's best story for each, as Markdown. */
-export function formatStoryCoverage(rounds: readonly BehavioralRound[]): string {
+function formatStoryCoverage(rounds: readonly BehavioralRound[]): string {
   const states = rounds.map(({ state }) => state);
   const lines = STATUS_LABELS.flatMap(([status, label]) => {
     const names = getPrinciples()

@@ -221,15 +221,14 @@ export const createStoryFeedbackButton = (roundId: number): Button => ({
 
 /** @param reader The role of a private reply's reader, who gets only their own button. */
 export function buildEndBlocks(
-  { id: roundId, state, partner }: BehavioralRound,
+  { id: roundId, partner }: BehavioralRound,
   reader?: BehavioralRoundRole,
 ): MessageBlock[] {
   if (reader === 'partner') return [buttons(createStoryFeedbackButton(roundId), createContinueButton())];
-  const label = state.modelNotice && !partner ? 'See my feedback' : 'Assess my stories';
   return [
-    footnote('Only the candidate can see the assessment, now or in their interview history.'),
+    footnote('Only the candidate can see the debrief, now or in their interview history.'),
     buttons(
-      { action: behavioralActions['star-summary'].id({ roundId }), label, role: 'chat-only' },
+      { action: behavioralActions['star-summary'].id({ roundId }), label: 'My debrief', role: 'chat-only' },
       ...(partner && !reader
         ? [{ ...createStoryFeedbackButton(roundId), role: 'interviewer-only' as const }]
         : []),

@@ -1,110 +1,160 @@
-/** Shows a finished interview to its candidate, and exports its transcript. */
+/** Handles the buttons of a debrief in chat. */
 
-import { stripMarkdown } from '@quorum/util';
-import { type ActionInteraction, UserError } from '../../../bot/command.ts';
+import { type ActionHandler, type ActionInteraction, getFormFieldValue } from '../../../bot/command.ts';
+import { buildBrowserBlocks } from '../../../bot/links.ts';
 import { recordFeedbackRating } from '../../../bot/rating.ts';
-import { footnote, formatUtcDateTime, privateReply, type Reply, toPlainText } from '../../../chat/index.ts';
-import { findTopic } from '../../../content/problems/index.ts';
-import { USAGE_LIMIT_TEXT } from '../../../infra/llm/token-budget.ts';
-import { describeDrawing } from '../../../lib/drawing.ts';
-import { assertNotInterviewedOn } from '../../design/index.ts';
+import { escapeDisplayName } from '../../../chat/display-names.ts';
+import { buttons, footnote, privateReply, type Reply, text } from '../../../chat/index.ts';
+import { findInterviewProblem } from '../../../content/problems/index.ts';
+import { formatBlockquote } from '../../practice/index.ts';
+import { loadFinishedInterview } from '../access.ts';
+import { type InterviewIdArgs, type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import type { DebriefRef } from '../debrief/api.ts';
+import { loadRow, saveOwnTicks } from '../debrief/assess.ts';
+import { loadDebrief } from '../debrief/load.ts';
 import {
-  getDebriefInterviewId,
-  loadFinishedInterview,
-  loadInterview,
-  requireInterviewProblem,
-} from '../access.ts';
-import type { InterviewIdArgs, MockInterviewActionArgs } from '../actions.ts';
-import { requestStoryFeedback } from '../amazon/debrief.ts';
-import { listAskedTopics } from '../debrief/results.ts';
+  askAboutInterview,
+  formatAskNotice,
+  MAX_QUESTION_LENGTH,
+  requestModelReview,
+} from '../debrief/model.ts';
+import { formatStoryRowId } from '../debrief/rows.ts';
+import { exportTranscript } from '../debrief/transcript.ts';
 import {
   buildDebriefBlocks,
-  buildDesignReviewQuestion,
-  buildPointReview,
-  buildResultBlocks,
-  buildTopicReview,
+  buildDetailBlocks,
+  buildRowBlocks,
+  createAskButton,
+  toButton,
 } from '../debrief/view.ts';
-import { buildReviewTrace } from '../design/review.ts';
-import { loadInterviewDrawing } from '../drawing/load.ts';
-import { listFeedbackEntries } from '../feedback/view.ts';
-import { computeModelReview } from '../interviewer/reply.ts';
-import { getModelReview, isInterviewOver } from '../running/interview.ts';
-import { listPointResults } from '../running/ticks.ts';
-import { saveMove, saveSlowUpdate } from '../running/turn.ts';
-import type { InterviewContext } from '../services.ts';
-import { getInterviewTitle, loadInterviewDisplayNames } from '../views/display-names.ts';
-import { buildComparison } from '../views/effects.ts';
+import { buildReviewTrace, loadReviewedProblem } from '../design/review.ts';
+import { buildDebriefDrawingBlocks } from '../drawing/views.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import { createButtonFactory } from '../views/interview.ts';
 
-/** The operator's model writes its assessment when the debrief is first opened, however the interview ended. */
-export async function showDebrief(
-  interaction: ActionInteraction<MockInterviewActionArgs<'card'>>,
-  context: InterviewContext,
-): Promise<Reply> {
-  const finished = await loadFinishedInterview(getDebriefInterviewId(interaction), context);
-  await requestStoryFeedback(finished, context);
-  const { interviewer, messageCount } = finished.state;
-  if (interviewer.kind !== 'model' || messageCount === 0)
-    return privateReply(...(await buildDebriefBlocks(finished, context)));
-  let failureText = 'The language model gave no assessment. Open the debrief again to retry.';
-  const { record } = await saveSlowUpdate(finished.id, 'review', context, async (latest) => {
-    const review = await computeModelReview(latest, requireInterviewProblem(latest), context);
-    if (review !== 'over-budget') return review;
-    failureText = `${USAGE_LIMIT_TEXT}, so it gave no assessment.`;
-    return undefined;
-  });
+export async function showDebrief(ref: DebriefRef, context: InterviewContext): Promise<Reply> {
+  const failure = await requestModelReview(ref, context);
   return privateReply(
-    ...(await buildDebriefBlocks(record, context)),
-    ...(getModelReview(record.state) ? [] : [footnote(failureText)]),
+    ...buildDebriefBlocks(ref, await loadDebrief(ref, context)),
+    ...(failure ? [footnote(failure)] : []),
   );
 }
 
-export async function showTopicReview(
-  { args, selectedValues }: ActionInteraction<MockInterviewActionArgs<'review'>>,
+export async function showDebriefDetails(
+  { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
   const record = await loadFinishedInterview(args.interviewId, context);
-  const problem = requireInterviewProblem(record);
-  // A point can have a result although its topic wasn't asked.
-  const topic = [
-    ...listAskedTopics(record.state, problem),
-    ...listPointResults(record.state, problem).map((one) => one.topic),
-  ].find(({ id }) => id === (selectedValues[0] ?? args.topic));
+  const problem = findInterviewProblem(record.state);
+  const debrief = await loadDebrief(args, context);
+  const { resource } = debrief.nextStep;
+  const create = createButtonFactory(record.id);
   return privateReply(
-    ...(topic ? buildTopicReview(record, topic) : await buildDebriefBlocks(record, context)),
+    ...buildDetailBlocks(debrief),
+    ...(problem ? await buildDebriefDrawingBlocks(record, problem, context) : []),
+    buttons(
+      ...(resource ? [toButton(resource)] : []),
+      ...(debrief.problemId ? [create('quiz', 'Optional quiz'), create('reference', 'Model answer')] : []),
+      create('transcript', 'Download transcript'),
+    ),
+    ...buildBrowserBlocks(`interviews/${record.id}`, context),
   );
 }
 
-/** Asks what goes wrong in the colleague's design, and shows the trace on a second press. */
-export async function showColleagueDesign(
-  { args: { interviewId, view } }: ActionInteraction<MockInterviewActionArgs<'colleague'>>,
+/** The colleague's design first shows only its question, so that the candidate can look for the bug. */
+export async function showRow(
+  ref: DebriefRef,
+  rowId: string | undefined,
   context: InterviewContext,
 ): Promise<Reply> {
-  const record = await loadFinishedInterview(interviewId, context);
-  const problem = requireInterviewProblem(record);
-  await assertNotInterviewedOn(problem.id, context);
-  const topic = findTopic(problem, 'design-review');
-  if (!topic) throw new UserError('This problem has no design to review.');
-  return view === 'trace'
-    ? privateReply(
-        ...(await buildReviewTrace(problem, context)),
-        ...buildComparison(record.state, topic),
-        ...buildPointReview(record, topic),
-      )
-    : privateReply(...buildDesignReviewQuestion(interviewId, topic));
+  if (rowId === undefined) return showDebrief(ref, context);
+  const row = await loadRow(ref, rowId, context);
+  if (!row.trace || 'roundId' in ref) return privateReply(...buildRowBlocks(ref, row));
+  const action = mockInterviewActions.colleague.id({ ...ref, view: 'trace' });
+  return privateReply(
+    text(row.exchanges[0]?.question ?? row.title),
+    buttons({ action, label: 'Show the trace', style: 'primary' }),
+  );
+}
+
+export function showStoryDebrief(
+  {
+    args: { roundId, page, view },
+    selectedValues: [value],
+  }: ActionInteraction<MockInterviewActionArgs<'star-summary'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  if (roundId === undefined) return showDebrief({ roundId: Number(value) }, context);
+  return showRow({ roundId }, view || page > 0 ? formatStoryRowId(page) : value, context);
+}
+
+export async function showColleagueDesign(
+  { args: { view, ...ref } }: ActionInteraction<MockInterviewActionArgs<'colleague'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const problem = await loadReviewedProblem(ref.interviewId, context);
+  if (!view) return showRow(ref, 'design-review', context);
+  const row = await loadRow(ref, 'design-review', context);
+  // The message before this one has the question.
+  const exchanges = row.exchanges.map((one, i) => (i === 0 ? { ...one, question: '**You said**' } : one));
+  return privateReply(
+    ...(await buildReviewTrace(problem, context)),
+    ...buildRowBlocks(ref, { ...row, exchanges }),
+  );
 }
 
 export async function assessFromDebrief(
-  { args: { interviewId, topic }, selectedValues }: ActionInteraction<MockInterviewActionArgs<'reassess'>>,
+  ref: DebriefRef,
+  rowId: string,
+  ticked: readonly string[],
   context: InterviewContext,
 ): Promise<Reply> {
-  await loadFinishedInterview(interviewId, context);
-  const { record } = await saveMove(
-    interviewId,
-    { type: 'assess', topic, indexes: selectedValues.map(Number) },
-    context,
+  await saveOwnTicks(ref, rowId, ticked, context);
+  return privateReply(
+    footnote('Your ticks are saved.'),
+    ...buildDebriefBlocks(ref, await loadDebrief(ref, context)),
   );
-  return privateReply(...(await buildDebriefBlocks(record, context)));
 }
+
+export async function replyToQuestion(
+  ref: DebriefRef,
+  question: string,
+  context: InterviewContext,
+): Promise<Reply> {
+  const answer = await askAboutInterview(ref, question, context);
+  return privateReply(
+    text(formatBlockquote(escapeDisplayName(question.trim()))),
+    text(answer.text),
+    footnote(answer.label),
+    buttons(createAskButton(ref)),
+  );
+}
+
+/** The form says what goes to the model before anything does. */
+export const createAskHandler = <Ref extends DebriefRef>(
+  policy: ActionHandler<InterviewServices, Ref>['policy'],
+): ActionHandler<InterviewServices, Ref> => ({
+  policy,
+  ackMode: 'form',
+  form: ({ args }, { interviewerModel }) =>
+    interviewerModel && {
+      action: createAskButton(args).action,
+      title: 'Ask about this interview',
+      about: formatAskNotice(interviewerModel),
+      submit: 'Ask',
+      fields: [
+        {
+          kind: 'paragraph',
+          name: 'question',
+          label: 'Your question',
+          required: true,
+          maxLength: MAX_QUESTION_LENGTH,
+        },
+      ],
+    },
+  run: (interaction, context) =>
+    replyToQuestion(interaction.args, getFormFieldValue(interaction, 'question'), context),
+});
 
 export async function saveInterviewStarRating(
   { args }: ActionInteraction<MockInterviewActionArgs<'rate'>>,
@@ -118,45 +168,15 @@ export async function saveInterviewStarRating(
   );
 }
 
-/** Returns the full transcript as a text file. */
 export async function exportInterviewTranscript(
-  interaction: ActionInteraction<InterviewIdArgs>,
+  { args }: ActionInteraction<InterviewIdArgs>,
   context: InterviewContext,
 ): Promise<Reply> {
-  const interview = await loadInterview(interaction.args.interviewId, context);
-  const { id, at, state } = interview;
-  const { candidate, participants } = await loadInterviewDisplayNames(interview, context, {
-    includesFormer: true,
-  });
-  const names = new Map(participants.map((participant) => [participant.learner, participant.name]));
-  const lines = await context.store.interviews.getTranscript(id);
-  let messageNumber = 0;
-  const entries = lines.map((line) => {
-    const speaker =
-      line.speaker === 'candidate'
-        ? `${candidate}, message ${++messageNumber}`
-        : (names.get(line.learner ?? 0) ?? 'Interviewer');
-    // A line that starts with a bracket is quoted, so that a message cannot impersonate a speaker label.
-    return `[${formatUtcDateTime(line.at).slice(11, 16)}] ${speaker}\n${line.text.replace(/^\[/gm, '> [')}\n`;
-  });
-  const { latest } = state.design;
-  if (latest)
-    entries.push(`Latest design${latest.isTranslated ? ' (translated from words)' : ''}\n${latest.text}\n`);
-  const drawingText = describeDrawing((await loadInterviewDrawing(interview, context)).drawing);
-  if (drawingText) entries.push(`Whiteboard\n${drawingText}\n`);
-  entries.push(...(await listFeedbackEntries(interview, context)));
-  // Other participants can export the transcript too, but the debrief is the candidate's alone.
-  if (isInterviewOver(state) && interview.learner === context.learner.id) {
-    const results = (await buildResultBlocks(interview, context)).filter(
-      ({ kind, role }) => kind === 'text' && role !== 'chat-only',
-    );
-    entries.push(`Debrief: ${getInterviewTitle(interview)}\n${stripMarkdown(toPlainText(results))}\n`);
-  }
-  const day = formatUtcDateTime(at).slice(0, 10);
+  const file = await exportTranscript(args.interviewId, context);
   return privateReply({
     kind: 'file',
-    name: `interview-${state.problem}-${day}.txt`,
-    bytes: new TextEncoder().encode(entries.join('\n')),
+    name: file.name,
+    bytes: new TextEncoder().encode(file.text),
     title: 'Transcript',
   });
 }

@@ -9,6 +9,7 @@ import { CORRECTION_PROMPT } from '../../design/index.ts';
 import {
   debriefOwnerPolicy,
   feedbackPolicy,
+  getDebriefInterviewId,
   interviewAnswerPolicy,
   interviewCandidatePolicy,
   interviewCuePolicy,
@@ -47,11 +48,13 @@ import type { InterviewServices } from '../services.ts';
 import { guardForms, recordPresses } from './activity.ts';
 import {
   assessFromDebrief,
+  createAskHandler,
   exportInterviewTranscript,
   saveInterviewStarRating,
   showColleagueDesign,
   showDebrief,
-  showTopicReview,
+  showDebriefDetails,
+  showRow,
 } from './debrief.ts';
 import {
   compareInterviewDrawing,
@@ -60,6 +63,7 @@ import {
   testSketchDrawing,
 } from './drawing.ts';
 import { assistantInterviewerEndpoint } from './endpoints/assistant.ts';
+import { debriefEndpoints } from './endpoints/debrief.ts';
 import { interviewEndpoints } from './endpoints/index.ts';
 import { translateEndpoint } from './endpoints/translate.ts';
 import {
@@ -198,6 +202,7 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
   },
   endpoints: {
     ...interviewEndpoints,
+    ...debriefEndpoints,
     'mock/interviewer': assistantInterviewerEndpoint,
     'mock/translate': translateEndpoint,
   },
@@ -336,7 +341,13 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: ({ args }, context) => askBeforeEnding(args.interviewId, context),
     },
     quit: { ...createMoveHandler('end'), replacesMessage: true },
-    card: { policy: debriefOwnerPolicy, ackMode: 'private', run: showDebrief },
+    card: {
+      policy: debriefOwnerPolicy,
+      ackMode: 'private',
+      run: (press, context) => showDebrief({ interviewId: getDebriefInterviewId(press) }, context),
+    },
+    details: { policy: interviewCandidatePolicy, ackMode: 'private', run: showDebriefDetails },
+    'ask-about': createAskHandler(interviewCandidatePolicy),
     reference: { policy: referenceAnswerPolicy, ackMode: 'private', run: showInterviewModelAnswer },
     section: { policy: allowAll, ackMode: 'private', run: showModelAnswerSection },
     answers: {
@@ -349,9 +360,19 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
     noted: { policy: allowAll, ackMode: 'private', run: saveNotes },
     'sketch-points': { policy: allowAll, ackMode: 'private', run: showSketchPoints },
     sketched: { policy: allowAll, ackMode: 'private', run: tickSketchPoints },
-    review: { policy: interviewCandidatePolicy, ackMode: 'private', run: showTopicReview },
+    review: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'private',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        showRow({ interviewId }, selectedValues[0] ?? topic, context),
+    },
     colleague: { policy: interviewCandidatePolicy, ackMode: 'private', run: showColleagueDesign },
-    reassess: { policy: interviewCandidatePolicy, ackMode: 'update', run: assessFromDebrief },
+    reassess: {
+      policy: interviewCandidatePolicy,
+      ackMode: 'update',
+      run: ({ args: { interviewId, topic }, selectedValues }, context) =>
+        assessFromDebrief({ interviewId }, topic, selectedValues, context),
+    },
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },

@@ -1,8 +1,14 @@
 import type { ThreadMessage } from '../../../bot/command.ts';
-import type { Reply } from '../../../chat/index.ts';
+import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { formatThreadSubject, parseThreadSubject } from '../behavioral/round.ts';
 import { handleBehavioralThreadMessage } from '../behavioral/turn.ts';
+import { isDesign } from '../credit/round.ts';
+import { findAskNotice, wasLedByModel } from '../debrief/model.ts';
+import { loadDebriefParts } from '../debrief/parts.ts';
+import { createAskButton } from '../debrief/view.ts';
+import { isInterviewOver } from '../running/interview.ts';
 import type { InterviewContext } from '../services.ts';
+import { replyToQuestion } from './debrief.ts';
 import { handleInterviewThreadMessage } from './moves.ts';
 
 /** Passes a message to the interview or the behavioral round that has its thread. */
@@ -11,6 +17,8 @@ export async function handleThreadMessage(
   context: InterviewContext,
 ): Promise<Reply | undefined> {
   const { store, learner, chatEvent, eventKey } = context;
+  const answer = await answerAfterEnd(message, context);
+  if (answer) return answer;
   if (parseThreadSubject(message.threadSubject) !== undefined)
     return handleBehavioralThreadMessage(message, context);
   // A message that is redelivered after a crash may be the one that handed the thread from the stories to the design.
@@ -20,4 +28,35 @@ export async function handleThreadMessage(
   return round?.state.handledEvents.some(({ key }) => key === eventKey)
     ? handleBehavioralThreadMessage({ ...message, threadSubject: formatThreadSubject(round.id) }, context)
     : handleInterviewThreadMessage(message, context);
+}
+
+/**
+ * Takes what a candidate says to the bot in their finished round's thread as a question about that round. A direct message
+ * without a thread is left alone, because it may be about anything.
+ */
+async function answerAfterEnd(message: ThreadMessage, context: InterviewContext): Promise<Reply | undefined> {
+  const { store, learner, channelRef, chatEvent, interviewerModel } = context;
+  // Nobody mentions the bot in the browser's room.
+  const isAddressed = channelRef.thread !== undefined && (message.isMention || channelRef.platform === 'page');
+  // A message that is redelivered after a crash may be the one that ended the round.
+  if (!interviewerModel || !isAddressed || chatEvent.crashedAttemptCount) return undefined;
+  const roundId = parseThreadSubject(message.threadSubject);
+  const part = await (roundId
+    ? store.behavioralRounds.get(roundId)
+    : store.interviews.get(Number(message.threadSubject)));
+  if (part?.learner !== learner.id) return undefined;
+  const isOver = isDesign(part)
+    ? isInterviewOver(part.state)
+    : part.state.isEnded && !part.state.amazon?.hasReachedDesign;
+  if (!isOver) return undefined;
+  const ref = roundId ? { roundId } : { interviewId: part.id };
+  const parts = await loadDebriefParts(ref, context);
+  const notice = findAskNotice(parts, context);
+  if (!notice) return undefined;
+  if (wasLedByModel(parts, context)) return replyToQuestion(ref, message.text, context);
+  if (!message.isMention) return undefined;
+  return privateReply(
+    text(`This interview is over, but you can ask about it. ${notice}`),
+    buttons(createAskButton(ref)),
+  );
 }

@@ -2,135 +2,193 @@
 
 import { createRunConfig } from '@quorum/sim';
 import { capitalize } from '@quorum/util';
+import { compact, uniq } from 'es-toolkit';
 import type { ActionInteraction } from '../../../bot/command.ts';
 import { createStartInterviewButton, crossFeatureActions, fitButtonLabel } from '../../../bot/links.ts';
-import type { Button, Reply } from '../../../chat/index.ts';
-import type { LearningResourceRef, Problem, RubricPoint } from '../../../content/problems/index.ts';
+import type { Reply } from '../../../chat/index.ts';
+import type { LearningResourceRef, Problem } from '../../../content/problems/index.ts';
 import { getCurriculum } from '../../course/index.ts';
-import type { DesignSubmission } from '../../design/index.ts';
+import { breakLinks, type DesignSubmission } from '../../design/index.ts';
+import { formatDeepDiveCardId } from '../../practice/index.ts';
 import { simulateAndShowRun } from '../../run-view/index.ts';
 import { loadExposure } from '../../season/index.ts';
-import type { MockInterviewActionArgs } from '../actions.ts';
-import { mockInterviewActions } from '../actions.ts';
-import { getModelReview } from '../running/interview.ts';
+import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
+import { getModelReview, isTeamInterview, wasDiscussed } from '../running/interview.ts';
 import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import type { DebriefLink, DebriefRow, NextStep, Opinion } from './api.ts';
 import { findCostliestGap, rankPointResults } from './gaps.ts';
 
-interface NextStep {
-  readonly advice: string;
-  readonly button: Button;
+/** An action id has 100 characters, and its name takes some of them. */
+const MAX_QUESTION_IDS_LENGTH = 85;
+
+interface DesignOutcome {
+  readonly record: InterviewRecord;
+  readonly problem: Problem;
+  readonly opinions: readonly Opinion[];
+  readonly lastSubmission: DesignSubmission | undefined;
+  readonly hasCounted: boolean;
 }
 
-/** Addresses the largest gap. A bug that the judge found comes before anyone's opinion, and the central question before the others. */
-export async function chooseNextStep(
-  record: InterviewRecord,
-  problem: Problem,
-  lastSubmission: DesignSubmission | undefined,
-  isCompleted: boolean,
-  context: InterviewContext,
-): Promise<NextStep> {
-  const { id: interviewId, state } = record;
-  const problemButton = problem.general
-    ? createStartInterviewButton(mockInterviewActions.solo.id(), 'Start an interview', context.channelRef)
-    : {
-        action: crossFeatureActions.judge.brief.id({ problemId: problem.id }),
-        label: 'Open the problem',
-        pagePath: `/problems/${problem.id}`,
-      };
-  const createReviewButton = (topic: string) => ({
-    action: mockInterviewActions.review.id({ interviewId, topic }),
-    label: 'Review my answer',
-  });
-  const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());
-  const findResource = ({ learn }: RubricPoint) =>
-    learn
-      .filter(({ kind, id }) => kind !== 'question' || !reservedQuestionIds.has(id))
-      .flatMap((link) => createResourceButton(link, context) ?? [])[0];
-  const modelAdvice = getModelReview(state)?.nextStep;
+/** An interviewer's advice comes first, then a bug that the judge found, and only then what the ticks suggest. */
+export async function chooseNextStep(outcome: DesignOutcome, context: InterviewContext): Promise<NextStep> {
+  const { record, problem, opinions, lastSubmission } = outcome;
+  const modelAdvice = getModelReview(record.state)?.nextStep;
+  const written = modelAdvice
+    ? breakLinks(modelAdvice)
+    : opinions.length > 0 && 'Take the feedback above, and apply it as you answer again.';
   if (lastSubmission?.verdict.verdict === 'rejected')
     return {
-      advice: modelAdvice ?? 'Repair your design in writing, and see whether the judge accepts it.',
-      button: problemButton,
+      advice: written || 'Repair your design in writing, and see whether the judge accepts it.',
+      link: createProblemLink(problem),
     };
-
-  const gap = findCostliestGap(state, problem);
-  // A model's advice may be about anything, so no lesson is linked to it.
-  if (modelAdvice)
-    return { advice: modelAdvice, button: gap ? createReviewButton(gap.topic.id) : problemButton };
-  if (gap)
-    return {
-      advice: `${capitalize(gap.point.term)}.`,
-      button: findResource(gap.point) ?? createReviewButton(gap.topic.id),
-    };
-
-  const unassessed = rankPointResults(state, problem).find(
-    ({ topic, outcome }) => outcome === 'unassessed' && (topic.answer || problem.general),
-  )?.topic;
-  if (unassessed)
-    return {
-      advice: 'Some questions weren’t assessed. Go through them, and tick the points that you made.',
-      button: createReviewButton(unassessed.id),
-    };
-  if (state.estimates.some(({ outcome }) => outcome === 'wrong'))
-    return {
-      advice: 'Work through the estimates again, with the unit at every step.',
-      button: {
-        action: crossFeatureActions.learn.open.id({ lessonId: 'estimation' }),
-        label: 'Lesson: Estimation',
-        pagePath: '/learn/estimation',
-      },
-    };
-  if (isCompleted && !lastSubmission && hasDesignTask(problem))
-    return {
-      advice: 'Write this design down, and see whether it survives the judge’s races, crashes and load.',
-      button: problemButton,
-    };
-  const shouldMoveOn = isCompleted || problem.general;
+  // Written advice may be about anything, so no lesson is linked to it.
+  if (written) return { advice: written, link: await createPracticeLink(outcome, context) };
+  const gap = findCostliestGap(record.state, problem);
+  if (!gap) return chooseStepWithoutGap(outcome, context);
   return {
-    advice: shouldMoveOn
-      ? 'Try a problem that you haven’t seen.'
-      : 'Take this interview again, through to its deep dives.',
-    button: createStartInterviewButton(
-      mockInterviewActions.solo.id(shouldMoveOn ? {} : { problemId: problem.id }),
-      'Start an interview',
-      context.channelRef,
-    ),
+    advice: `**${capitalize(gap.point.term)}.** ${gap.point.advice}`,
+    link: await createPracticeLink(outcome, context),
+    resource: gap.point.learn.flatMap((ref) => createResourceLink(ref, context) ?? [])[0],
   };
 }
 
-/** Returns undefined if the resource no longer exists. */
-function createResourceButton(
+function chooseStepWithoutGap(outcome: DesignOutcome, context: InterviewContext): NextStep {
+  const { record, problem, lastSubmission, hasCounted } = outcome;
+  const { id: interviewId, state } = record;
+  // A team may have talked on a call, whereas a candidate who is alone answers in writing.
+  const rowId = rankPointResults(state, problem).find(
+    ({ topic, outcome }) =>
+      outcome === 'unassessed' &&
+      (topic.answer || problem.general) &&
+      (isTeamInterview(state) || wasDiscussed(state, topic.id)),
+  )?.topic.id;
+  if (rowId)
+    return {
+      advice: 'Go through the topics that nobody assessed, and tick the points that you made.',
+      link: {
+        label: 'Review my answer',
+        action: mockInterviewActions.review.id({ interviewId, topic: rowId }),
+        target: { rowId },
+      },
+    };
+  if (hasCounted && !lastSubmission && hasDesignTask(problem))
+    return {
+      advice: 'Write this design down, and see whether it survives the judge’s races, crashes and load.',
+      link: createProblemLink(problem),
+    };
+  return suggestInterview(context, hasCounted || problem.general ? undefined : problem.id);
+}
+
+/** @param problemId The problem to repeat. Without one, it suggests a new problem. */
+export function suggestInterview({ channelRef }: InterviewContext, problemId?: string): NextStep {
+  const action = mockInterviewActions.solo.id({ problemId });
+  return {
+    advice: problemId
+      ? 'Take this interview again, through to its deep dives.'
+      : 'Try a problem that you haven’t seen.',
+    link: {
+      ...createStartInterviewButton(action, 'Start an interview', channelRef),
+      target: { path: problemId ? `/interviews?problem=${problemId}` : '/interviews' },
+    },
+  };
+}
+
+export function chooseStoryStep(
+  { id: roundId, state: { level } }: BehavioralRound,
+  rows: readonly DebriefRow[],
+  opinions: readonly Opinion[],
+  { channelRef }: InterviewContext,
+): NextStep {
+  const findRow = (wanted: string) =>
+    rows.find(({ points }) => points.some(({ outcome }) => outcome === wanted));
+  const link = {
+    ...createStartInterviewButton(
+      mockInterviewActions.behavioral.id({ level }),
+      'Start another round',
+      channelRef,
+    ),
+    target: { path: `/interviews?round=behavioral&level=${level}` },
+  };
+  if (opinions.length > 0)
+    return { advice: 'Revise your stories with the feedback above, and tell them again.', link };
+  const [unassessed, lacking] = [findRow('unassessed'), findRow('missed')];
+  if (unassessed)
+    return {
+      advice: `Compare **${unassessed.title}** with a strong example, and tick what it shows.`,
+      link: {
+        label: 'Assess my story',
+        action: mockInterviewActions['star-summary'].id({
+          roundId,
+          page: unassessed.story?.index,
+          view: 'checklist',
+        }),
+        target: { rowId: unassessed.id },
+      },
+    };
+  return {
+    advice: lacking
+      ? `Add what **${lacking.title}** still needs, and tell it again.`
+      : 'Tell a story for a principle that has none yet.',
+    link,
+  };
+}
+
+const createProblemLink = ({ id }: Problem): DebriefLink => ({
+  label: 'Open the problem',
+  action: crossFeatureActions.judge.brief.id({ problemId: id }),
+  target: { path: `/problems/${id}` },
+});
+
+/** The quiz asks the topics with a miss again, or else the central question, and then the bank's questions on them. */
+async function createPracticeLink(
+  { record: { state }, problem }: DesignOutcome,
+  context: InterviewContext,
+): Promise<DebriefLink> {
+  if (problem.general) return suggestInterview(context).link;
+  const { reservedQuestionIds } = await loadExposure({ learner: context.learner }, context, context.now());
+  const missed = rankPointResults(state, problem).filter(({ outcome }) => outcome === 'missed');
+  const gaps = compact([findCostliestGap(state, problem), ...missed]);
+  const topicIds = gaps.length > 0 ? gaps.map(({ topic }) => topic.id) : state.deepDives.slice(0, 1);
+  const bankIds = gaps
+    .flatMap(({ point }) => point.learn)
+    .flatMap(({ kind, id }) => (kind === 'question' && !reservedQuestionIds.has(id) ? id : []));
+  const questionIds = uniq([
+    ...topicIds.map((id) => formatDeepDiveCardId(problem.id, id)),
+    ...bankIds,
+  ]).filter((_, index, ids) => ids.slice(0, index + 1).join().length <= MAX_QUESTION_IDS_LENGTH);
+  return {
+    label: 'Practice now',
+    action: crossFeatureActions.quiz.drill.id({ questionIds }),
+    target: { questionIds },
+  };
+}
+
+/** Returns undefined for a question, which the quiz asks, and for a resource that no longer exists. */
+function createResourceLink(
   { kind, id }: LearningResourceRef,
-  { scenarios, learning }: Pick<InterviewContext, 'scenarios' | 'learning'>,
-): Button | undefined {
-  const [scenario = '', preset = ''] = id.split('/');
-  if (kind === 'question')
-    return (
-      learning.bank.get(id) && {
-        action: crossFeatureActions.quiz.drill.id({ questionIds: [id] }),
-        label: 'Practice question',
-      }
-    );
+  { scenarios, learning }: InterviewContext,
+): DebriefLink | undefined {
+  if (kind === 'question') return undefined;
   if (kind === 'lesson') {
     const lesson = getCurriculum({ scenarios, learning }).get(id);
     return (
       lesson && {
-        action: crossFeatureActions.learn.open.id({ lessonId: lesson.id }),
         label: fitButtonLabel(`Lesson: ${lesson.title}`, 'Read the lesson'),
-        pagePath: `/learn/${lesson.id}`,
+        action: crossFeatureActions.learn.open.id({ lessonId: lesson.id }),
+        target: { path: `/learn/${lesson.id}` },
       }
     );
   }
-  if (!scenarios.ids.includes(scenario)) return undefined;
-  const presetDefinition = scenarios.get(scenario).presets[preset];
-  return (
-    presetDefinition && {
-      action: mockInterviewActions.run.id({ scenarioId: scenario, preset }),
-      label: 'Watch the simulation',
-    }
-  );
+  const [scenarioId = '', preset = ''] = id.split('/');
+  if (!scenarios.ids.includes(scenarioId) || !scenarios.get(scenarioId).presets[preset]) return undefined;
+  return {
+    label: 'Watch the simulation',
+    action: mockInterviewActions.run.id({ scenarioId, preset }),
+    target: { path: `/simulate/${scenarioId}?preset=${preset}` },
+  };
 }
 
 export const runRecommendedScenario = (

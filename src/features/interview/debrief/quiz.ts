@@ -8,7 +8,7 @@ import { createContinueButton } from '../../../bot/links.ts';
 import { buttons, privateReply, type Reply, text } from '../../../chat/index.ts';
 import { OPTION_LETTERS } from '../../../content/questions/index.ts';
 import { JobTimeoutError } from '../../../infra/workers/errors.ts';
-import { buildJudgeText } from '../../design/index.ts';
+import { breakLinks } from '../../design/index.ts';
 import { loadFinishedInterview, requireInterviewProblem } from '../access.ts';
 import { type MockInterviewActionArgs, mockInterviewActions } from '../actions.ts';
 import { findLatestSubmission } from '../design/task.ts';
@@ -16,6 +16,7 @@ import { probeDesignJob } from '../jobs.ts';
 import { listPointResults } from '../running/ticks.ts';
 import type { InterviewContext } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
+import type { QuizMove, QuizStep } from './api.ts';
 
 interface QuizQuestion {
   readonly prompt: string;
@@ -75,45 +76,56 @@ async function findQuestion(
   return whatIfs[index - CHECK_COUNT];
 }
 
-/** Shows the first question or, given a choice, its result and the question after it. */
-export async function showQuiz(
-  { args: { interviewId, index, questionHash, option } }: ActionInteraction<MockInterviewActionArgs<'quiz'>>,
+function explainChoice(
+  { options, answerIndex, explanation, objections }: QuizQuestion,
+  option: number,
+): string {
+  if (option === answerIndex) return `**Correct.** ${explanation}`;
+  const objection = objections?.[options[option] ?? ''] ?? [];
+  return ['**Not quite.**', objection, `The answer is ${OPTION_LETTERS[answerIndex]}.`, explanation]
+    .flat()
+    .join(' ');
+}
+
+/**
+ * Returns the first question or, given a choice, its result and the question after it.
+ *
+ * @throws UserError if the question that was answered has changed, as it can when ticks do.
+ */
+export async function playQuizMove(
+  { interviewId, index, questionHash, option }: QuizMove,
   context: InterviewContext,
-): Promise<Reply> {
+): Promise<QuizStep> {
   const record = await loadFinishedInterview(interviewId, context);
-  const result: string[] = [];
+  let result: string | undefined;
   if (option !== undefined) {
     const answered = await findQuestion(record, index, context);
     if (!answered || hashDraftText(answered.prompt) !== questionHash)
       throw new UserError('This question has expired. Start the quiz again from your debrief.');
-    const { options, answerIndex, explanation, objections } = answered;
-    const objection = objections?.[options[option] ?? ''] ?? [];
-    const verdict =
-      option === answerIndex
-        ? ['**Correct.**']
-        : ['**Not quite.**', objection, `The answer is ${OPTION_LETTERS[answerIndex]}.`];
-    result.push([...verdict.flat(), explanation].join(' '));
+    result = breakLinks(explainChoice(answered, option));
   }
-  const nextIndex = index + result.length;
-  const question = await findQuestion(record, nextIndex, context);
+  const nextIndex = result ? index + 1 : index;
+  const next = await findQuestion(record, nextIndex, context);
+  const question = next && {
+    prompt: breakLinks(next.prompt),
+    options: next.options.map((one, i) => breakLinks(`**${OPTION_LETTERS[i]}.** ${one}`)),
+    move: { interviewId, index: nextIndex, questionHash: hashDraftText(next.prompt) },
+  };
+  return { result, question };
+}
+
+export async function showQuiz(
+  { args }: ActionInteraction<MockInterviewActionArgs<'quiz'>>,
+  context: InterviewContext,
+): Promise<Reply> {
+  const { result, question } = await playQuizMove(args, context);
+  const opening = result ? [text(result)] : [];
   if (!question)
-    return privateReply(
-      ...result.map(buildJudgeText),
-      text('That’s the end of the quiz.'),
-      buttons(createContinueButton()),
-    );
-  const { prompt, options } = question;
-  const args = { interviewId, index: nextIndex, questionHash: hashDraftText(prompt) };
-  return privateReply(
-    ...[...result, prompt, options.map((one, i) => `**${OPTION_LETTERS[i]}.** ${one}`).join('\n')].map(
-      buildJudgeText,
-    ),
-    buttons(
-      ...options.map((_, i) => ({
-        action: mockInterviewActions.quiz.id({ ...args, option: i }),
-        label: OPTION_LETTERS.charAt(i),
-        role: 'turn' as const,
-      })),
-    ),
-  );
+    return privateReply(...opening, text('That’s the end of the quiz.'), buttons(createContinueButton()));
+  const { prompt, options, move } = question;
+  const choices = options.map((_, option) => ({
+    action: mockInterviewActions.quiz.id({ ...move, option }),
+    label: OPTION_LETTERS.charAt(option),
+  }));
+  return privateReply(...opening, text(prompt), text(options.join('\n')), buttons(...choices));
 }

@@ -1,15 +1,11 @@
 /** Joins an interview's assessments with the agenda, and passes the results on to spaced repetition. */
 
-import { findTopic, getProblemCatalog, type Problem, type Topic } from '../../../content/problems/index.ts';
+import { getProblemCatalog, type Problem } from '../../../content/problems/index.ts';
 import { isDeepDiveRecalled, recordDeepDiveResult } from '../../practice/index.ts';
-import { listTopicIds } from '../preparation/agenda.ts';
 import { type InterviewState, isInterviewOver } from '../running/interview.ts';
 import { countRevisions, listPointResults } from '../running/ticks.ts';
 import type { InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
-
-export const listAskedTopics = (interview: InterviewState, problem: Problem): Topic[] =>
-  listTopicIds(interview).flatMap((id) => (interview.discussions[id] && findTopic(problem, id)) ?? []);
 
 /** A point that wasn't assessed counts neither way, so a question isn't recalled while an essential one is open. */
 export function listQuestionResults(interview: InterviewState, problem: Problem) {

@@ -1,9 +1,19 @@
 /** Has the judge run the listed wrong design that an interview presents as a colleague's. */
 
 import { formatOpening } from '@quorum/judge/report';
-import type { MessageBlock } from '../../../chat/index.ts';
+import type { Verdict } from '@quorum/judge/verdict';
+import { requireDefined } from '@quorum/util';
+import { UserError } from '../../../bot/command.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
 import type { Problem } from '../../../content/problems/index.ts';
-import { buildCounterexampleBlocks, buildJudgeText, judgeListedDesign } from '../../design/index.ts';
+import {
+  assertNotInterviewedOn,
+  breakLinks,
+  buildCounterexampleBlocks,
+  encodeCounterexample,
+  judgeListedDesign,
+} from '../../design/index.ts';
+import { loadFinishedInterview, requireInterviewProblem } from '../access.ts';
 import { formatList } from '../conversation/facts.ts';
 import type { InterviewContext } from '../services.ts';
 
@@ -20,10 +30,30 @@ export async function buildReviewTrace(
   if (!rubric.designReview) return [];
   const verdict = await judgeListedDesign(id, rubric.designReview.design, context);
   const diagram = await buildCounterexampleBlocks(verdict, context);
+  return [text(formatFinding(verdict, diagram.length > 0)), ...diagram];
+}
+
+/** Does for the browser what `buildReviewTrace` does for chat. */
+export async function describeReviewTrace({ id, rubric }: Problem, context: InterviewContext) {
+  const { design } = requireDefined(rubric.designReview, 'the design review');
+  const verdict = await judgeListedDesign(id, design, context);
+  const diagram = await encodeCounterexample(verdict, context);
+  return { text: formatFinding(verdict, diagram !== undefined), diagram };
+}
+
+function formatFinding(verdict: Verdict, hasDiagram: boolean): string {
   const lines = [
     '**The judge ran your colleague’s design**',
     formatOpening(verdict),
-    diagram.length === 0 && formatList(verdict.counterexample.map(({ text }) => text)),
+    !hasDiagram && formatList(verdict.counterexample.map(({ text }) => text)),
   ];
-  return [buildJudgeText(lines.filter(Boolean).join('\n')), ...diagram];
+  return breakLinks(lines.filter(Boolean).join('\n'));
+}
+
+/** @throws UserError unless the interview is over and has a design to review, or while the problem is being taken again. */
+export async function loadReviewedProblem(interviewId: number, context: InterviewContext): Promise<Problem> {
+  const problem = requireInterviewProblem(await loadFinishedInterview(interviewId, context));
+  await assertNotInterviewedOn(problem.id, context);
+  if (!problem.rubric.designReview) throw new UserError('This problem has no design to review.');
+  return problem;
 }

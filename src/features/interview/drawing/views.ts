@@ -18,7 +18,6 @@ import type { Problem } from '../../../content/problems/index.ts';
 import { drawingRenderJob } from '../../../infra/render/jobs.ts';
 import { type Drawing, describeDrawing, isDrawingEmpty } from '../../../lib/drawing.ts';
 import { buildFigureBlock } from '../../course/index.ts';
-import { mockInterviewActions } from '../actions.ts';
 import { revealModelAnswer } from '../preparation/sketch.ts';
 import { hasDesignTask } from '../running/transitions.ts';
 import type { InterviewContext } from '../services.ts';
@@ -71,14 +70,7 @@ export async function buildDebriefDrawingBlocks(
   if (!problem.general)
     blocks.push(
       ...(blocks.length === 0 ? [text('If you drew a diagram, compare it with the model answer’s.')] : []),
-      buttons(
-        createButtonFactory(record.id)('compare', 'Compare with the answer'),
-        ...createTestButtons(
-          mockInterviewActions['test-drawing'].id({ interviewId: record.id }),
-          drawing,
-          problem,
-        ),
-      ),
+      buttons(createButtonFactory(record.id)('compare', 'Compare with the answer')),
     );
   return [...blocks.map(markChatOnly), ...buildAttachmentLinks(attachmentUrls)];
 }

@@ -5,7 +5,7 @@ import { escapeDisplayName } from '../../../chat/display-names.ts';
 import { footnote, text } from '../../../chat/index.ts';
 import { buildMentionBlocks } from '../card/invitation.ts';
 import { postInInterviewThread } from '../card/thread.ts';
-import { isDesign, type RoundPart } from '../credit/round.ts';
+import type { RoundPart } from '../credit/round.ts';
 import type { InterviewContext } from '../services.ts';
 import { loadDisplayNames } from '../views/display-names.ts';
 
@@ -18,10 +18,9 @@ export async function announceFeedback(part: RoundPart, context: InterviewContex
   const people = [{ learner: part.learner }, { learner: context.learner.id }];
   const [candidate, author] = await loadDisplayNames(people, part.channelRef, context);
   if (!candidate || !author) return false;
-  const place = isDesign(part) || part.state.amazon?.hasReachedDesign ? 'debrief' : 'self-assessment';
   const blocks = [
     ...(await buildMentionBlocks([candidate], part.channelRef, context)),
-    text(`**${escapeDisplayName(author.name)}** left feedback. It is in the candidate’s private ${place}.`),
+    text(`**${escapeDisplayName(author.name)}** left feedback. It is in the candidate’s private debrief.`),
   ];
   const dedupeKey = `feedback-${hash('sha256', context.eventKey).slice(0, 12)}`;
   return postInInterviewThread(part, { blocks, dedupeKey }, context);

@@ -28,7 +28,7 @@ import type { InterviewContext, InterviewServices } from '../services.ts';
 import type { InterviewRecord } from '../store/interviews.ts';
 import { createButtonFactory } from '../views/interview.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from './announce.ts';
-import { buildFeedbackBlocks } from './view.ts';
+import { buildOpinionBlocks, listFeedbackOpinions } from './view.ts';
 
 const MAX_FEEDBACK_LENGTH = 1500;
 const CLOSED_TEXT =
@@ -101,7 +101,7 @@ export async function buildFeedbackPrompt(
   if (about === '')
     return [
       text(own.feedback ? SENT_TEXT : CLOSED_TEXT),
-      ...(await buildFeedbackBlocks(record, context)),
+      ...(await listFeedbackOpinions(record, context)).flatMap(buildOpinionBlocks),
       ...menu,
     ];
   return [

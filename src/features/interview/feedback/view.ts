@@ -1,9 +1,11 @@
 /** Shows interviewers' feedback, always in full and only in private. */
 
+import { compact } from 'es-toolkit';
 import { escapeDisplayName } from '../../../chat/display-names.ts';
-import type { MessageBlock } from '../../../chat/index.ts';
-import { buildJudgeText } from '../../design/index.ts';
+import { type MessageBlock, text } from '../../../chat/index.ts';
+import { breakLinks } from '../../design/index.ts';
 import { formatBlockquote } from '../../practice/index.ts';
+import type { Opinion } from '../debrief/api.ts';
 import { isInterviewOver } from '../running/interview.ts';
 import { listReadableFeedback } from '../running/participants.ts';
 import type { InterviewContext } from '../services.ts';
@@ -25,16 +27,23 @@ async function loadFeedback(record: InterviewRecord, context: InterviewContext) 
   );
 }
 
-export const buildFeedbackBlocks = async (
+/** Quoting keeps a person's words from passing for Quorum's. */
+export const quoteFeedback = (words: string): string =>
+  breakLinks(formatBlockquote(escapeDisplayName(words)));
+
+export const listFeedbackOpinions = async (
   record: InterviewRecord,
   context: InterviewContext,
-): Promise<MessageBlock[]> =>
-  (await loadFeedback(record, context))
-    .flatMap(({ title, parts }) => [
-      `**${escapeDisplayName(title)}**`,
-      ...parts.map(({ label, words }) => `*${label}*\n${formatBlockquote(escapeDisplayName(words))}`),
-    ])
-    .map(buildJudgeText);
+): Promise<Opinion[]> =>
+  (await loadFeedback(record, context)).map(({ title, parts }) => ({
+    title,
+    passages: parts.map(({ label, words }) => ({ label, text: quoteFeedback(words) })),
+  }));
+
+export const buildOpinionBlocks = ({ title, summary, passages, corrections }: Opinion): MessageBlock[] => [
+  text(compact([`**${breakLinks(escapeDisplayName(title))}**`, summary]).join('\n')),
+  ...compact([...passages, corrections]).map((passage) => text(`*${passage.label}*\n${passage.text}`)),
+];
 
 /** Returns one plain-text entry of the transcript for each author. Quoting keeps a line from passing for a speaker's. */
 export const listFeedbackEntries = async (

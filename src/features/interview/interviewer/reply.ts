@@ -46,7 +46,7 @@ const TRANSLATION_FAILURE_TEXT =
 const MAX_DEBRIEF_TOKENS = 8000;
 
 /** A transcript goes only to the model that the candidate was told about at the start. */
-const findModel = ({ interviewer }: InterviewState, { interviewerModel }: InterviewContext) =>
+export const findModel = ({ interviewer }: InterviewState, { interviewerModel }: InterviewContext) =>
   interviewer.kind === 'model' && interviewerModel?.name === interviewer.name ? interviewerModel : undefined;
 
 const getAccount = ({ id, learner }: InterviewRecord) => ({ learner, interviewKey: `interview:${id}` });

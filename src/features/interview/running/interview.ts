@@ -89,7 +89,7 @@ export interface Discussion {
   readonly wasLedByModel?: true;
   readonly hintCount: number;
   readonly assessment?: Assessment;
-  /** How often the ticks have changed since the interview ended. */
+  /** How often the ticks have changed the topic's result since the interview ended. */
   readonly revisionCount?: number;
 }
 

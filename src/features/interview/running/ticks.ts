@@ -43,10 +43,16 @@ export function recordOwnTicks(
   const assessment = { assessor: 'candidate' as const, made, missed };
   const { assessment: before, revisionCount = 0 } = getOwnRecord(interview, topic);
   if (isDeepStrictEqual(before, assessment)) return interview;
-  const changes = { assessment, ...(isInterviewOver(interview) && { revisionCount: revisionCount + 1 }) };
-  return isLateReview(interview, topic)
-    ? { ...interview, lateReview: changes }
-    : updateDiscussion(interview, changes, topic);
+  const save = (changes: NonNullable<InterviewState['lateReview']>) =>
+    isLateReview(interview, topic)
+      ? { ...interview, lateReview: { ...interview.lateReview, ...changes } }
+      : updateDiscussion(interview, changes, topic);
+  const hasMiss = (state: InterviewState) =>
+    points.some((point) => assessPoint(state, topic, point).outcome === 'missed');
+  const ticked = save({ assessment });
+  // Each revision is a review for spaced repetition, so ticking points one by one must not count as failing each time.
+  const isRevision = isInterviewOver(interview) && (!before || hasMiss(interview) !== hasMiss(ticked));
+  return isRevision ? save({ assessment, revisionCount: revisionCount + 1 }) : ticked;
 }
 
 /**

@@ -52,7 +52,7 @@ async function showEffect(
       const topic = getTopic(problem, effect.topic);
       const points = topic.points.map((point, index) => `${index + 1}. ${formatPoint(point, state.level)}`);
       return [
-        ...buildComparison(state, topic, { followsAnswer: true }),
+        ...buildComparison(state, topic),
         markChatOnly(footnote('What you said under another topic isn’t quoted here, but it counts too.')),
         text(['**Which of these did you say?**', ...points].join('\n')),
       ];
@@ -107,15 +107,11 @@ async function buildRejectionBlocks({ verdict, origin }: DesignSubmission, conte
     : blocks.filter(({ kind }) => kind !== 'footnote');
 }
 
-/** Sets the candidate's answer beside the strong one. If it `followsAnswer`, the room doesn't quote that again. */
-export function buildComparison(
-  interview: InterviewState,
-  { id, answer }: Topic,
-  { followsAnswer = false } = {},
-): MessageBlock[] {
+/** Sets the candidate's answer beside the strong one. The room has just shown that answer, so it doesn't quote it. */
+function buildComparison(interview: InterviewState, { id, answer }: Topic): MessageBlock[] {
   const { answer: own, afterthought = '' } = getDiscussion(interview, id);
   return [
-    ...quoteCandidate('You said', own).map((block) => (followsAnswer ? markChatOnly(block) : block)),
+    ...quoteCandidate('You said', own).map(markChatOnly),
     ...(answer ? [text(`**A strong answer**\n${formatBlockquote(answer)}`)] : []),
     ...quoteCandidate('You added afterward', afterthought, MAX_AFTERTHOUGHT_LENGTH),
   ];

@@ -72,8 +72,7 @@ function buildStepChoices(
 ): MessageBlock[] {
   const { step, clock, design, topic } = state;
   if (clock.status !== 'running' || design.awaiting.kind === 'prediction') return [];
-  if (step.kind === 'self-assessment')
-    return buildTickControls('assess', interviewId, getTopic(problem, topic));
+  if (step.kind === 'self-assessment') return buildTickControls(interviewId, getTopic(problem, topic));
   if (canEnterFigures(state, problem)) {
     const action = mockInterviewActions.figures.id({ interviewId, problemId: problem.id });
     return [
@@ -101,19 +100,15 @@ export const createDismissButtons = (
     role: 'turn',
   }));
 
-/** Builds the list in which a candidate ticks their points, during the interview (`assess`) or in its debrief. */
-export const buildTickControls = (
-  name: 'assess' | 'reassess',
-  interviewId: number,
-  { id: topic, points }: Topic,
-): MessageBlock[] =>
+/** Builds the list in which a candidate ticks their points during the interview. */
+export const buildTickControls = (interviewId: number, { id: topic, points }: Topic): MessageBlock[] =>
   points.length === 0
     ? []
     : [
         {
           kind: 'select',
-          role: name === 'assess' ? 'assessment' : 'reassessment',
-          action: mockInterviewActions[name].id({ interviewId, topic }),
+          role: 'assessment',
+          action: mockInterviewActions.assess.id({ interviewId, topic }),
           placeholder: 'Tick the points that you made',
           max: points.length,
           options: points.map(({ term }, index) => ({
@@ -122,9 +117,9 @@ export const buildTickControls = (
           })),
         },
         buttons({
-          action: mockInterviewActions[name].id({ interviewId, topic, tag: 'none' }),
+          action: mockInterviewActions.assess.id({ interviewId, topic, tag: 'none' }),
           label: 'None of these',
-          ...(name === 'assess' && { role: 'turn' }),
+          role: 'turn',
         }),
       ];
 

@@ -126,7 +126,8 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await ana.press('Next story')).toContain('Story 2 of 3');
   await ana.runCommand('/mock end');
 
-  const page = await ana.press('Assess my stories');
+  const debrief = await ana.press('My debrief');
+const page = await ana.press('Assess my story');
   expect(ana.reply?.private).toBe(true);
   expect(page).toMatch(
     /timing out[\s\S]*no written answer[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
@@ -134,14 +135,14 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   expect(await ana.runCommand('/mock history')).toMatch(
     /\*\*Bias for Action\*\* 1 story[\s\S]*not assessed \(1\): Bias for Action\n- No story yet \(15\)/,
   );
-  expect(await ana.choose('Open a behavioral round', '1')).toBe(page);
+  expect(await ana.choose('Open a behavioral round', '1')).toBe(debrief);
 
   const assess = (...values: string[]) =>
     ana.sendEvent({ kind: 'choose', action: 'mock:star-assess:1:0', values });
   const met = ['situation', 'action', 'principle-0', 'principle-1', 'principle-2', 'result', 'scope'];
-  expect(await assess(...met)).toMatch(/still needs:\*\*\n- A specific thing[^\n]*\n+\*\*Your stories/);
+  expect(await assess(...met)).toMatch(inOrder('What worked', 'still needs this: A specific thing'));
   expect(await exportData(ana)).toContain('"gaps":["reflection"]');
-  expect(await assess(...met, 'reflection')).toContain('this story is ready');
+  expect(await assess(...met, 'reflection')).toContain('This story is ready');
   expect(await ana.runCommand('/mock history')).toContain('own assessment (1): Bias for Action');
   expect(await exportData(ana)).not.toContain('Good luck');
   await site.store.learners.erase((await ana.learner()).id);
@@ -156,8 +157,8 @@ it('says nothing about an empty story that it would not say about a good one', a
     const replies = [await user.fill('Answer', { words: story })];
     for (let i = 0; i < 5; i++)
       replies.push(await user.press('Done'), await user.fill('Answer', { words: 'bananas own it' }));
-    replies.push(await endRound(user), await user.press('Assess my stories'));
-    replies.push(await user.choose(CHECKLIST, 'none'));
+    replies.push(await endRound(user), await user.press('My debrief'));
+    replies.push(await user.press('Assess my story'), await user.press('None of these'));
     return replies.join('\n').replace(/^> .*/gm, '');
   };
   const empty = await play(ana, EMPTY_STORY);
@@ -212,7 +213,7 @@ describe('with a language model', () => {
     expect(await write(ana, 'Five.')).toContain('all the time we have');
     expect(requests).toHaveLength(7);
     await endRound(ana);
-    expect(await ana.press('See my feedback')).toContain('Why three days?\n> I trusted the dashboard');
+    expect(await ana.press('My debrief')).toContain('Why three days?\n> I trusted the dashboard');
   });
 
   it('answers the candidate’s questions, and stops when it has heard enough', async () => {
@@ -236,16 +237,17 @@ describe('with a language model', () => {
     await startRound();
     await ana.fill('Answer', { words: GOOD_STORY });
     await endRound(ana);
-    const open = { kind: 'press', action: ana.button('See my feedback').action } as const;
+    const open = { kind: 'press', action: ana.button('My debrief').action } as const;
     expect(await ben.sendEvent(open)).toContain('someone else’s round');
-    expect(await ana.sendEvent(open)).toMatch(/gave no feedback.*Brazil.*strong example/s);
+    expect(await ana.sendEvent(open)).toMatch(/strong example.*gave no assessment/s);
 
-    const page = await ana.sendEvent(open);
+    expect(await ana.sendEvent(open)).toMatch(inOrder('scripted', STRENGTH.comment, GAP.comment, 'Practice next'));
+    const page = await ana.choose('Review an answer', 'story.0');
     expect(ana.reply?.private).toBe(true);
     expect(page).toMatch(inOrder('scripted', 'What it lacks', GAP.quote, GAP.comment, STRENGTH.quote));
-    expect(page).not.toMatch(/three days|evil/);
+    expect(page).not.toMatch(/“Why three days|evil/);
     await expectSameReplyAfterRestart();
-    expect(await ana.press('Compare with an example')).toContain('A strong example');
+    expect(page).toContain('A strong example');
     expect(requests).toHaveLength(4);
     expect(await ana.runCommand('/mock history')).toContain('not assessed (1)');
     // These points are for finishing the round, whatever the model thought of it.
@@ -373,7 +375,21 @@ describe('with a language model', () => {
     await ben.press('Partner guide');
     await ben.choose('Ask a follow-up', 'situation');
     for (const id of [1, 2, 3]) await ana.sendEvent({ kind: 'press', action: `mock:star-summary:${id}` });
+    for (const id of [1, 2, 3])
+      expect(await ana.sendEvent({ kind: 'submit', action: `mock:star-ask:${id}`, fields: { question: 'Well?' } })).toContain('none to ask');
     expect([...first, ...second]).toEqual([]);
+  });
+
+  it.each([true, false])('sends a story with a question only if it was told to the model (%s)', async (wasTold) => {
+    if (wasTold) await connectModel([]);
+    await startRound('/mock start round=amazon problem=url-shortener');
+    await ana.fill('Answer', { words: GOOD_STORY });
+    for (const words of ['next', 'next']) await write(ana, words);
+    await ana.runCommand('/mock end');
+    const requests = await connectModel(['Say more.']);
+    await ana.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question: 'Well?' } });
+    expect(ana.replyText).toContain('Say more.');
+    expect(JSON.stringify(requests).includes('Brazil')).toBe(wasTold);
   });
 });
 
@@ -399,8 +415,8 @@ it('lets a partner drive the round and leave feedback, which follows its author�
   expect(toPlainText(platform.posts.at(-1)!.reply.blocks)).toContain('changed in the end');
   await endRound(ben);
   expect(await ben.fill('Give feedback', { feedback: 'Lead with the stakes.' })).not.toContain('stakes');
-  const summaryAction = ben.button('Assess my stories').action;
-  await ben.press('Assess my stories');
+  const summaryAction = ben.button('My debrief').action;
+  await ben.press('My debrief');
   expectRejection(ben.reply, 'candidate');
   expect(await ana.sendEvent({ kind: 'press', action: summaryAction })).toMatch(
     /Feedback from Ben.*\n> Lead with/,
@@ -440,9 +456,9 @@ describe('an Amazon round', () => {
     await write(ana, 'I assume that links never expire.');
     await ana.runCommand('/mock end');
     expect(await ana.press('My debrief')).toMatch(
-      inOrder('Amazon round', 'Story 1', 'Story 2', 'Practice next'),
+      inOrder('Amazon round', 'Practice next'),
     );
-    expect(await ana.press('Assess my stories')).toContain('Brazil');
+    expect(await ana.choose('Review an answer', 'story.0')).toContain('Brazil');
     expect(await ana.runCommand('/mock history')).not.toContain('Behavioral rounds');
     const { state } = await loadOwnInterview(ana);
     expect(state).toMatchObject({ topic: 'clarify', messageCount: 1 });
@@ -637,7 +653,7 @@ it.each(Object.keys(platformStarters))('plays and assesses a story on %s', { tag
   await ada.press(await waitFor('personally do'), 'More');
   await ada.press(await waitFor('round is in progress'), 'End round');
   await confirmEnd(ada, 'End this round?');
-  await ada.press(await waitFor('end of the behavioral round'), 'Assess my stories');
+  await ada.press(await waitFor('end of the behavioral round'), 'My debrief');
   await waitFor('A strong example (fictional)');
   await ada.choose(await waitFor('there is no score. The example'), ['situation', 'action']);
   expect((await waitFor('still needs')).text).not.toContain('One real occasion');

@@ -7,7 +7,6 @@ import { type Reply, toPlainText } from '../../../../src/chat/index.ts';
 import { evaluateFormula } from '../../../../src/content/problems/index.ts';
 import privacy from '../../../../src/features/account/commands/privacy/index.ts';
 import mock from '../../../../src/features/interview/commands/index.ts';
-import { formatFactSubject } from '../../../../src/features/interview/conversation/facts.ts';
 import { listEstimates } from '../../../../src/features/interview/preparation/agenda.ts';
 import {
   getProblem,
@@ -70,11 +69,11 @@ it('runs an interview from the first question to a debrief and a transcript', as
   await ana.press('End interview');
   await ana.press('End now');
   const card = await ana.press('My debrief');
-  for (const title of [formatFactSubject(requirement.factId), name])
-    expect(card).toMatch(new RegExp(`✓ (Asked about|Estimated correctly): .*${title}`));
+  expect(card).toContain(`✓ Estimated correctly: ${name}`);
 
   expect(ana.reply?.private).toBe(true);
 
+  await ana.press('Details');
   await ana.press('Download transcript');
   expect(ana.file('.txt')).toContain(`Ana, message 1\n${requirement.question}`);
   expect(await ana.runCommand('/mock history')).toContain('didn’t count');

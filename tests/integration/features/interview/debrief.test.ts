@@ -61,14 +61,14 @@ async function takeInterview(user: TestUser, ...missedTopics: string[]): Promise
   return user.press('My debrief');
 }
 
-it('credits a question about custom aliases, in a debrief that only the candidate gets, and only afterward', async () => {
+it('calls no matched question verified, in a debrief that only the candidate gets, and only afterward', async () => {
   await startMockInterview(ana, problem.id);
   const { answer } = problem.factSheet.facts.find(({ id }) => id === 'custom-alias')!;
   expect(await writeInThread(ana, 'Do we need custom aliases?')).toContain(answer);
   const actions = ['mock:card:1', 'mock:review:1:clarify', 'mock:reassess:1:clarify', 'mock:quiz:1'];
   for (const action of actions) expect(await press(ana, action)).toContain('after the interview');
   expect(await ana.runCommand('/mock end')).not.toContain('alias');
-  expect(await ana.press('My debrief')).toMatch(/Asked about: .*alias/);
+  expect(await ana.press('My debrief')).not.toMatch(/Verified|Asked about|key point/);
   for (const action of actions) {
     await press(ben, action);
     expectRejection(ben.reply, 'someone else');
@@ -94,12 +94,14 @@ it('agrees with /progress about a pasted answer, and rates nothing that wasn’t
 it('records whether the candidate found the colleague’s bug, also if they review the design afterward', async () => {
   await startMockInterview(ana, 'inventory');
   await ana.runCommand('/mock end');
-  for (const label of ['My debrief', 'Review a colleague’s design', 'Show the trace']) await ana.press(label);
+  await ana.press('My debrief');
+await ana.choose('Review an answer', 'design-review');
+await ana.press('Show the trace');
   const trace = ana.reply;
-  expect(await press(ana, 'mock:reassess:1:design-review')).toContain('You didn’t find it');
+  expect(await press(ana, 'mock:reassess:1:design-review')).toContain('You missed this: Finds what goes wrong');
   expect(await ana.runCommand('/review')).toContain('A colleague');
   ana.reply = trace;
-  expect(await tickAll(ana)).toContain('You found it');
+  expect(await tickAll(ana)).toMatch(/What worked\W+Finds what goes wrong/);
 });
 
 it('repeats an answer without its links', async () => {
@@ -116,8 +118,9 @@ it('repeats an answer without its links', async () => {
 it('advises the largest gap, and brings the missed questions back in /review and /progress', async () => {
   const { term, advice } = codes.points[0]!;
   expect(await takeInterview(ana, 'api', 'codes')).toMatch(
-    inOrder('cost you the offer', '✗ Missed', advice, 'Assessed by you', 'Practice next', term.slice(1)),
+    inOrder('Assessed by you', 'What worked', 'You missed', 'Practice next', term.slice(1), advice),
   );
+  expect(await ana.press('Practice now')).toContain(codes.question);
   expect(await ana.runCommand('/progress')).toMatch(/problem, interview.*Review 2 due/s);
   expect(await ana.runCommand('/review')).toContain(getTopic(problem, 'api').question);
 });
@@ -129,6 +132,13 @@ it('follows the ticks however often they change afterward', { tags: 'slow' }, as
     await (isRecalled ? tickAll(ana) : ana.press('None of these'));
     expect((await ana.runCommand('/progress')).includes('Review 1 due')).toBe(!isRecalled);
   }
+  const countReviews = async () => (await site.store.answers.listByLearner((await ana.learner()).id)).length;
+  await press(ana, 'mock:reassess:1:codes');
+  const before = await countReviews();
+  // Version 4.0's menus give positions. One more tick leaves the question missed, which is no second failure.
+  await ana.sendEvent({ kind: 'choose', action: 'mock:reassess:1:codes', values: ['0'] });
+  expect(await ana.press('Details')).toContain(`✓ Made: ${codes.points[0]!.term}`);
+  expect(await countReviews()).toBe(before);
 });
 
 it('advises writing the design down if nothing was missed, and gives the same points either way', {
@@ -150,6 +160,7 @@ it('offers a quiz with checks and then what-ifs, which asks for no size or cost 
   await ana.press('My debrief');
   const loadResults = async () => [await loadOwnInterview(ana), await site.store.answers.listByLearner(1)];
   const before = await loadResults();
+  await ana.press('Details');
   await ana.press('Optional quiz');
   for (const isCorrect of [true, false, true, false, true]) {
     const { correct, wrong, explanation } = problem.rubric.points.find(

@@ -25,7 +25,6 @@ import {
 
 const NOW = 1_800_000_000_000;
 const TRACE = 'The judge ran your colleague’s design';
-const OFFER = 'Review a colleague’s design';
 const problem = getProblem('payments');
 const review = getTopic(problem, 'design-review');
 
@@ -47,11 +46,10 @@ afterEach(async () => {
   expect(site.errors).toEqual([]);
 });
 
-async function openDebrief(): Promise<string[]> {
+async function openDebrief(): Promise<void> {
   await skipToTopic(ana, 'operations');
   await ana.press('Finish');
   await ana.press('My debrief');
-  return ana.buttons.map(({ label }) => label);
 }
 
 it('holds the trace until Done, stores no submission, and then changes a requirement', async () => {
@@ -67,7 +65,6 @@ it('holds the trace until Done, stores no submission, and then changes a require
 
   expect(await ana.press('None of these')).toContain(problem.rubric.followUp);
   expect(await answerAndFinish(ana)).toContain(getTopic(problem, 'follow-up').answer);
-  expect(await openDebrief()).not.toContain(OFFER);
 });
 
 it('offers a skipped review in the debrief, but not during an interview on that problem', async () => {
@@ -82,7 +79,7 @@ it('offers a skipped review in the debrief, but not during an interview on that 
   expect(await ana.sendEvent({ kind: 'press', action })).not.toContain(TRACE);
   ana.reply = reply;
   await openDebrief();
-  expect(await ana.press(OFFER)).toContain('What goes wrong?');
+  expect(await ana.choose('Review an answer', 'design-review')).toContain('What goes wrong?');
   expect(await ana.press('Show the trace')).toMatch(inOrder(TRACE, 'lock time', 'A strong answer'));
 
   await startMockInterview(ana, 'stock-exchange');

@@ -76,6 +76,44 @@ async function startAt(topic: string, model?: InterviewerModel): Promise<TestUse
 
 const loadState = async (user: TestUser) => (await loadOwnInterview(user)).state;
 
+describe('a question about a finished interview', () => {
+  const question = 'What should I have said about races?';
+
+  it('follows the model’s own words, and is answered from the transcript and the brief', async () => {
+    const review = { ...REVIEW, points: [{ id: point.id, isMade: false }] };
+    const { model, server } = await startModel(['Go on.', { write_debrief: review }, 'Use a conditional write.']);
+    const ana = await startAt('api', model);
+    await writeInThread(ana, CLAIM);
+    await ana.runCommand('/mock end');
+    expect(await ana.press('My debrief')).toMatch(/^.*Debrief.*\n+.*language model.*\nNot there yet/);
+    expect(ana.replyText).not.toContain(point.text);
+    expect(await ana.sendEvent({ kind: 'message', text: question })).toMatch(
+      inOrder('Use a conditional write.', 'opinion of a language model'),
+    );
+    expect(ana.reply?.private).toBe(true);
+    const [instructions, record] = server.requests.at(-1)!.messages;
+    expect(instructions!.content).toContain(requirement.answer);
+    expect(record!.content).toMatch(inOrder('Go on.', question));
+    expect(record!.content).toContain(CLAIM);
+  });
+
+  it('comes only from the candidate, after a notice, and without a partner’s words', async () => {
+    const { model, server } = await startModel(['Use a conditional write.']);
+    const site = await openApp(model);
+    const [ana, ben] = [new TestUser(() => site, 'Ana'), new TestUser(() => site, 'Ben')];
+    await startTeamInterview(ana, problem.id, ben);
+    await writeInThread(ana, CLAIM);
+    await writeInThread(ben, 'My team had that outage.');
+    await ana.runCommand('/mock end');
+    expect(await ben.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question } })).toContain('someone else’s');
+    expect(await ana.sendEvent({ kind: 'message', text: question })).toContain('are sent to a model server');
+    expect(server.requests).toEqual([]);
+    expect(await ana.fill('Ask about this interview', { question })).toContain('conditional write');
+    expect(JSON.stringify(server.requests)).toContain(CLAIM);
+    expect(JSON.stringify(server.requests)).not.toContain('My team had');
+  });
+});
+
 describe('an interview that a language model conducts', () => {
   it('says where the transcript goes, and gives the model the facts and the clock', async () => {
     const { model, server } = await startModel(['Good question.']);
@@ -236,7 +274,7 @@ describe('an interview that a language model conducts', () => {
     expect(ana.replyText).not.toContain(REVIEW.summary);
     for (let press = 0; press < 2; press++)
       expect(await ana.sendEvent(open)).toMatch(
-        inOrder('language model (scripted)', CLAIM, `✓ Made: ${point.term}`, REVIEW.nextStep),
+        inOrder('language model (scripted)', REVIEW.summary, CLAIM, REVIEW.nextStep),
       );
     expect([ana.reply?.private, server.requests.length]).toEqual([true, 5]);
     expect(await ana.sendEvent({ kind: 'press', action: 'mock:review:1:api' })).toContain(`“${CLAIM}”`);

@@ -111,7 +111,7 @@ it.each([
   ]);
   expect(record.state.discussions.estimate?.assessment?.made).toHaveLength(1);
   expect(await ana.press('My debrief')).toContain(NO_VETTED_ANSWER_TEXT);
-  expect(ana.replyText).not.toMatch(/Model answer|quiz|Retry/);
+  expect(await ana.press('Details')).not.toMatch(/Model answer|quiz|Retry/);
   expect(ana.replyText).toMatch(/The bar at this level:\W+(Agrees on a scope|Owned a component)/);
 });
 

@@ -132,10 +132,10 @@ it('gives a partner each question in private, and shows their ticks only in the 
   expect([ben.reply?.private, JSON.stringify(outbox.posts)]).toEqual([true, postsBefore]);
 
   await ana.runCommand('/mock end');
-  expect(await ana.press('My debrief')).not.toContain('✗');
+  expect(await ana.press('My debrief')).not.toContain('You missed');
   await ana.sendEvent({ kind: 'press', action: 'mock:reassess:1:codes' });
-  expect(ana.replyText).toMatch(
-    inOrder('✗ Missed', points[1]!.text, 'by your interviewer', `✓ Made: ${points[0]!.term}`),
+  expect(await ana.press('Details')).toMatch(
+    inOrder('by your interviewer and you', `✓ Made: ${points[0]!.term}`, `✗ Missed: ${points[1]!.term}`),
   );
   await ben.sendEvent({ kind: 'press', action: 'mock:transcript:1' });
   for (const secret of [...secrets, 'Assessed by'])

@@ -121,7 +121,7 @@ it('takes the feedback of an interviewer who leaves, and keeps it for the debrie
 it.each([
   ['payments', ['Continue alone', '/mock end'], 'My debrief'],
   ['payments', ['/mock end'], 'My debrief'],
-  ['round=behavioral', ['/mock end'], 'Assess my stories'],
+  ['round=behavioral', ['/mock end'], 'My debrief'],
   ['round=amazon', ['Skip', 'Skip', '/mock end'], 'My debrief'],
 ])('tells the candidate of late feedback from someone who left %s (%s)', async (options, steps, debrief) => {
   const { group, ana, ben } = await openGroup();
@@ -169,7 +169,7 @@ it('advises only the ways to draw that work, and compares a drawing on paper wit
   const opening = await startInterview(ana, 'payments', ben);
   expect(opening).toMatch(/share your screen.*photo.*file/);
   expect(opening).not.toMatch(/whiteboard|browser/i);
-  await play(ana, '/mock end', 'My debrief', 'Compare with the answer');
+  await play(ana, '/mock end', 'My debrief', 'Details', 'Compare with the answer');
   expect(ana.reply?.blocks.map(({ kind }) => kind)).toContain('image');
 
   Object.assign(group.chat, { checkCanListen: async () => ({ reason: 'I can’t read messages here.' }) });

@@ -12,7 +12,8 @@ import { code, type MessageBlock, text, toPlainText } from '../../../../chat/ind
 import { buildBriefBlocks, TRANSLATION_RULES } from '../../../design/index.ts';
 import { requireInterviewProblem } from '../../access.ts';
 import { BEHAVIORAL_ACTIONS } from '../../behavioral/assistant.ts';
-import { buildDebriefBlocks } from '../../debrief/view.ts';
+import { loadDebrief } from '../../debrief/load.ts';
+import { buildDebriefBlocks, buildDetailBlocks } from '../../debrief/view.ts';
 import { requireRevealedTask } from '../../design/task.ts';
 import { describeDrawingForModel } from '../../drawing/load.ts';
 import { receiveDrawing } from '../../drawing/receive.ts';
@@ -204,7 +205,9 @@ const end = {
       return writeDebrief.run(input, copy);
     };
     const { record } = (await runAction(endAndAssess, input, context)).turn;
-    return buildDebriefBlocks(record, context);
+    const ref = { interviewId: record.id };
+    const debrief = await loadDebrief(ref, context);
+    return [...buildDebriefBlocks(ref, debrief), ...buildDetailBlocks(debrief)];
   },
 } satisfies AssistantAction<z.infer<typeof writeDebrief.input>>;
 

@@ -1,34 +1,75 @@
-/** The room opens a debrief by pressing its button in the thread, so that both share one implementation. */
+/** Serves the browser's debrief. `debrief/api.ts` documents the endpoints. */
 
-import type { AuthorizationPolicy } from '../../../../bot/command.ts';
-import { buttons } from '../../../../chat/index.ts';
-import { postOnce } from '../../../../chat/post-once.ts';
-import { interviewCandidatePolicy, loadInterview } from '../../access.ts';
-import { mockInterviewActions } from '../../actions.ts';
-import type { RoomRef } from '../../api.ts';
-import { loadRound, selfAssessmentPolicy } from '../../behavioral/access.ts';
-import type { InterviewContext, InterviewServices } from '../../services.ts';
+import * as z from 'zod';
+import { UserError } from '../../../../bot/command.ts';
+import { defineEndpoints } from '../../../../bot/endpoints.ts';
+import type { DebriefApi } from '../../debrief/api.ts';
+import { saveOwnTicks } from '../../debrief/assess.ts';
+import { loadDebrief } from '../../debrief/load.ts';
+import { askAboutInterview, requestModelReview } from '../../debrief/model.ts';
+import { debriefCandidatePolicy as policy } from '../../debrief/parts.ts';
+import { playQuizMove } from '../../debrief/quiz.ts';
+import { exportTranscript } from '../../debrief/transcript.ts';
+import { describeReviewTrace, loadReviewedProblem } from '../../design/review.ts';
+import type { InterviewServices } from '../../services.ts';
 
-export const roomCandidatePolicy: AuthorizationPolicy<InterviewServices, RoomRef> = {
-  audienceDescription: 'the candidate',
-  check: (args, context) =>
-    'roundId' in args
-      ? selfAssessmentPolicy.check({ args, selectedValues: [] }, context)
-      : interviewCandidatePolicy.check({ args }, context),
-};
+const counter = z.int32().nonnegative();
+const shortText = z.string().max(100);
+const interviewInput = z.object({ interviewId: counter });
+const refInput = z.union([interviewInput, z.object({ roundId: counter })]);
 
-/** Posts the button at most once, and only in the web app. */
-export async function offerDebrief(args: RoomRef, context: InterviewContext) {
-  const [{ id, channelRef }, action, kind] =
-    'roundId' in args
-      ? [
-          await loadRound({ args, selectedValues: [] }, context),
-          mockInterviewActions['star-summary'].id(args),
-          'stories',
-        ]
-      : [await loadInterview(args.interviewId, context), mockInterviewActions.card.id(args), 'debrief'];
-  const outbox = channelRef.platform === 'page' && context.outbox('page');
-  const blocks = [buttons({ action, label: 'My debrief', role: 'chat-only' })];
-  if (outbox) await postOnce(outbox, channelRef, { blocks, dedupeKey: `${kind}-${id}` }, true);
-  return {};
-}
+export const debriefEndpoints = defineEndpoints<DebriefApi, InterviewServices>({
+  'mock/debrief': { input: refInput, policy, run: loadDebrief },
+  'mock/review': {
+    input: refInput,
+    policy,
+    run: async (ref, context) => ({ failure: await requestModelReview(ref, context) }),
+  },
+  'mock/assess': {
+    input: refInput.and(z.object({ rowId: shortText, pointIds: z.array(shortText).max(25) })),
+    policy,
+    async run({ rowId, pointIds, ...ref }, context) {
+      await saveOwnTicks(ref, rowId, pointIds, context);
+      return loadDebrief(ref, context);
+    },
+  },
+  'mock/practice': {
+    input: refInput,
+    policy,
+    async run(ref, context) {
+      const { learning, learner, now } = context;
+      const { target } = (await loadDebrief(ref, context)).nextStep.link;
+      const item = 'questionIds' in target && (await learning.startDrill(learner, target.questionIds, now()));
+      if (!item)
+        throw new UserError(
+          'This debrief has no questions to practice. Reload the page to see what is next.',
+        );
+      return { sessionId: item.sessionItem.session.id };
+    },
+  },
+  'mock/ask-about': {
+    input: refInput.and(z.object({ question: z.string() })),
+    policy,
+    run: ({ question, ...ref }, context) => askAboutInterview(ref, question, context),
+  },
+  'mock/quiz': {
+    input: interviewInput.extend({
+      index: counter,
+      questionHash: shortText.optional(),
+      option: counter.optional(),
+    }),
+    policy,
+    run: playQuizMove,
+  },
+  'mock/colleague-trace': {
+    input: interviewInput,
+    policy,
+    run: async ({ interviewId }, context) =>
+      describeReviewTrace(await loadReviewedProblem(interviewId, context), context),
+  },
+  'mock/transcript': {
+    input: interviewInput,
+    policy,
+    run: ({ interviewId }, context) => exportTranscript(interviewId, context),
+  },
+});

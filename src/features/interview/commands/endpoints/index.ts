@@ -28,7 +28,6 @@ import type { InterviewServices } from '../../services.ts';
 import { recordPress } from '../activity.ts';
 import { postCue, saveGuideMove } from '../guide.ts';
 import { loadInterviewSheet } from '../sheet.ts';
-import { offerDebrief, roomCandidatePolicy } from './debrief.ts';
 import { chooseOwnProblem, findRoomInThread, listAttendedInterviews, listInterviews } from './lobby.ts';
 import { describeProblem, drawAnswerFigure, listProblems, loadProblemAnswer } from './problems.ts';
 import { describeBehavioralRoom, describeRoom, playRoomMove } from './room.ts';
@@ -126,11 +125,6 @@ export const interviewEndpoints = defineEndpoints<InterviewApi, InterviewService
     },
     run: async (args, context) =>
       describeBehavioralRoom(await loadRound({ args, selectedValues: [] }, context), context),
-  },
-  'mock/offer-debrief': {
-    input: z.union([interviewInput, z.object({ roundId: counter })]),
-    policy: roomCandidatePolicy,
-    run: offerDebrief,
   },
   'mock/speech': {
     input: noInput,

@@ -3,7 +3,6 @@
 import { type ChannelRef, toPlainText } from '../../../../chat/index.ts';
 import { PLATFORM_TRAITS } from '../../../../chat/platforms.ts';
 import { requireInterviewProblem } from '../../access.ts';
-import { mockInterviewActions } from '../../actions.ts';
 import type { BehavioralRoom, InterviewRoom, InterviewVenue, RoomSubmission } from '../../api.ts';
 import { getRoundRole } from '../../behavioral/access.ts';
 import { findQuestion } from '../../behavioral/question-bank.ts';
@@ -52,7 +51,6 @@ export async function describeRoom(
       stageEndMs: state.clock.sectionEndMs,
       totalMs: state.clock.totalMs,
     },
-    debriefAction: mockInterviewActions.card.id({ interviewId: id }),
     lacksModel: !context.interviewerModel && state.interviewer.kind === 'quorum',
     draft,
     drawingVersion: isInterviewOver(state) ? 'final' : version,
@@ -87,7 +85,7 @@ function describeVenue(channelRef: ChannelRef, { outbox }: InterviewContext): In
 }
 
 export function describeBehavioralRoom(round: BehavioralRound, context: InterviewContext): BehavioralRoom {
-  const { id, state, channelRef, partner } = round;
+  const { state, channelRef, partner } = round;
   const role = getRoundRole(round, context) ?? 'onlooker';
   const getTitle = (number: number) =>
     findQuestion(state.stories.findLast((story) => story.number === number)?.questionId ?? '')?.principle
@@ -95,7 +93,6 @@ export function describeBehavioralRoom(round: BehavioralRound, context: Intervie
   return {
     venue: describeVenue(channelRef, context),
     role: role === 'partner' ? 'interviewer' : role,
-    debriefAction: mockInterviewActions['star-summary'].id({ roundId: id }),
     lacksModel: !context.interviewerModel && !partner,
     title: nameRound(state).title,
     timeText: state.amazon ? describeStoryTime(state, context.now()) : 'No time limit',

@@ -1,0 +1,29 @@
+/** Loads what a debrief is about: a design, some stories or, in an Amazon round, both. */
+
+import type { AuthorizationPolicy } from '../../../bot/command.ts';
+import { interviewCandidatePolicy, loadFinishedInterview } from '../access.ts';
+import { loadRound, selfAssessmentPolicy } from '../behavioral/access.ts';
+import type { InterviewContext, InterviewServices } from '../services.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import type { InterviewRecord } from '../store/interviews.ts';
+import type { DebriefRef } from './api.ts';
+
+export type DebriefParts =
+  | { readonly design: InterviewRecord; readonly stories?: BehavioralRound }
+  | { readonly design?: undefined; readonly stories: BehavioralRound };
+
+/** @throws UserError if the round doesn't exist, or is a design that is still running. */
+export async function loadDebriefParts(ref: DebriefRef, context: InterviewContext): Promise<DebriefParts> {
+  if ('roundId' in ref) return { stories: await loadRound({ args: ref, selectedValues: [] }, context) };
+  const design = await loadFinishedInterview(ref.interviewId, context);
+  const { stories } = design.state;
+  return { design, stories: stories && (await context.store.behavioralRounds.get(stories.roundId)) };
+}
+
+export const debriefCandidatePolicy: AuthorizationPolicy<InterviewServices, DebriefRef> = {
+  audienceDescription: 'the candidate',
+  check: (args, context) =>
+    'roundId' in args
+      ? selfAssessmentPolicy.check({ args, selectedValues: [] }, context)
+      : interviewCandidatePolicy.check({ args }, context),
+};

@@ -1,0 +1,110 @@
+/** Builds a debrief's row for each topic and each story. */
+
+import { compact, union } from 'es-toolkit';
+import { findTopic, type Problem, type Topic } from '../../../content/problems/index.ts';
+import { findInterviewQuestion } from '../../practice/index.ts';
+import { formatFeedback } from '../behavioral/feedback.ts';
+import { EXPECTED_SCOPE } from '../behavioral/follow-ups.ts';
+import { findQuestion, type Principle } from '../behavioral/question-bank.ts';
+import { type BehavioralStory, listExchanges, listToldStories } from '../behavioral/round.ts';
+import { listCriteria } from '../behavioral/self-assessment.ts';
+import { formatList } from '../conversation/facts.ts';
+import { formatPoint, getTopicTitle, listAllTopicIds } from '../preparation/agenda.ts';
+import { getDiscussion, type InterviewState, isTeamInterview } from '../running/interview.ts';
+import { canSelfAssess } from '../running/state-machine.ts';
+import { listPointResults, type PointResult } from '../running/ticks.ts';
+import type { BehavioralRound } from '../store/behavioral-rounds.ts';
+import type { DebriefPoint, DebriefRow, Passage } from './api.ts';
+
+export function nameAssessor({ interviewer }: InterviewState, assessor: PointResult['assessor']): string {
+  if (assessor === 'quorum') return 'Quorum';
+  if (assessor === 'candidate') return 'you';
+  if (assessor === 'peer') return interviewer.kind === 'panel' ? 'your panel' : 'your interviewer';
+  return interviewer.kind === 'model' ? `a language model (${interviewer.name})` : 'your assistant';
+}
+
+/** Lists the topics that were asked or ticked, and the colleague's design, which can still be reviewed afterward. */
+export function listTopicRows(state: InterviewState, problem: Problem): DebriefRow[] {
+  const results = listPointResults(state, problem);
+  return union(listAllTopicIds(state), ['design-review']).flatMap((id) => {
+    const topic = findTopic(problem, id);
+    const own = results.filter((one) => one.topic.id === id);
+    if (!topic || !(id in state.discussions || own.length > 0 || id === 'design-review')) return [];
+    const strongAnswer = problem.general ? undefined : findInterviewQuestion(problem, id)?.answer;
+    const hasSeenTrace = state.hasSeenReviewTrace || state.lateReview;
+    return {
+      id,
+      title: getTopicTitle(topic),
+      exchanges: listTopicExchanges(state, topic),
+      references: strongAnswer ? [{ label: 'A strong answer', text: strongAnswer }] : [],
+      points: listTopicPoints(state, topic, own),
+      ...(id === 'design-review' && { trace: hasSeenTrace ? 'seen' : 'unseen' }),
+    };
+  });
+}
+
+function listTopicExchanges(state: InterviewState, { id, question, pushback }: Topic) {
+  const { answer, afterthought, wasLedByModel } = getDiscussion(state, id);
+  // The strong answer covers the pushback, which a person or a model may never have asked.
+  const label = wasLedByModel || isTeamInterview(state) ? 'A common follow-up' : 'Follow-up';
+  return [
+    { question: pushback ? `${question}\n\n*${label}:* ${pushback}` : question, answer },
+    ...(afterthought ? [{ question: 'You added afterward:', answer: afterthought }] : []),
+  ];
+}
+
+const listTopicPoints = (state: InterviewState, topic: Topic, results: readonly PointResult[]) =>
+  topic.points.map((listed): DebriefPoint => {
+    const result = results.find((one) => one.point.id === listed.id);
+    const { point = listed, outcome = 'unassessed', assessor, quote } = result ?? {};
+    return {
+      id: point.id,
+      term: point.term,
+      text: formatPoint(point, state.level),
+      outcome,
+      assessor: assessor && nameAssessor(state, assessor),
+      quote,
+      canTick: canSelfAssess(state, topic.id) && (assessor ?? 'candidate') === 'candidate',
+    };
+  });
+
+export const formatStoryTitle = ({ questionId }: BehavioralStory, index: number): string =>
+  compact([`Story ${index + 1}`, findQuestion(questionId)?.principle.name]).join(': ');
+
+/** No topic's id has a period in it. */
+export const formatStoryRowId = (index: number): string => `story.${index}`;
+
+export const listStoryRows = ({ id: roundId, state }: BehavioralRound): DebriefRow[] =>
+  listToldStories(state).map((story, index) => {
+    const principle = findQuestion(story.questionId)?.principle;
+    return {
+      id: formatStoryRowId(index),
+      title: formatStoryTitle(story, index),
+      story: { roundId, index },
+      exchanges: listExchanges(story, state.level),
+      feedback: story.feedback && formatFeedback(story.feedback),
+      references: principle ? listStoryReferences(principle) : [],
+      points: (principle ? listCriteria(principle) : []).map(({ id, text }) => ({
+        id,
+        term: text,
+        text,
+        canTick: true,
+        outcome: 'unassessed',
+        ...(story.gaps && { outcome: story.gaps.includes(id) ? 'missed' : 'made', assessor: 'you' }),
+      })),
+      tickHint: `Tick one only if you can point to your own words for it, and they are as specific as the example’s. There is no score. ${EXPECTED_SCOPE[state.level]}`,
+    };
+  });
+
+const listStoryReferences = ({ example, pitfalls }: Principle): Passage[] => [
+  {
+    label: 'A strong example (fictional)',
+    text: `${formatList([
+      `**Situation and task:** ${example.situation}`,
+      `**Action:** ${example.action}`,
+      `**Result:** ${example.result}`,
+      `**Reflection:** ${example.reflection}`,
+    ])}\n\nAim for this level of detail, and tell only your own true stories.`,
+  },
+  { label: 'Common pitfalls', text: formatList(pitfalls) },
+];

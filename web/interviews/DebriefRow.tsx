@@ -1,0 +1,190 @@
+/** One topic or story of a debrief: what the candidate said, the strong answer and its points. */
+import { ChevronRight } from 'lucide-react';
+import { useRef, useState } from 'react';
+import type {
+  DebriefPoint,
+  DebriefRef,
+  DebriefRow as Row,
+} from '../../src/features/interview/api.ts';
+import { DiagramImage } from '../components/DiagramImage.tsx';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
+import { Loading } from '../components/Page.tsx';
+import { LOAD_ONCE } from '../lib/api.ts';
+import { interviewApi } from './api.ts';
+
+const OUTCOMES = {
+  made: { label: 'Made', mark: '✓', tone: 'success' },
+  prompted: { label: 'Made with help', mark: '✓', tone: 'warning' },
+  missed: { label: 'Missed', mark: '✗', tone: 'danger' },
+};
+
+interface RowProps {
+  readonly round: DebriefRef;
+  readonly row: Row;
+}
+
+const getElementId = (rowId: string) => `row-${rowId}`;
+const isMade = ({ outcome }: DebriefPoint) => outcome === 'made' || outcome === 'prompted';
+
+export function openRow(rowId: string): void {
+  const element = document.getElementById(getElementId(rowId));
+  element?.setAttribute('open', '');
+  element?.querySelector('summary')?.focus();
+  element?.scrollIntoView();
+}
+
+export function DebriefRow({ round, row, startsOpen }: RowProps & { readonly startsOpen: boolean }) {
+  const [showsTrace, setShowsTrace] = useState(false);
+  const showsAnswer = row.trace !== 'unseen' || showsTrace;
+  return (
+    <details id={getElementId(row.id)} open={startsOpen}>
+      <summary>
+        <ChevronRight />
+        <strong>
+          <Markdown source={row.title} isInline />
+        </strong>
+        <span className="toolbar">
+          <Outcomes {...row} />
+        </span>
+      </summary>
+      <div className="stack">
+        {row.feedback && <Markdown source={row.feedback} />}
+        <Comparison exchanges={row.exchanges} references={showsAnswer ? row.references : []} />
+        {row.trace && !showsTrace && (
+          <p>
+            <button type="button" onClick={() => setShowsTrace(true)}>
+              Show the trace
+            </button>
+          </p>
+        )}
+        {showsTrace && 'interviewId' in round && <ColleagueTrace {...round} />}
+        {showsAnswer && row.points.length > 0 && <Points round={round} row={row} />}
+      </div>
+    </details>
+  );
+}
+
+/** Names the points instead of counting them, because a count would read as a score. */
+function Outcomes({ points, story }: Row) {
+  if (points.length === 0) return null;
+  if (points.every(({ assessor }) => !assessor)) return <span className="badge">Not ticked yet</span>;
+  if (story)
+    return points.every(isMade) ? (
+      <span className="badge success">✓ Ready</span>
+    ) : (
+      <span className="badge warning">Needs work</span>
+    );
+  return points.map(
+    ({ id, term, outcome }) =>
+      outcome !== 'unassessed' && (
+        <span key={id} className={`badge ${OUTCOMES[outcome].tone}`}>
+          {OUTCOMES[outcome].mark} {term}
+          {outcome === 'prompted' && ', with help'}
+        </span>
+      ),
+  );
+}
+
+function Comparison({ exchanges, references }: Pick<Row, 'exchanges' | 'references'>) {
+  return (
+    <div className="columns">
+      <div className="stack">
+        <h3>What you said</h3>
+        {exchanges.map(({ question, answer }, index) => (
+          <div key={index} className="exchange">
+            <Markdown source={question} />
+            <blockquote dir="auto">{answer || <em>You gave no written answer.</em>}</blockquote>
+          </div>
+        ))}
+      </div>
+      {references.length > 0 && (
+        <div className="stack">
+          {references.map(({ label, text }) => (
+            <div key={label} className="stack">
+              <h3>{label}</h3>
+              <Markdown source={text} />
+            </div>
+          ))}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function ColleagueTrace({ interviewId }: { readonly interviewId: number }) {
+  const { data, error, mutate } = interviewApi.useQuery('mock/colleague-trace', { interviewId }, LOAD_ONCE);
+  if (!data) return error ? <ErrorMessage error={error} onRetry={() => mutate()} /> : <Loading />;
+  const { text, diagram } = data;
+  return (
+    <>
+      <Markdown source={text} />
+      {diagram && (
+        <DiagramImage src={diagram.url} width={diagram.width} height={diagram.height} alt={diagram.alt} />
+      )}
+    </>
+  );
+}
+
+/** Shows a tick at once, and saves ticks one request at a time, so that an earlier one can't overwrite a later one. */
+function useTicks({ round, row }: RowProps) {
+  const [state, setState] = useState<{ unsavedIds?: string[]; isSaved?: boolean; error?: unknown }>({});
+  const queue = useRef(Promise.resolve());
+  function save(pointIds: string[]) {
+    const settle = (result: typeof state) =>
+      setState((latest) => (latest.unsavedIds === pointIds ? result : latest));
+    setState({ unsavedIds: pointIds });
+    queue.current = queue.current
+      .then(() => interviewApi.call('mock/assess', { ...round, rowId: row.id, pointIds }))
+      .then((debrief) => interviewApi.setQueryData('mock/debrief', round, debrief))
+      .then(
+        () => settle({ isSaved: true }),
+        (error) => settle({ error }),
+      );
+  }
+  const savedIds = row.points.flatMap((point) => (point.canTick && isMade(point) ? point.id : []));
+  return { ...state, tickedIds: state.unsavedIds ?? savedIds, save };
+}
+
+function Points({ round, row }: RowProps) {
+  const { tickedIds, unsavedIds, isSaved, error, save } = useTicks({ round, row });
+  const own = row.points.filter(({ canTick }) => canTick);
+  return (
+    <fieldset className="points">
+      <legend>{own.length > 0 ? 'Tick the points that you made' : 'The points'}</legend>
+      {row.tickHint && <p className="hint">{row.tickHint}</p>}
+      {row.points.map((point) => (
+        <label key={point.id}>
+          <input
+            type="checkbox"
+            disabled={!point.canTick}
+            checked={point.canTick ? tickedIds.includes(point.id) : isMade(point)}
+            onChange={({ target }) =>
+              save(target.checked ? [...tickedIds, point.id] : tickedIds.filter((id) => id !== point.id))
+            }
+          />
+          <span className="prose">
+            <Markdown source={point.text} isInline />{' '}
+            {!point.canTick && <span className="hint">{describeAssessment(point)}</span>}
+          </span>
+        </label>
+      ))}
+      {own.length > 0 && (
+        <div className="toolbar">
+          <button type="button" onClick={() => save([])}>
+            None of these
+          </button>
+          <span className="hint" role="status">
+            {unsavedIds ? 'Saving…' : isSaved && 'Saved'}
+          </span>
+        </div>
+      )}
+      {error !== undefined && <ErrorMessage error={error} />}
+    </fieldset>
+  );
+}
+
+const describeAssessment = ({ outcome, assessor, quote }: DebriefPoint): string =>
+  outcome === 'unassessed'
+    ? 'Not assessed.'
+    : `${OUTCOMES[outcome].label}, according to ${assessor}.${quote ? ` You said, “${quote}”` : ''}`;

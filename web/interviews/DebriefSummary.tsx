@@ -1,0 +1,132 @@
+/** The first screen of a debrief, which has to say what went well and what to practice next. */
+import { type ReactNode, useState } from 'react';
+import { Link, useLocation } from 'wouter';
+import type {
+  Debrief,
+  DebriefLink,
+  DebriefRef,
+  Opinion,
+  Passage,
+} from '../../src/features/interview/api.ts';
+import { ErrorMessage } from '../components/ErrorMessage.tsx';
+import { Markdown } from '../components/Markdown.tsx';
+import { useIsWideScreen } from '../lib/media-query.ts';
+import { usePendingAction } from '../lib/pending-action.ts';
+import { AskAboutInterview } from './AskAboutInterview.tsx';
+import { interviewApi } from './api.ts';
+import { openRow } from './DebriefRow.tsx';
+
+/** A text of this many characters takes more than six lines on a phone. */
+const LONG_TEXT_LENGTH = 280;
+
+export function DebriefSummary({
+  round,
+  debrief,
+}: {
+  readonly round: DebriefRef;
+  readonly debrief: Debrief;
+}) {
+  const { opinions, awaiting, nextStep, notes } = debrief;
+  return (
+    <>
+      {awaiting === 'people' && (
+        <p className="callout info" role="status">
+          Feedback is still to come, and will appear here.
+        </p>
+      )}
+      {opinions.map((opinion, index) => (
+        <OpinionView key={opinion.title} {...opinion}>
+          {index === 0 && (
+            <div className="practice-next stack">
+              <PassageView label="Practice next" text={nextStep.advice} />
+              <div className="toolbar">
+                <StepButton round={round} link={nextStep.link} className="button primary" />
+                {nextStep.resource && (
+                  <StepButton round={round} link={nextStep.resource} className="button" />
+                )}
+                <AskAboutInterview round={round} />
+              </div>
+            </div>
+          )}
+        </OpinionView>
+      ))}
+      {notes.length > 0 && <p className="hint">{notes.join(' ')}</p>}
+    </>
+  );
+}
+
+function OpinionView({
+  title,
+  summary,
+  passages,
+  corrections,
+  children,
+}: Opinion & { readonly children: ReactNode }) {
+  return (
+    <div className="opinion stack">
+      <h2>{title}</h2>
+      {summary && <Excerpt text={summary} />}
+      <div className="columns">
+        {passages.map((passage) => (
+          <PassageView key={passage.label} {...passage} />
+        ))}
+      </div>
+      {children}
+      {corrections && <PassageView {...corrections} />}
+    </div>
+  );
+}
+
+function PassageView({ label, text }: Passage) {
+  return (
+    <div>
+      <h3>{label}</h3>
+      <Excerpt text={text} />
+    </div>
+  );
+}
+
+/** A phone folds a long text, so that the next step stays on the first screen. */
+function Excerpt({ text }: { readonly text: string }) {
+  const [isExpanded, setExpanded] = useState(false);
+  const canFold = !useIsWideScreen() && text.length > LONG_TEXT_LENGTH;
+  return (
+    <div className="excerpt" data-folded={canFold && !isExpanded}>
+      <Markdown source={text} />
+      {canFold && (
+        <button type="button" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
+          {isExpanded ? 'Show less' : 'Read more'}
+        </button>
+      )}
+    </div>
+  );
+}
+
+interface StepButtonProps {
+  readonly round: DebriefRef;
+  readonly link: DebriefLink;
+  readonly className: string;
+}
+
+function StepButton({ round, link: { label, target }, className }: StepButtonProps) {
+  const [, navigate] = useLocation();
+  const { run, error } = usePendingAction<void>(async () => {
+    if ('rowId' in target) return openRow(target.rowId);
+    const { sessionId } = await interviewApi.call('mock/practice', round);
+    navigate(`/quiz?session=${sessionId}&question=1`);
+  });
+  if ('path' in target)
+    return (
+      <Link className={className} href={target.path}>
+        {label}
+      </Link>
+    );
+  return (
+    <>
+      <button type="button" className={className} onClick={() => run()}>
+        {label}
+      </button>
+      {error !== undefined && <ErrorMessage error={error} />}
+    </>
+  );
+}
