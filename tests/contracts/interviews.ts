@@ -91,7 +91,9 @@ export function describeInterviewContract({ name, start }: Pick<AdapterUnderTest
       expect(debrief.private).toBe(true);
       expect(debrief.text).toContain('was rejected');
       await ana.press(debrief, 'Details');
-expect((await waitForText('✓ Made')).text).toMatch(new RegExp(`✓[^✗]*${api.points[0]!.term}, ${api.points[1]!.term}`));
+      expect((await waitForText('✓ Made')).text).toMatch(
+        new RegExp(`✓[^✗]*${api.points[0]!.term}, ${api.points[1]!.term}`),
+      );
       expect((await ben.waitForMessages(() => true)).some((m) => m.text.includes(verified))).toBe(false);
       expect(site.errors).toEqual([]);
     }, 120_000);

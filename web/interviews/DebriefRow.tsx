@@ -1,11 +1,7 @@
 /** One topic or story of a debrief: what the candidate said, the strong answer and its points. */
 import { ChevronRight } from 'lucide-react';
 import { useRef, useState } from 'react';
-import type {
-  DebriefPoint,
-  DebriefRef,
-  DebriefRow as Row,
-} from '../../src/features/interview/api.ts';
+import type { DebriefPoint, DebriefRef, DebriefRow as Row } from '../../src/features/interview/api.ts';
 import { DiagramImage } from '../components/DiagramImage.tsx';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';

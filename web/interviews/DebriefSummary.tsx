@@ -1,13 +1,7 @@
 /** The first screen of a debrief, which has to say what went well and what to practice next. */
 import { type ReactNode, useState } from 'react';
 import { Link, useLocation } from 'wouter';
-import type {
-  Debrief,
-  DebriefLink,
-  DebriefRef,
-  Opinion,
-  Passage,
-} from '../../src/features/interview/api.ts';
+import type { Debrief, DebriefLink, DebriefRef, Opinion, Passage } from '../../src/features/interview/api.ts';
 import { ErrorMessage } from '../components/ErrorMessage.tsx';
 import { Markdown } from '../components/Markdown.tsx';
 import { useIsWideScreen } from '../lib/media-query.ts';

@@ -1,5 +1,4 @@
-import type { InterviewApi } from '../../src/features/interview/api.ts';
-import type { DebriefApi } from '../../src/features/interview/api.ts';
+import type { DebriefApi, InterviewApi } from '../../src/features/interview/api.ts';
 import { createApiClient } from '../lib/api.ts';
 
 export const interviewApi = createApiClient<InterviewApi & DebriefApi>();

@@ -383,8 +383,8 @@ async function beginInterview(platform: keyof typeof MEMBER_FACTORIES, kind: key
 
     await press(candidate, 'My debrief');
     await see(candidate, 'Debrief:');
-await press(candidate, 'Details');
-const { text } = await see(candidate, '✓ Made');
+    await press(candidate, 'Details');
+    const { text } = await see(candidate, '✓ Made');
     expect(text).toMatch(new RegExp(`Assessed by ${ASSESSORS[kind]}\\b`));
     expect(text).toMatch(new RegExp(`✓[^✗]*${madePoint.term}`));
     expect(await list(partner, 'Debrief:')).toEqual([]);

@@ -262,7 +262,14 @@ it('does not grant one role in an interview or lobby the rights of another [AUTH
   await play(ana, 'More', 'End interview');
   await ana.press('End now');
   expect(await getRefusalText(ben, 'mock:card:1')).toContain('private to the candidate');
-  for (const action of ['details:1', 'ask-about:1', 'colleague:1', 'review:1', 'reassess:1:clarify', 'quiz:1'])
+  for (const action of [
+    'details:1',
+    'ask-about:1',
+    'colleague:1',
+    'review:1',
+    'reassess:1:clarify',
+    'quiz:1',
+  ])
     expect(await getRefusalText(ben, `mock:${action}`)).toContain('someone else’s');
 });
 

@@ -119,8 +119,9 @@ export const studyGroupFlows: Readonly<Record<string, Flow>> = {
     await ana.fill('Answer', writtenAnswer);
     await ana.run('/mock end');
     await ben.fill('Give feedback', { feedback: PRIVATE_MARKER });
-    await play(ana, 'My debrief', 'Assess my story');
-    await ana.choose('Choose all that your story shows', /./);
+    await ana.press('My debrief');
+    await ana.choose('Review an answer', /./);
+    await ana.choose('Tick the points that you made', /./);
     await ana.run('/mock history');
   },
   async 'a booked interview'(group, ana, ben) {

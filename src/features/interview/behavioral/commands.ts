@@ -30,11 +30,9 @@ import {
   findListeningLimit,
   isSameConversation,
 } from '../card/thread.ts';
-import { assessFromDebrief, createAskHandler, showStoryDebrief } from '../commands/debrief.ts';
 import { recordPresence } from '../credit/actions.ts';
 import { concludeIfOver } from '../credit/conclude.ts';
 import { loadWholeRound } from '../credit/round.ts';
-import { formatStoryRowId } from '../debrief/rows.ts';
 import { announceFeedback, UNANNOUNCED_NOTE } from '../feedback/announce.ts';
 import { createGuideReply } from '../guide/guide.ts';
 import { getTargetLevel } from '../preparation/level.ts';
@@ -47,7 +45,6 @@ import {
   roundAnswerPolicy,
   roundControlPolicy,
   roundPartnerPolicy,
-  selfAssessmentPolicy,
   storyFeedbackPolicy,
 } from './access.ts';
 import { behavioralActions } from './actions.ts';
@@ -258,7 +255,11 @@ const withRound =
   async (interaction: ActionInteraction<{ readonly roundId: number }>, context: InterviewContext) =>
     run(await loadRound(interaction, context), context);
 
-export const behavioralHandlers: ActionHandlers<typeof behavioralActions, InterviewServices> = {
+/** A round shares its debrief with the other interviews, so `commands/debrief.ts` handles those buttons. */
+export const behavioralHandlers: ActionHandlers<
+  Omit<typeof behavioralActions, 'star-summary' | 'star-assess' | 'star-ask'>,
+  InterviewServices
+> = {
   'star-answer': {
     policy: roundAnswerPolicy,
     ackMode: 'form',
@@ -318,14 +319,6 @@ export const behavioralHandlers: ActionHandlers<typeof behavioralActions, Interv
       );
     },
   },
-  'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
-  'star-assess': {
-    policy: selfAssessmentPolicy,
-    ackMode: 'update',
-    run: ({ args: { roundId, page }, selectedValues }, context) =>
-      assessFromDebrief({ roundId }, formatStoryRowId(page), selectedValues, context),
-  },
-  'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
 };
 
 /** A guide falls behind when someone else moves the round on, and a press then only brings it up to date. */

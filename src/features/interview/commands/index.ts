@@ -27,11 +27,13 @@ import {
 } from '../access.ts';
 import type { InterviewIdArgs } from '../actions.ts';
 import { mockInterviewActions } from '../actions.ts';
+import { selfAssessmentPolicy } from '../behavioral/access.ts';
 import { behavioralHandlers, completePrinciple, showBehavioralStatus } from '../behavioral/commands.ts';
 import { tickBehavioralRounds } from '../behavioral/timekeeper.ts';
 import { showLatestVerdict } from '../card/details.ts';
 import { runRecommendedScenario } from '../debrief/next-step.ts';
 import { showQuiz } from '../debrief/quiz.ts';
+import { formatStoryRowId } from '../debrief/rows.ts';
 import { followUpOnFeedback } from '../feedback/follow-up.ts';
 import { buildFeedbackForm, sendFeedback, showFeedbackPrompt } from '../feedback/form.ts';
 import { lobbyInterviewerPolicy } from '../lobby/access.ts';
@@ -55,6 +57,7 @@ import {
   showDebrief,
   showDebriefDetails,
   showRow,
+  showStoryDebrief,
 } from './debrief.ts';
 import {
   compareInterviewDrawing,
@@ -373,6 +376,14 @@ const mockCommand: Command<InterviewServices> = defineCommandGroup({
       run: ({ args: { interviewId, topic }, selectedValues }, context) =>
         assessFromDebrief({ interviewId }, topic, selectedValues, context),
     },
+    'star-summary': { policy: selfAssessmentPolicy, ackMode: 'private', run: showStoryDebrief },
+    'star-assess': {
+      policy: selfAssessmentPolicy,
+      ackMode: 'update',
+      run: ({ args: { roundId, page }, selectedValues }, context) =>
+        assessFromDebrief({ roundId }, formatStoryRowId(page), selectedValues, context),
+    },
+    'star-ask': createAskHandler<{ roundId: number }>(selfAssessmentPolicy),
     quiz: { policy: interviewCandidatePolicy, ackMode: 'private', run: showQuiz },
     whiteboard: { policy: interviewRoomPolicy, ackMode: 'private', run: showWhiteboard },
     compare: { policy: interviewCandidatePolicy, ackMode: 'private', run: compareInterviewDrawing },

@@ -37,7 +37,8 @@ export async function handleThreadMessage(
 async function answerAfterEnd(message: ThreadMessage, context: InterviewContext): Promise<Reply | undefined> {
   const { store, learner, channelRef, chatEvent, interviewerModel } = context;
   // Nobody mentions the bot in the browser's room.
-  const isAddressed = channelRef.thread !== undefined && (message.isMention || channelRef.platform === 'page');
+  const isAddressed =
+    channelRef.thread !== undefined && (message.isMention || channelRef.platform === 'page');
   // A message that is redelivered after a crash may be the one that ended the round.
   if (!interviewerModel || !isAddressed || chatEvent.crashedAttemptCount) return undefined;
   const roundId = parseThreadSubject(message.threadSubject);

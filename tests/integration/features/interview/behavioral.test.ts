@@ -34,7 +34,6 @@ const GOOD_STORY =
   'our checkout metrics were green but people in Brazil couldnt pay. I pulled raw LB logs and saw 3% of their requests dropped at the WAF. I got the rule rolled back, which recovered about $40k a day. in hindsight I sat on the first tickets for 3 days';
 const GAP = { kind: 'gap', quote: 'I sat on the first tickets', comment: 'Say what you do differently now.' };
 const STRENGTH = { kind: 'strength', quote: 'I pulled raw LB logs', comment: 'You checked for yourself.' };
-const CHECKLIST = 'Choose all that your story shows';
 
 let site: TestApp;
 let now: number;
@@ -127,7 +126,7 @@ it('asks the standard follow-ups, and ends with a private self-assessment that i
   await ana.runCommand('/mock end');
 
   const debrief = await ana.press('My debrief');
-const page = await ana.press('Assess my story');
+  const page = await ana.press('Assess my story');
   expect(ana.reply?.private).toBe(true);
   expect(page).toMatch(
     /timing out[\s\S]*no written answer[\s\S]*400 ms[\s\S]*example \(fictional\)[\s\S]*no score/,
@@ -213,7 +212,8 @@ describe('with a language model', () => {
     expect(await write(ana, 'Five.')).toContain('all the time we have');
     expect(requests).toHaveLength(7);
     await endRound(ana);
-    expect(await ana.press('My debrief')).toContain('Why three days?\n> I trusted the dashboard');
+    await ana.press('My debrief');
+    expect(await ana.press('Assess my story')).toContain('Why three days?\n> I trusted the dashboard');
   });
 
   it('answers the candidate’s questions, and stops when it has heard enough', async () => {
@@ -241,7 +241,9 @@ describe('with a language model', () => {
     expect(await ben.sendEvent(open)).toContain('someone else’s round');
     expect(await ana.sendEvent(open)).toMatch(/strong example.*gave no assessment/s);
 
-    expect(await ana.sendEvent(open)).toMatch(inOrder('scripted', STRENGTH.comment, GAP.comment, 'Practice next'));
+    expect(await ana.sendEvent(open)).toMatch(
+      inOrder('scripted', STRENGTH.comment, GAP.comment, 'Practice next'),
+    );
     const page = await ana.choose('Review an answer', 'story.0');
     expect(ana.reply?.private).toBe(true);
     expect(page).toMatch(inOrder('scripted', 'What it lacks', GAP.quote, GAP.comment, STRENGTH.quote));
@@ -376,21 +378,26 @@ describe('with a language model', () => {
     await ben.choose('Ask a follow-up', 'situation');
     for (const id of [1, 2, 3]) await ana.sendEvent({ kind: 'press', action: `mock:star-summary:${id}` });
     for (const id of [1, 2, 3])
-      expect(await ana.sendEvent({ kind: 'submit', action: `mock:star-ask:${id}`, fields: { question: 'Well?' } })).toContain('none to ask');
+      expect(
+        await ana.sendEvent({ kind: 'submit', action: `mock:star-ask:${id}`, fields: { question: 'Well?' } }),
+      ).toContain('none to ask');
     expect([...first, ...second]).toEqual([]);
   });
 
-  it.each([true, false])('sends a story with a question only if it was told to the model (%s)', async (wasTold) => {
-    if (wasTold) await connectModel([]);
-    await startRound('/mock start round=amazon problem=url-shortener');
-    await ana.fill('Answer', { words: GOOD_STORY });
-    for (const words of ['next', 'next']) await write(ana, words);
-    await ana.runCommand('/mock end');
-    const requests = await connectModel(['Say more.']);
-    await ana.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question: 'Well?' } });
-    expect(ana.replyText).toContain('Say more.');
-    expect(JSON.stringify(requests).includes('Brazil')).toBe(wasTold);
-  });
+  it.each([true, false])(
+    'sends a story with a question only if it was told to the model (%s)',
+    async (wasTold) => {
+      if (wasTold) await connectModel([]);
+      await startRound('/mock start round=amazon problem=url-shortener');
+      await ana.fill('Answer', { words: GOOD_STORY });
+      for (const words of ['next', 'next']) await write(ana, words);
+      await ana.runCommand('/mock end');
+      const requests = await connectModel(['Say more.']);
+      await ana.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question: 'Well?' } });
+      expect(ana.replyText).toContain('Say more.');
+      expect(JSON.stringify(requests).includes('Brazil')).toBe(wasTold);
+    },
+  );
 });
 
 it('lets a partner drive the round and leave feedback, which follows its author’s data', async () => {
@@ -455,9 +462,7 @@ describe('an Amazon round', () => {
     expect(await ana.sendEvent({ kind: 'press', action })).toContain('moved on to the design');
     await write(ana, 'I assume that links never expire.');
     await ana.runCommand('/mock end');
-    expect(await ana.press('My debrief')).toMatch(
-      inOrder('Amazon round', 'Practice next'),
-    );
+    expect(await ana.press('My debrief')).toMatch(inOrder('Amazon round', 'Practice next'));
     expect(await ana.choose('Review an answer', 'story.0')).toContain('Brazil');
     expect(await ana.runCommand('/mock history')).not.toContain('Behavioral rounds');
     const { state } = await loadOwnInterview(ana);

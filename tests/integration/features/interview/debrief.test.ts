@@ -95,10 +95,12 @@ it('records whether the candidate found the colleague’s bug, also if they revi
   await startMockInterview(ana, 'inventory');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
-await ana.choose('Review an answer', 'design-review');
-await ana.press('Show the trace');
+  await ana.choose('Review an answer', 'design-review');
+  await ana.press('Show the trace');
   const trace = ana.reply;
-  expect(await press(ana, 'mock:reassess:1:design-review')).toContain('You missed this: Finds what goes wrong');
+  expect(await press(ana, 'mock:reassess:1:design-review')).toContain(
+    'You missed this: Finds what goes wrong',
+  );
   expect(await ana.runCommand('/review')).toContain('A colleague');
   ana.reply = trace;
   expect(await tickAll(ana)).toMatch(/What worked\W+Finds what goes wrong/);

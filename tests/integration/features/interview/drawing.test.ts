@@ -121,7 +121,7 @@ it('keeps the drawing of an abandoned interview for both people, and later saves
   expect(await loadDrawing(ben)).toEqual(DRAWING);
   expect(await ben.press('Whiteboard')).toContain(NOTE);
   expect(await ben.press('My debrief')).toContain('private to the candidate');
-await ana.press('My debrief');
+  await ana.press('My debrief');
   expect(await ana.press('Details')).toContain(NOTE);
 });
 
@@ -237,7 +237,7 @@ it('reveals the answer’s diagram only on request, and adds the boxes to an exi
   expect(await ben.sendEvent({ kind: 'press', action: 'mock:whiteboard:1' })).toContain('someone else’s');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
-await ana.press('Details');
+  await ana.press('Details');
   const listViewed = async () => site.store.designSubmissions.listViewedProblems((await ana.learner()).id);
   expect([listImages(ana), await listViewed()]).toEqual([['drawing.png'], []]);
   expect(await ana.press('Compare with the answer')).toContain('1. A fan joins');

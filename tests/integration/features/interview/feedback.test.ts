@@ -75,6 +75,7 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
   for (const topic of ['estimate', central.id]) await press(ben, `tick:1:${topic}:on:0`);
   await press(ben, 'tick:1:estimate:off');
   await ana.runCommand('/mock end');
+  expect(await press(ana, 'card:1')).toMatch(inOrder('This wasn’t ticked', 'still to come'));
   await ben.press('Give feedback');
   expect(ben.form('Give feedback').about).toMatch(inOrder('Ticked', central.points[0]!.term, 'The bar'));
   const posts = await listPostsOf(() =>
@@ -84,12 +85,10 @@ it('takes one form, and gives all of it to the candidate and none to the thread'
   expect(JSON.stringify([outbox.posts, await loadOwnInterview(ana)])).not.toMatch(/parking lot|No hire/);
 
   const debrief = await ana.press('My debrief');
-  const gap = central.points.find(({ text }) => debrief.includes(`This wasn’t ticked: ${text}`))!;
-  expect(debrief).toMatch(
-    inOrder('Ben: No hire', ADVICE, 'cost you the offer', gap.advice, 'Practice next', gap.term.slice(1)),
-  );
+  expect(debrief).toMatch(inOrder('Ben: No hire', ADVICE, 'Practice next'));
+  expect(debrief).not.toMatch(/wasn’t ticked|Assessed by/);
   expect(debrief).not.toContain('https://evil');
-  expect(await ana.press('Tick it if you said it')).toContain(central.question);
+  expect(await ana.choose('Review an answer', central.id)).toContain(central.question);
   expect(await readTranscript(ana)).toMatch(inOrder(central.question, 'No hire', ADVICE));
   expect(await exportData(ana)).toContain(ADVICE);
 
@@ -141,7 +140,8 @@ it('offers the trace of a bug that the partner marked as missed but never showed
   await skipToTopic(ana, 'design-review');
   await press(ben, 'tick:1:design-review:off');
   await ana.runCommand('/mock end');
-  expect(await press(ana, 'card:1')).toMatch(inOrder('You didn’t find it', '[Review a colleague’s design]'));
+  expect(await press(ana, 'card:1')).toContain('You missed this: Finds what goes wrong');
+  expect(await ana.choose('Review an answer', 'design-review')).toContain('[Show the trace]');
 });
 
 it('sends no reminder after the deadline', async () => {

@@ -81,7 +81,11 @@ describe('a question about a finished interview', () => {
 
   it('follows the model’s own words, and is answered from the transcript and the brief', async () => {
     const review = { ...REVIEW, points: [{ id: point.id, isMade: false }] };
-    const { model, server } = await startModel(['Go on.', { write_debrief: review }, 'Use a conditional write.']);
+    const { model, server } = await startModel([
+      'Go on.',
+      { write_debrief: review },
+      'Use a conditional write.',
+    ]);
     const ana = await startAt('api', model);
     await writeInThread(ana, CLAIM);
     await ana.runCommand('/mock end');
@@ -105,7 +109,9 @@ describe('a question about a finished interview', () => {
     await writeInThread(ana, CLAIM);
     await writeInThread(ben, 'My team had that outage.');
     await ana.runCommand('/mock end');
-    expect(await ben.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question } })).toContain('someone else’s');
+    expect(
+      await ben.sendEvent({ kind: 'submit', action: 'mock:ask-about:1', fields: { question } }),
+    ).toContain('someone else’s');
     expect(await ana.sendEvent({ kind: 'message', text: question })).toContain('are sent to a model server');
     expect(server.requests).toEqual([]);
     expect(await ana.fill('Ask about this interview', { question })).toContain('conditional write');

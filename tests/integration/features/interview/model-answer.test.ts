@@ -82,7 +82,7 @@ it('withholds the model answer only while the reader is being interviewed on tha
   expect(await ben.sendEvent({ kind: 'press', action })).toContain('Model answer, page 2');
   await ana.runCommand('/mock end');
   await ana.press('My debrief');
-await ana.press('Details');
+  await ana.press('Details');
   expect(await ana.press('Model answer')).toContain('Model answer, page 1');
 });
 

@@ -194,6 +194,7 @@ describe.each([
       [ada, 'My debrief'],
     ] as const) {
       await person.press(card, label);
+      if (person === ada) await ada.press(await waitForMatch(ada, /Practice next/), 'Details');
       await waitForMatch(person, /Attachment 1/);
       await person.waitForMessages((all) => all.some(({ images }) => images[0]?.alt.includes('"Client"')));
     }
